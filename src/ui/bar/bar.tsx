@@ -45,7 +45,10 @@ export function BarButton(props: {
   readonly disabled?: boolean;
   readonly className?: string;
   readonly pressed?: boolean;
-  /** Attributes for the focus handling, which are spread onto the button. */
+  /**
+   * Extra attributes for the button. They control where the keyboard focus goes if the button
+   * disappears after a press.
+   */
   readonly marks?: typeof LEADS_TO_RESULT;
 }) {
   return (
@@ -102,8 +105,10 @@ export function RepairAllButton() {
 
 /**
  * Renders the contents of the playground's bottom bar: the play button, the time line, the tool
- * buttons and an overflow menu. While runs are compared side by side, the bar also shows the
- * request buttons that the runs share, and the tool buttons move into the menu.
+ * buttons and an overflow menu.
+ *
+ * In a side-by-side comparison, the bar also has buttons that send a request in all compared runs.
+ * The tool buttons then move into the menu.
  */
 export function PlaygroundBarContent() {
   const words = useMessages();

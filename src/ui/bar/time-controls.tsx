@@ -1,6 +1,6 @@
 /**
- * The time line in the bottom bar, and the menu item that opens the timeline panel. The app's
- * guided introduction shows neither, so this file is loaded lazily.
+ * The time line in the bottom bar, and the menu item that opens the timeline panel. This file is
+ * loaded lazily, because the app's guided introduction needs neither component.
  */
 import { ToolButton } from '../kit/buttons.tsx';
 import { useActions, useApp, useScreen } from '../kit/context.ts';
@@ -13,8 +13,9 @@ import { useMeteredColumns } from '../systems/columns.tsx';
 import { TimeLine } from '../time-line/time-line.tsx';
 
 /**
- * Returns the text catalogues of the timeline panel, or null until they have loaded. They are
- * large, and the bar's time line does not need them, so they load only after the first screen.
+ * Returns the timeline panel's translated texts, or null until they have loaded. The texts are
+ * large, and the bar's time line can be drawn without them. So their download waits until the app's
+ * first screen has loaded.
  */
 function useCatalogues(): TimelineCatalogues | null {
   const isPostponed = useScreen((state) => state.isFirstScreenLoading);
@@ -24,8 +25,9 @@ function useCatalogues(): TimelineCatalogues | null {
 export function BarTimeLine() {
   const catalogues = useCatalogues();
   const isCompared = useApp((state) => state.comparedRuns.length > 0);
-  // The time line's lanes count outcomes in the same way as the standard meters. A system with
-  // custom meters may count differently, so it gets the variant without lanes.
+  // The time line normally has lanes that count request outcomes, as the standard meters do. A
+  // system (a model of a real service) may have custom meters that count differently. In that case,
+  // draw the time line without lanes.
   const hasOwnMeters = useMeteredColumns().length > 0;
   return (
     <>

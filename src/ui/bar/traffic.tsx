@@ -18,7 +18,8 @@ export function TrafficLevelSelect() {
   const usedPointer = useRef(false);
   const [size, scripted] = useApp(
     useShallow(({ run, scenario }) => [
-      // Read the number of background clients from `run` first, since `scenario` is stale until the run is replayed.
+      // Prefer the client count in `run`. After the user changes the count, `scenario` keeps the
+      // old one until the run has been replayed.
       scenario.crowd && (backgroundClientCount(run) ?? scenario.crowd.size),
       hasScriptedClients(scenario),
     ]),
@@ -47,7 +48,8 @@ export function TrafficLevelSelect() {
         onBlur={() => (usedPointer.current = false)}
         onChange={({ target }) => {
           setTraffic(target.value as TrafficLevel);
-          // Blur after a click or tap, or shortcuts and a presentation remote would change the value.
+          // Remove the focus after a click or tap. While the select has the focus, keyboard
+          // shortcuts and the keys of a presentation remote would change its value.
           if (usedPointer.current) target.blur();
         }}
       >

@@ -30,9 +30,11 @@ const withNoBreakAmounts = (sentence: string): string => sentence.replaceAll(' â
 export const runCaptionsModule = lazyModule(() => import('../wording/run-caption.ts'));
 
 /**
- * Renders the caption that describes what is happening in the run. With `namesOnlyFaults`, the
- * caption names the faults but does not explain their effects. Models of real systems set this,
- * because the playground's explanations do not fit their strategies.
+ * Renders the caption that describes what is happening in the run.
+ *
+ * With `namesOnlyFaults`, the caption names the faults but does not explain their effects. Models
+ * of real systems need this option, because the explanations were written for the playground and do
+ * not apply to those systems.
  */
 export function Caption({ namesOnlyFaults = false }: { readonly namesOnlyFaults?: boolean }) {
   const { words } = useShell();

@@ -8,7 +8,10 @@ const COLUMNS_MIN = 8;
 
 export interface TimeBuckets {
   readonly now: Micros;
-  /** Column width in µs: a power-of-two number of seconds, so that metric samples fall on column edges. */
+  /**
+   * The time that one column covers, in µs. It is 1, 2, 4, 8, … seconds, so that metric samples
+   * fall on column edges.
+   */
   readonly columnDuration: Micros;
   /** The number of columns from the start of the run up to `now`. */
   readonly elapsedCount: number;

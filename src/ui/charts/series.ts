@@ -8,7 +8,7 @@ export type ColumnValues = readonly (number | null)[];
 
 /**
  * Returns the median and the 99th percentile of the latency for each chart column, in microseconds.
- * Only successful operations count, each in the column in which it finished.
+ * Only successful operations are counted. An operation belongs to the column in which it finished.
  */
 export function latencySeries(
   columns: TimeBuckets,

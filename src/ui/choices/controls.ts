@@ -1,7 +1,7 @@
 /**
- * Helpers for controls, which are lists of options from which the user picks a replication mode, a
- * strategy or a slider step. This file applies a picked option, finds an option's label, and builds
- * the names of runs that are compared side by side.
+ * Helpers for controls. A control is a list of options, such as replication modes, strategies or
+ * the steps of a slider. The helpers apply the option that the user picked, look up an option's
+ * label, and name the runs in a side-by-side comparison.
  */
 
 import { useEffect, useMemo } from 'react';
@@ -37,8 +37,8 @@ import { safeguardsSwitchedOff, modeWithoutSafeguardsText } from '../wording/saf
 type Naming = Pick<ShellContext, 'system' | 'words'>;
 
 /**
- * Returns the text that the loaded system (a model of a real service) has under `key`, or undefined
- * if it has none.
+ * Looks up `key` in the texts of the loaded system (a model of a real service). Returns undefined
+ * if there is no such text.
  */
 export const systemMessage = (
   { system }: Pick<Naming, 'system'>,
@@ -46,8 +46,9 @@ export const systemMessage = (
 ): string | undefined => (system && Object.hasOwn(system.text, key) ? system.text[key] : undefined);
 
 /**
- * Returns an option's name and its short explanation (`gloss`). The loaded system's own text takes
- * precedence over the standard names of the mode.
+ * Returns an option's name and its short explanation (`gloss`). The loaded system's own texts are
+ * used if they exist. Otherwise, an option that selects a replication mode gets that mode's
+ * standard names.
  */
 export function optionLabel(
   shell: Naming,
@@ -128,9 +129,11 @@ export interface RunName {
 }
 
 /**
- * Returns how many replicas store the data in each place on a built-in map, as in "4" or "2+2+1".
- * With Dynamo-style replication, N can be less than the number of replicas on the map, and N is
- * then returned.
+ * Returns a short description of where the replicas are on a built-in map. For example, "2+2+1"
+ * means five replicas in three places.
+ *
+ * With Dynamo-style replication, only N replicas store a key. If N is less than the number of
+ * replicas on the map, the result is just N.
  */
 function layoutOf(state: ChoiceState): string {
   const layout = replicaLayoutOf(state.run);
@@ -145,7 +148,11 @@ function layoutOf(state: ChoiceState): string {
   );
 }
 
-/** Builds a side-by-side run's heading from its mode or preset, and any layout or slider that differs between runs. */
+/**
+ * Builds the heading of one run in a side-by-side comparison. The heading names the run's mode or
+ * preset. If the runs differ in their replica layout or in a slider, the heading names that setting
+ * too.
+ */
 function chosenName(shell: Naming, run: ChoiceState, all: readonly ChoiceState[]): RunName {
   const record = shell.system?.record;
   const choices = comparisonChoiceControl(record, run.scenario);
@@ -171,16 +178,16 @@ function chosenName(shell: Naming, run: ChoiceState, all: readonly ChoiceState[]
 const hasBug = ({ scenario }: ChoiceState): boolean => !enabledBugs(scenario).every(isSafeguardBug);
 
 /**
- * Returns the name of one of the compared runs. A safeguard that is switched off in only some runs
- * becomes part of their names. A safeguard that is switched off in all runs is returned separately,
- * in `allWithout`.
+ * Returns the name of one of the compared runs. If this run has switched off a safeguard that
+ * another run still has, the name mentions the safeguard. Safeguards that are off in all runs are
+ * returned separately, in `allWithout`.
  */
 function comparedRunName(shell: Naming, run: ChoiceState, all: readonly ChoiceState[]): RunName {
   const { name, detail } = chosenName(shell, run, all);
   const fullName = hasBug(run) && !all.every(hasBug) ? `${name} + bug` : name;
   const off = safeguardsSwitchedOff(run);
-  // If the system's own options already give the runs different names, use those names, because
-  // they describe the difference better.
+  // If the runs already have different names because they use different options of the system, keep
+  // those names. They describe the difference better than a list of safeguards would.
   const isNamed = (other: ChoiceState) => chosenName(shell, other, all).name !== name;
   if (shell.system && all.some(isNamed)) return { name, detail };
   if (off.length === 0) return { name: fullName, detail };

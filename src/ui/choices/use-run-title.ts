@@ -4,7 +4,7 @@ import { useApp, useShell } from '../kit/context.ts';
 import { useRunName } from './controls.ts';
 
 /**
- * Returns a title for the current run, made of the name of its map or system and the name of its
+ * Returns a title for the current run. The title names the run's map or system, and its replication
  * mode.
  */
 export function useRunTitle(): string {

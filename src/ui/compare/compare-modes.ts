@@ -1,4 +1,7 @@
-/** Opens a side-by-side comparison of the current run with itself under other modes or settings. */
+/**
+ * Opens a side-by-side comparison between the current run and copies of it that use other modes or
+ * settings.
+ */
 import { isSameRunPart } from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
 import {
@@ -22,8 +25,9 @@ export const runWithOption = (
   applySettingChanges(state, ...changesForOption(control, option, state), state.scenario.shown);
 
 /**
- * Compares the run side by side with the control's first option that is not selected. For
- * replication modes, this compares CP with AP, and any other mode with CP.
+ * Opens a side-by-side comparison between the current run and a copy that uses the first unselected
+ * option of `control`. For example, a run in CP mode is compared with AP, and a run in any other
+ * mode is compared with CP.
  */
 export function compareWithOtherOption({ store, actions }: App, control: ChoiceControl): void {
   const state = store.getState();
@@ -36,7 +40,10 @@ async function recordOf({ run, language }: State): Promise<SystemRecord | undefi
   return (await loadSystem(run.scenario, language)).system?.record;
 }
 
-/** Compares the run side by side with other modes or strategies. `known` is the run's system, if already loaded. */
+/**
+ * Compares the run side by side with other modes or strategies. If the run belongs to a system (a
+ * model of a real service) that is already loaded, pass that system as `known`.
+ */
 export async function compareModes(app: App, known?: SystemRecord): Promise<void> {
   const state = app.store.getState();
   const { scenario } = state.run;

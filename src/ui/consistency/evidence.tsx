@@ -29,8 +29,8 @@ export function ViolationEvidence({
 }
 
 /**
- * Returns the operations that prove that a consistency model was violated, in the order in which
- * the proof mentions them.
+ * Returns the operations that prove a violation of a consistency model. They are ordered as the
+ * proof mentions them.
  */
 function operationsOf(
   { explanation, operations }: ExplainedModelResult,

@@ -5,8 +5,8 @@ import type { ModelStatus } from './model-status.ts';
 const line = { fill: 'none', stroke: 'currentColor', strokeLinecap: 'round' } as const;
 
 /**
- * Draws the 24 × 24 icon for a consistency model's result: a filled shape if the model held, a
- * crossed diamond if it was violated, and an empty circle if it was not tested.
+ * Draws the 24 × 24 icon for a consistency model's result. A filled shape means that the model
+ * held, a crossed diamond that it was violated, and an empty circle that it was not tested.
  */
 export function ModelStatusShape({ status }: { readonly status: ModelStatus }) {
   switch (status) {

@@ -1,4 +1,7 @@
-/** Picks a consistency model's status. A model that no operation tested is `vacuous` rather than `held`. */
+/**
+ * Turns the result of checking a consistency model into a status for display. If the history has no
+ * operation that could have violated the model, the status is `vacuous` rather than `held`.
+ */
 import type { ExplainedModelResult } from '../../app/jobs/consistency-models.ts';
 import type { CheckerMessages } from './text/en.ts';
 

@@ -18,8 +18,9 @@ export type MinAxisDistance = readonly [from: Micros, to: Micros, least: number]
 /** The smallest default gap between consecutive times, in em. */
 const MIN_STEP = 0.06;
 /**
- * The largest default gap between consecutive times, in em. The limit keeps a few events from
- * spreading over the whole page, so that events can be added later without moving the earlier ones.
+ * The largest default gap between consecutive times, in em. Without this limit, a diagram with few
+ * events would spread them over the whole page, and they would have to move when more events are
+ * added.
  */
 const MAX_STEP = 5;
 

@@ -2,8 +2,8 @@
 import type { Diagram, DiagramMark, DiagramMessage } from '../../engine/internal.ts';
 
 /**
- * Returns false for a mark that can be left out, because another mark or the lane's line shows the
- * same fact.
+ * Returns false if the mark (an event drawn on a lane) can be left out. That is the case when
+ * another mark, or the style of the lane's line, already shows the same fact.
  */
 function isEssential({ marks }: Diagram, mark: DiagramMark): boolean {
   const next = marks.find((other) => other.lane === mark.lane && other.at > mark.at);
@@ -15,8 +15,8 @@ function isEssential({ marks }: Diagram, mark: DiagramMark): boolean {
 }
 
 /**
- * Returns the messages that replicas exchanged to prepare a successful update, before the write
- * itself was sent. They are returned only if they include a reply.
+ * Returns the preparatory messages of each successful update: the messages that replicas exchanged
+ * before the write itself was sent. An update is skipped if none of these messages is a reply.
  */
 function preparatoryMessages({ requests, messages, lanes }: Diagram): DiagramMessage[] {
   return requests.flatMap(({ record: { id, op, outcome } }) => {

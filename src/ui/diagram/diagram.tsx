@@ -23,9 +23,7 @@ import { useGrowingDiagram } from './use-growth.ts';
 interface DiagramRun {
   readonly diagram: Diagram;
   readonly name?: string | null | undefined;
-  /**
-   * The reason for a "not linearizable" verdict, which is shown in the heading before the verdict.
-   */
+  /** Explains why the run is not linearizable. The heading shows this text before the verdict. */
   readonly note?: string | undefined;
 }
 
@@ -36,8 +34,8 @@ export interface DiagramProps extends DiagramSelectionProps, DiagramFitOptions {
   readonly marked?: readonly string[] | undefined;
   readonly hasLegend?: boolean;
   /**
-   * Renders controls on top of the plot, and in the space that `endRoom` reserves after it. Use
-   * `plotGeometry` to position them.
+   * Renders controls on top of the plot. The controls may also use the space that `endRoom`
+   * reserves after the time axis. Use `plotGeometry` to position them.
    */
   readonly overlay?: (layout: DiagramLayout, diagram: Diagram, fontSizePx: number) => ReactNode;
   /** Wraps a lane's name in a control, such as a button. */
@@ -47,8 +45,8 @@ export interface DiagramProps extends DiagramSelectionProps, DiagramFitOptions {
 type LaneControl = (lane: DiagramLane, name: ReactNode) => ReactNode;
 
 /**
- * The space in em that the election state at the end of each lane needs, for each direction of the
- * time axis.
+ * The space in em to reserve at the end of each lane for `ElectionState`. The amount depends on
+ * whether time runs to the right or down.
  */
 const ELECTION_STATE_ROOM = { right: 9, down: 4.8 };
 /**

@@ -19,8 +19,8 @@ export interface DiagramFitOptions {
   /** If set, the time axis is drawn to scale and covers this duration. */
   readonly span?: Micros | undefined;
   /**
-   * The direction in which time runs. By default it runs to the right. In a narrow box it runs
-   * down, unless the diagram only fits with time running to the right.
+   * The direction in which time runs. If omitted, time runs to the right in a wide box. In a narrow
+   * box, "down" is tried first and "right" second.
    */
   readonly direction?: LayoutSpace['direction'] | undefined;
   /** A factor by which the time axis is stretched. The longer axis then scrolls. */
@@ -59,8 +59,8 @@ const MIN_FONT_PX = 11;
 const MAX_FONT_PX = 26;
 const HEADING_HEIGHT = 1.6;
 /**
- * How much wider than its column a label may be when time runs down. The picture's two side margins
- * add up to the same width.
+ * When time runs down, each lane is a column, and a label may be this much wider than its column.
+ * The diagram's left and right margins also add up to this width.
  */
 const LABEL_OVERHANG = 0.8;
 /** The minimum distance between two lanes, for each direction of time. */

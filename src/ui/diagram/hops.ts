@@ -2,9 +2,12 @@ import type { Diagram, DiagramMessage, Micros } from '../../engine/internal.ts';
 
 /**
  * Returns the critical path of a diagram's request: the chain of messages that the request waited
- * for. The result maps each message's id to the time between the previous message's arrival and its
- * own, so the times add up to the request's latency. The map is empty unless the diagram has
- * exactly one request, and that request has finished.
+ * for.
+ *
+ * The result maps each message's id to a duration, measured from the previous message's arrival to
+ * this message's arrival. The durations add up to the request's latency.
+ *
+ * The map is empty unless the diagram has exactly one request and that request has finished.
  */
 export function criticalPathDurations({ requests, messages }: Diagram): Map<number, Micros> {
   const hops = new Map<number, Micros>();

@@ -1,7 +1,7 @@
 /**
- * Builds the text labels of a space-time diagram: the names of the lanes, the names and results of
- * the requests, and the marks (events on a lane, such as a new value or an election). A label
- * consists of one or more chips, which are small boxes of text.
+ * Builds the text labels of a space-time diagram. There are labels for lane names, request names,
+ * request results and marks. A mark is an event on a lane, such as a new value or an election. A
+ * label consists of one or more chips, which are small boxes of text.
  */
 import type { Diagram, DiagramFault, DiagramLane, DiagramMark } from '../../engine/internal.ts';
 import type { DiagramRequest, ValueMark, Micros, ShownValue } from '../../engine/internal.ts';
@@ -37,8 +37,8 @@ export interface DiagramLabelContext {
   /** True to use shorter labels, for a diagram with little room. */
   readonly isBrief?: boolean;
   /**
-   * True to show how many replicas received the write, if the diagram has only one request. Every
-   * replica must then have a lane.
+   * True to show how many replicas received the write. This applies only to a diagram with a single
+   * request. The count is taken from the lanes, so every replica must have a lane.
    */
   readonly countsCopies?: boolean;
 }
@@ -47,8 +47,8 @@ export interface LabelChip {
   readonly text: string;
   readonly kind: 'value' | 'stored' | 'entry' | 'leader' | 'note' | 'ok' | 'wait' | 'bad' | 'wrong';
   /**
-   * The number that selects the chip's colour. For a value, it is the number of the write that the
-   * value is based on. For a log entry, it is the Raft term.
+   * A number that selects the chip's colour. A chip that shows a value uses the number of the write
+   * that the value is based on. A chip that shows a log entry uses the entry's Raft term.
    */
   readonly colour?: number;
 }
@@ -63,8 +63,8 @@ export interface DiagramLabel {
   readonly of: 'mark' | 'start' | 'end';
   readonly chips: readonly LabelChip[];
   /**
-   * True if the label may be dropped when it would overlap another label on an axis that is drawn
-   * to scale.
+   * True if the label may be dropped when it overlaps another label. Labels can overlap only on an
+   * axis that is drawn to scale.
    */
   readonly isMinor?: boolean;
   readonly request?: DiagramRequest;
@@ -79,8 +79,8 @@ export const laneName = (
     : { client: personName, replica: shortPlaceName, service: placeName }[kind](words, id);
 
 /**
- * Returns the role that a Raft replica has for the whole diagram. Returns undefined if the role
- * changes, since each change gets its own mark.
+ * Returns a Raft replica's role if the role stays the same throughout the diagram. Otherwise
+ * returns undefined, because the changes of role are then drawn as marks on the lane.
  */
 export function constantRaftRole({ states }: DiagramLane): 'leader' | 'follower' | undefined {
   const role = states[0]?.role;
@@ -180,7 +180,8 @@ function resultChip(
   const isValue = op.f === 'read' && seen;
   const done = op.f === 'write' || isPlain(context, op.key) ? text.ok : headline;
   const answer = isValue ? valueText(context, record.service, op.key, seen) : done;
-  // Show an anomaly without a tick or a cross if the diagram does not contain its cause.
+  // If the diagram does not show what caused the anomaly, show the answer as a neutral note, with
+  // neither a tick nor a cross.
   if (anomaly && !request.isExplained) return { text: answer, kind: 'note' };
   const isCoveredByVerdict =
     isValue && anomaly === 'otherAnomaly' && diagram.isLinearizable === false;
@@ -230,8 +231,8 @@ export function resultChips(
 }
 
 /**
- * Formats a write's timestamp. A timestamp less than 1 ms after the previous one would look the
- * same when rounded, so it is shown as the previous timestamp plus some microseconds.
+ * Formats a write's timestamp. If `stamp` is less than 1 ms after the previous timestamp, `before`,
+ * the two would look the same when rounded. The text then has the form "<before> + 3 µs".
  */
 function stampText(stamp: Micros, before: Micros | null): string {
   const isRaised = before !== null && stamp > before && stamp - before < 1000;
@@ -312,8 +313,8 @@ export function chipsForMark(
       );
     case 'reaches': {
       const { gathered, lacksLeader } = mark;
-      // A quorum of one means asynchronous replication, so report that the primary cannot be
-      // reached.
+      // A quorum of one means asynchronous replication, where only the primary has to answer. So
+      // report that the primary cannot be reached.
       if (gathered.of === 1) return chip('bad', text.noLeader);
       if (lacksLeader && gathered.have >= gathered.need) return chip('bad', text.knowsNoLeader);
       return chip('bad', text[isBrief ? 'needs' : 'reaches'](gathered));
@@ -364,8 +365,10 @@ export function diagramLabels(context: DiagramLabelContext, diagram: Diagram): D
   const byMoment = new Map<string, DiagramLabel>();
   for (const mark of [...leaders, ...marks]) {
     const { lane, at, is } = mark;
-    // Skip election marks on a lane whose election state is shown at its end. Also skip values in a
-    // diagram that has no requests or clients, since such a diagram is only about an election.
+    // Two kinds of mark get no label:
+    // - Election marks, if the replica's election state is already shown at the end of its lane.
+    // - Values, if the diagram has no requests and no clients. Such a diagram is only about an
+    //   election.
     const isShownAtLaneEnd =
       lanes[lane]!.standing && ['stands', 'leads', 'refuses', 'stepsDown'].includes(is);
     const chips =

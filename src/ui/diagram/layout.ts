@@ -1,13 +1,13 @@
 /**
- * Computes the positions of a space-time diagram's labels and message arrows.
+ * Computes the positions of a space-time diagram's labels and message arrows, in three steps:
+ * - Estimate the size of each label.
+ * - Build the time axis. By default, events are evenly spaced, with extra room wherever a label
+ *   needs it, so labels on a lane cannot overlap. If the axis is drawn to scale instead,
+ *   overlapping labels are dropped or shifted.
+ * - Attach the arrows to the lanes.
  *
- * First each label's size is estimated. Then the time axis is built. By default it is not to scale:
- * events are evenly spaced, with extra room wherever a label needs it, so labels on a lane cannot
- * overlap. On an axis that is drawn to scale, overlapping labels are dropped or shifted instead.
- * Finally the arrows are attached to the lanes.
- *
- * Positions are in em, and do not depend on the direction of time: `along` is measured along the
- * time axis, and `across` across the lanes.
+ * Positions are in em and do not depend on the direction of time. `along` is measured along the
+ * time axis, and `across` is measured across the lanes.
  */
 import type { Diagram, DiagramMessage, Micros } from '../../engine/internal.ts';
 import { evenlySpacedAxis, toScaleAxis } from './axis.ts';
@@ -26,8 +26,8 @@ export interface LayoutSpace {
   /** If set, the time axis is drawn to scale and covers this duration. */
   readonly span?: Micros | undefined;
   /**
-   * True if `span` must fill the whole axis, without margins for labels, because another element is
-   * aligned with the axis.
+   * True if `span` must fill the whole axis, leaving no margins for labels. Set this when another
+   * element has to line up with the axis.
    */
   readonly isFlush?: boolean | undefined;
 }
@@ -69,7 +69,7 @@ const GAP = 0.25;
 const WRAP_WIDTH = 6;
 const TWO_LINES_HEIGHT = 2.9;
 /**
- * The share of its journey that a message in flight must have covered to be drawn. A message that
+ * A message in flight is drawn only after it has travelled this fraction of its way. A message that
  * has only just left would hide the label at its sender.
  */
 const MIN_PROGRESS = 0.06;
@@ -79,7 +79,7 @@ const SLANT = 0.55;
 export const REQUEST_BAR_HALF_WIDTH = { right: CHIP_HEIGHT / 2, down: 0.3 };
 
 interface SizedLabel extends Omit<PlacedLabel, 'start'> {
-  /** How far before the position of its time the label begins. */
+  /** The distance from the start of the label to the point on the axis that the label refers to. */
   readonly lead: number;
 }
 
@@ -135,8 +135,8 @@ function evenAxisOf(diagram: Diagram, labels: readonly SizedLabel[], space: numb
       [at, Infinity, length - lead],
     );
     latest[lane] = label;
-    // The label of a wrong result has an opaque background, so move the next arrow that crosses its
-    // lane past the label.
+    // The label of a wrong result is opaque and would hide an arrow. So make the next arrow that
+    // crosses this lane start after the label.
     const crossing =
       label.chips[0]?.kind === 'wrong' &&
       messages.find(
@@ -144,8 +144,8 @@ function evenAxisOf(diagram: Diagram, labels: readonly SizedLabel[], space: numb
       );
     if (crossing) distances.push([at, crossing.sentAt, length - lead]);
   }
-  // Leave room at the start for the labels of the initial values, so that no event is drawn next to
-  // them.
+  // Reserve the start of the axis for the labels of the initial values, so that the first event is
+  // drawn after those labels.
   const opening = Math.max(
     0,
     ...labels.map(({ at, length }) => (at === from ? Math.min(length, 3.5) + GAP : 0)),
@@ -228,8 +228,9 @@ function placeLabels(
 }
 
 /**
- * Returns where the arrow of a lost message ends, as a fractional lane index. The arrow ends at the
- * partition that the message cannot cross, or otherwise shortly before the receiver.
+ * Returns where the arrow of a lost message ends, as a fractional lane index. If a partition
+ * stopped the message, the arrow ends at the partition. Otherwise it ends shortly before the
+ * receiver's lane.
  */
 function stopOf({ faults }: Diagram, { from, to, end, endsAt }: DiagramMessage): number {
   const toward = Math.sign(to - from);
@@ -260,8 +261,8 @@ export function layOutDiagram(
   const acrossOf = (lane: number): number => (lane + 0.5) * pitch;
   const now = span ? axis.positionOf(diagram.until) : axis.length;
   /**
-   * Returns the point at which an arrow meets a lane: the edge of the label or request bar there,
-   * or else the lane's line.
+   * Returns the point at which an arrow meets a lane. If the lane has a label or a request bar at
+   * that position, the arrow stops at its edge. Otherwise the arrow reaches the lane's line.
    */
   const edgeOf = (lane: number, along: number, toward: number): DiagramPoint => {
     const label = labels.find(

@@ -194,8 +194,8 @@ function Requests(props: Props & { readonly geometry: Geometry }) {
     if (layout.isFar?.(start, end)) return null;
     const near = acrossOf(lane) - REQUEST_BAR_HALF_WIDTH[direction];
     const far = acrossOf(lane) + REQUEST_BAR_HALF_WIDTH[direction];
-    // Connect a read that went back in time to the earlier read that saw a newer value. Skip this
-    // when time runs down, because the line would strike through the request's name.
+    // If this read returned an older value than an earlier read did, draw a line between the two
+    // reads. Skip the line when time runs down, because it would strike through the request's name.
     const earlier =
       !context.hidesResults &&
       direction === 'right' &&
@@ -242,8 +242,9 @@ export function DiagramPlot(props: Props) {
   const cuts = diagram.faults.filter(
     ({ kind, until }) => kind === 'partition' && until === null && isEndFree,
   );
-  // Render the controls (`children`) before the drawing. Removing a focused button forces a layout,
-  // which is cheap only if React has not yet changed the drawing.
+  // Render the controls (`children`) before the drawing, so that React updates them first. Removing
+  // a focused button forces a browser layout, which is cheap only while the drawing is still
+  // unchanged.
   return (
     <div
       className="diagram-plot"
@@ -269,8 +270,8 @@ export function DiagramPlot(props: Props) {
             className="diagram-label"
             data-of={of}
             style={{
-              // Position the label by its time in percent, plus an offset in em, so that it stays
-              // in place when the plot is scaled.
+              // Give the position of the label's time as a percentage, and the label's offset from
+              // there in em. The label then stays at its time when the plot is scaled.
               ...geometry.at([anchorOf(at), acrossOf(lane)]),
               [direction === 'down' ? 'marginTop' : 'marginLeft']:
                 `${(start + length / 2 - anchorOf(at)).toFixed(2)}em`,

@@ -31,8 +31,9 @@ export function diagramSentences(
     return mark.is === 'stored' ? text.stores(said) : mark.is === 'log' ? text.log(said) : said;
   };
   /**
-   * Lists the names of the replicas on one side of a partition that begins at time `at`. The side
-   * starts at `lane` and extends in the direction `step` (1 or -1), up to the next such partition.
+   * Lists the names of the replicas on one side of a partition that begins at time `at`. It starts
+   * at `lane` and walks through the neighbouring lanes in the direction `step` (1 or -1). It stops
+   * at the last replica, or at another partition that begins at the same time.
    */
   const sideOf = (lane: number, step: number, at: Micros): string => {
     const isLast = (index: number) =>
@@ -46,8 +47,8 @@ export function diagramSentences(
     return list(side.sort((a, b) => a - b).map(nameOf), context.words.and);
   };
   const partOf = (id: number) => ({ part: { kind: 'request', id } }) as const;
-  // The sort is stable, so listing causes before effects here orders the events that have the same
-  // time.
+  // List causes before their effects. The list is then sorted by time, and because the sort is
+  // stable, simultaneous events keep this order.
   return [
     ...faults.flatMap(({ kind, lane, from, until: end }): DiagramSentence[] =>
       kind === 'partition'

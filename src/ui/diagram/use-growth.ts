@@ -16,7 +16,7 @@ const MARGIN = 0.75;
 
 /**
  * Scrolls the first child of `area` to its end whenever `fit` changes. Returns a function that
- * removes from a layout the labels and messages that are far outside the viewport. If `fit` is
+ * filters a layout, dropping the labels and messages that are far outside the viewport. If `fit` is
  * null, the hook does nothing.
  */
 export function useGrowingDiagram(

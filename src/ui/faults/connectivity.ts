@@ -6,9 +6,10 @@ import { matchesHostPair } from '../wording/host-pairs.ts';
 type Network = Pick<RunSummary, 'faults' | 'groups'>;
 
 /**
- * Returns whether messages from host `from` reach host `to` and, if not, why. Blocked or held
- * messages take precedence over a cut link or a crash, because healing the link or restarting the
- * host does not clear them.
+ * Returns whether messages from host `from` reach host `to` and, if not, why.
+ *
+ * If there are several reasons, a fault that blocks or holds messages is reported rather than a cut
+ * link or a crash. Such a fault would remain even after the link is healed or the host restarts.
  */
 export function linkStateBetween(
   { faults, groups }: Network,

@@ -4,8 +4,8 @@ import { messageText } from '../wording/message-intervention-text.ts';
 import type { FaultTextContext } from '../wording/fault-text-context.ts';
 
 /**
- * Returns the notice for an intervention that targets a message that is never sent, e.g. after a
- * change of mode.
+ * Returns the notice to show when the user has applied a fault to a message, but the run never
+ * sends that message. This can happen when the run is replayed in another replication mode.
  */
 export const noSuchMessageNotice = (intervention: NonNullable<Notice['intervention']>): Notice => ({
   key: 'handNothing',

@@ -48,8 +48,8 @@ export function faultMapLayers(props: {
   readonly state: Pick<State, 'scenario' | 'summary' | 'panel'>;
   readonly replicas: readonly ReplicaFrame[];
   /**
-   * The duration of the storm (a draggable area of message loss) that the user is placing, or null
-   * if no storm is being placed.
+   * While the user is placing a storm (a draggable area of message loss), how long the storm will
+   * last. Null at other times.
    */
   readonly pendingStormDuration: number | null;
   readonly cableDelays?: CableDelays | undefined;

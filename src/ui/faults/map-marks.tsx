@@ -60,8 +60,8 @@ function StormWaves({ curve, layout }: { curve: CableCurve; layout: MapLayout })
 type Pair = readonly [from: string, to: string];
 
 /**
- * Reduces the blocked host pairs of a one-way partition to one pair per link that it crosses. Marking every blocked
- * pair would clutter the map.
+ * A one-way partition blocks many pairs of hosts, and marking them all would clutter the map. This
+ * function replaces those pairs with one pair for each cable in the cut.
  */
 function collapseOneWayCuts(
   blocked: readonly Pair[],
@@ -72,8 +72,8 @@ function collapseOneWayCuts(
     const own = cut.oneWay ? oneWayCutBlock(scenario, cut).pairs : [];
     if (own.length === 0 || !own.every((pair) => pairs.some(matchesHostPair(...pair))))
       return pairs;
-    // Find all sites on the side whose messages are blocked. A cable may end at a junction that has
-    // no host, so also follow the links that are not part of the cut.
+    // Find all sites on the side that cannot send. Start with the sites of that side's hosts. Then
+    // follow the links outside the cut, because a cable may end at a junction that has no host.
     const blockedSites = new Set(
       scenario.hosts.filter(({ id }) => cut.groups[0]!.hosts.includes(id)).map(({ site }) => site),
     );
@@ -110,8 +110,8 @@ function isBehindMarks(
 }
 
 /**
- * Reduces the blocked host pairs between two cities to a single pair, if all hosts of one city are
- * blocked from all hosts of the other.
+ * If every host of one city is blocked from every host of another city, replaces all those host
+ * pairs with a single pair.
  */
 function collapseCities(
   blocked: readonly Pair[],
@@ -202,7 +202,7 @@ export function BlockOrHoldBadge(props: {
 
 /**
  * Returns the path between two hosts: their direct cable if they have one, or else a straight line.
- * `towards` is the end of the path at which the receiver is.
+ * `towards` says which end of the path is the receiver's.
  */
 function pathBetween(
   layout: MapLayout,
@@ -253,9 +253,11 @@ export function linkFaultTexts(
 }
 
 /**
- * Describes a host's faults, except a crash or pause. `where` is 'plates' for the tags on the map,
- * and 'label' for the accessible label. The tags do not mention a block that affects only some
- * peers, because icons already show it.
+ * Describes a host's faults, other than a crash or pause.
+ *
+ * `where` is 'plates' for the text tags on the map, and 'label' for the host's accessible label. If
+ * the host is blocked from only some peers, the tags omit that fault, because icons on the map
+ * already show it.
  */
 export function hostFaultTexts(
   { text, scenario }: FaultTextContext,

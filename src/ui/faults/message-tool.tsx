@@ -44,8 +44,9 @@ interface ToolProps {
 }
 
 /**
- * Returns where to put a message's tap target: on the message or, if a client's marker covers the message, at the first
- * uncovered point further along its route.
+ * Returns where to put a message's tap target. Normally the target is on the message. If a client's
+ * marker covers the message, the target moves along the message's route to the first uncovered
+ * point.
  */
 function placeBeside(layout: MapLayout, routes: MessageRoutes, dot: MessageDotModel): Point | null {
   const { at } = dot;
@@ -209,8 +210,8 @@ function menuFor(
 }
 
 /**
- * In a side-by-side comparison, renders a note if the message that an intervention targets does not
- * exist in this run.
+ * In a side-by-side comparison, renders a note if the user has applied a fault to a message that
+ * this run never sends.
  */
 function NoSuchMessageNote({ textContext }: ToolProps) {
   const inVain = useApp(({ summary }) => summary.faults.messages?.inVain);
@@ -223,7 +224,10 @@ function NoSuchMessageNote({ textContext }: ToolProps) {
   return <p className="map-in-vain">{textContext.text.message.notHere({ messageName })}</p>;
 }
 
-/** Tells the user if a fault targets a message that is never sent. Notifies once per fault in each mode. */
+/**
+ * Tells the user if a fault targets a message that is never sent. The notice appears only once for
+ * each combination of fault and replication mode.
+ */
 function NotifyNoSuchMessage({ app }: Pick<ToolProps, 'app'>) {
   const inVain = useApp(({ summary }) => summary.faults.messages?.inVain);
   const notified = useRef(new Set<string>());

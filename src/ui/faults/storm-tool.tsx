@@ -25,8 +25,8 @@ export interface StormToolProps {
   readonly layout: MapLayout;
   readonly textContext: FaultTextContext;
   /**
-   * Called with true when the tool opens and with false when it closes, to pause simulated time in
-   * between.
+   * Called with true when the tool opens, and with false when it closes. The parent pauses
+   * simulated time while the tool is open.
    */
   readonly onHold: (held: boolean) => void;
   /** Called with the ids of the covered links when the user drops the storm. */

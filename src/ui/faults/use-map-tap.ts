@@ -9,9 +9,11 @@ import type { Point } from '../map/render/geometry.ts';
 const TAP_SLOP = 8;
 
 /**
- * Handles taps on the map element that contains `layer`. `actionAt` returns the action for a tap at
- * a point, or null to let the map handle the tap. It is called on pointer down, because a moving
- * target would be gone by pointer up.
+ * Handles taps on the map element that contains `layer`.
+ *
+ * `actionAt` returns the action for a tap at a point, or null to let the map handle the tap.
+ * `actionAt` is called as soon as the pointer goes down, because a moving target would be gone by
+ * the time the pointer is released.
  */
 export function useMapTap(
   layer: RefObject<Element | null>,

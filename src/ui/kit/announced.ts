@@ -5,8 +5,8 @@
  */
 
 /**
- * The order in which texts that change together are spoken: first the numbers, then who did what,
- * then what that means, and last a hint on how to continue.
+ * When several texts change together, they are spoken in this order: the numbers, then who did
+ * what, then an explanation, and last a hint on how to continue.
  */
 export const ANNOUNCED_ORDER = [
   'figures',

@@ -2,10 +2,11 @@
  * Lets the browser's Back button close overlays (panels, presenter view and so on), newest first,
  * and lets Forward reopen a panel.
  *
- * Each open overlay has its own browser history entry, and a stack of panels has one entry per
- * panel. The entry's state records how many overlays should be open. When the app opens or closes
- * an overlay, `syncHistory` pushes entries or goes back until the history matches. When the user
- * presses Back or Forward, `onPopState` closes or reopens overlays until they match the history.
+ * Each open overlay has its own browser history entry. A stack of panels has one entry per panel.
+ * Each entry's state records how many overlays should be open. Two functions keep the history and
+ * the overlays in step:
+ * - When the app opens or closes an overlay, `syncHistory` pushes entries or goes back.
+ * - When the user presses Back or Forward, `onPopState` closes or reopens overlays.
  */
 type OverlayKind = 'room' | 'beside' | 'writes' | 'panel' | 'term';
 
@@ -13,15 +14,15 @@ interface OverlayHistoryState {
   /** The number of entries that overlays have pushed on top of the page's own history entry. */
   readonly above?: number;
   /**
-   * Identifies the page or run that this entry belongs to. The entries of its overlays have the
-   * same value.
+   * Identifies the page or run that this entry belongs to. When an overlay opens on top of that
+   * page or run, the overlay's entry copies this value.
    */
   readonly visit?: number;
   /** The number of open overlays that stay open across navigation, such as presenter view. */
   readonly lasting?: number;
   /**
-   * The number of overlays, such as the side-by-side view, that were already open when this history entry was created.
-   * They have no history entries of their own.
+   * The number of overlays, such as the side-by-side view, that were already open when the user
+   * navigated to this page or run. Such overlays have no history entries of their own here.
    */
   readonly inherited?: number;
   /** The id of the panel that this entry opened, so that Forward can reopen it. */
@@ -52,13 +53,16 @@ const expectedOverlayCount = (): number => overlayHistoryDepth() + (historyState
 
 const open = new Map<OverlayKind, OpenOverlay>();
 /**
- * Lists one item per history entry that the open overlays need: a panel's id, or undefined for
- * other overlays.
+ * Returns one item for each history entry that the open overlays need. The item is the panel's id,
+ * or undefined if the overlay is not a panel.
  */
 const openLayers = (): OpenOverlay['panels'] => [...open.values()].flatMap(({ panels }) => panels);
 /** Reopens a panel when the user presses the browser's Forward button. Undefined until a panel has been opened. */
 let reopen: OpenOverlay['reopen'];
-/** Identifies the browser history entry that a pending `history.go` is leaving. Null if none is pending. */
+/**
+ * While a call to `history.go` is pending, the key of the history entry that the browser is
+ * leaving. Otherwise null.
+ */
 let leaving: string | null = null;
 const currentEntryKey = (): string => `${historyState().visit} ${overlayHistoryDepth()}`;
 let visit: number | undefined;
@@ -127,7 +131,8 @@ export function enterOverlay(
 }
 
 /**
- * Unregisters an overlay and removes its history entries. Call this however the overlay was closed.
+ * Unregisters an overlay and removes its history entries. Call this whenever an overlay closes, no
+ * matter what closed it.
  */
 export function leaveOverlay(place: OverlayKind): void {
   open.delete(place);

@@ -20,7 +20,10 @@ interface KeyContext {
   readonly target: Element | null;
 }
 
-/** Handles a keyboard shortcut. Returns false if it does not apply now, which leaves the key to the browser. */
+/**
+ * Handles a keyboard shortcut. Returns false if the shortcut does not apply at the moment, in which
+ * case the browser handles the key.
+ */
 type KeyHandler = (context: KeyContext) => unknown;
 
 export interface KeyCommand {
@@ -28,7 +31,10 @@ export interface KeyCommand {
   readonly descriptionKey: keyof PanelMessages['keys']['list'];
   /** The key's label in the shortcut list: literal text, or a message id for a translated name. */
   readonly keyLabel: string;
-  /** Handlers by lower-case `KeyboardEvent.key`, prefixed with `shift+` where that matters. */
+  /**
+   * The command's handlers. Each is stored under the lower-case `KeyboardEvent.key` that triggers
+   * it, with the prefix `shift+` if Shift must be held.
+   */
   readonly handlers?: Readonly<Record<string, KeyHandler>>;
   /** Set if holding the key down repeats the command. */
   readonly repeats?: true;
@@ -91,7 +97,10 @@ function nextMode({ app: { store, actions } }: KeyContext): void {
   else actions.setMode(MODES[(MODES.indexOf(currentMode(state)) + 1) % MODES.length] ?? 'cp');
 }
 
-/** The keyboard shortcuts, in display order. An entry without `handlers` is only displayed; its key is handled elsewhere. */
+/**
+ * The keyboard shortcuts, in the order in which the Keys panel lists them. An entry without
+ * `handlers` exists only for that list, and other code handles its key.
+ */
 export const KEY_COMMANDS: readonly KeyCommand[] = [
   { descriptionKey: 'enter', keyLabel: 'enter' },
   {

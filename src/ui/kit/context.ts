@@ -17,11 +17,14 @@ export interface ShellContext {
   readonly app: App;
   /** In a side-by-side comparison, this run's position from the left: 2, 3, ... Undefined for the first run. */
   readonly runIndex?: number;
-  /** The main run's `App`. Set in a side-by-side comparison, when `app` belongs to one of the other runs. */
+  /**
+   * In a side-by-side comparison, the main run's `App`. It is set only if `app` belongs to one of
+   * the other runs.
+   */
   readonly mainApp?: App;
   /**
-   * The system (a scenario modelled on a real service) that the run belongs to, with its text in
-   * the current language.
+   * The system that the run belongs to, if any. A system is a scenario modelled on a real service.
+   * This object includes the system's texts in the current language.
    */
   readonly system?:
     | {
@@ -35,13 +38,16 @@ export interface ShellContext {
     | undefined;
   /** The main catalogue of translated text. */
   readonly words: Messages;
-  /** What the stored values represent, such as seats or minutes; `words` is phrased to match. Unset for money. */
+  /**
+   * What the stored values represent, such as seats or minutes. The texts in `words` are phrased
+   * for this kind of value. Undefined if the values are money.
+   */
   readonly valueKind?: ValueKind;
   /** True while the wording for a non-money value (such as seats) is loading. No text should be shown yet. */
   readonly isTextLoading?: boolean;
   /**
-   * The language of `words`. It changes to `State.language` only after that language's catalogue
-   * has loaded.
+   * The language of `words`. When the user picks another language, `State.language` changes at
+   * once, but this field changes only after the new texts have loaded.
    */
   readonly language: Language;
   readonly screen: StoreApi<Screen>;

@@ -1,6 +1,6 @@
 /**
- * Supports detours: when a page sends the user to the map, it can show a banner on the map that
- * leads back to the page.
+ * Lets a page send the user to the map temporarily. The map then shows a banner that leads back to
+ * the page.
  */
 import type { ComponentType } from 'react';
 import { useStore } from 'zustand';

@@ -1,6 +1,8 @@
 /**
- * The types of a feature's record, which declares the pages, panels, tabs and shortcuts that the
- * feature adds to the app. Every record is part of the initial bundle, so a record holds only short
+ * The types that describe a feature. Each feature exports a `Feature` record, which declares the
+ * pages, panels, tabs and shortcuts that the feature adds to the app.
+ *
+ * Every record is part of the initial bundle and must stay small. So a record holds only short
  * labels, and loads its components, state and text with `import()`.
  */
 import type { ComponentType } from 'react';
@@ -35,7 +37,9 @@ export interface Feature {
    * something.
    */
   readonly slots?: Readonly<Partial<Record<SlotName, ComponentType>>>;
-  /** Functions and components that the rest of the app can look up with `provided(name)`. */
+  /**
+   * Functions and components that the rest of the app can look up with `findFeatureService(name)`.
+   */
   readonly provides?: Partial<FeatureServices>;
   /** Loads the handlers that open this feature's saved items from the My work page. */
   readonly loadWorkForm?: () => Promise<WorkItemOpener | WorkItemOpener[]>;
@@ -44,15 +48,15 @@ export interface Feature {
    * language.
    */
   readonly loadSearchEntries?: (language: Language) => Promise<readonly SearchEntry[]>;
-  /** Loads the entries that the library on the Learn page lists for this feature. */
+  /** Loads this feature's entries for the library on the Learn page. */
   readonly loadLearnEntries?: (language: Language) => Promise<readonly LearnEntry[]>;
   /** Called once, when the page starts. */
   readonly onStart?: (shell: Pick<ShellContext, 'app' | 'screen'>) => void;
 }
 
 /**
- * A document that loads the same script as the app but is not the app. If `isOpen` returns true,
- * `start` runs instead of the app.
+ * Describes an HTML document that loads the app's script but shows something other than the app. If
+ * `isOpen` returns true, the script calls `start` instead of starting the app.
  */
 export interface OtherDocument {
   readonly isOpen: () => boolean;
@@ -76,8 +80,8 @@ export type SlotName =
   /** The place after the caption's second line. */
   | 'captionEnd'
   /**
-   * The place below the mode switch. It is shown only in free play, and not for a system (a
-   * scenario modelled on a real service).
+   * The place below the mode switch. It is shown only in free play. It is hidden if the run belongs
+   * to a system (a scenario modelled on a real service).
    */
   | 'belowMode'
   /** A `PageSection` on the Teach page, below the Present section. */
@@ -88,8 +92,8 @@ export type SlotName =
   | 'dialog';
 
 /**
- * The components of a stage: a layout, such as a lesson's, that replaces the playground's side
- * column and bottom bar.
+ * The components of a stage. A stage is a layout that replaces the playground's side column and
+ * bottom bar, for example during a lesson.
  */
 export interface StageParts {
   readonly Column: ComponentType;
@@ -107,8 +111,9 @@ export interface FeatureServices {
   readonly loadLessonStage: ChunkLoader<StageParts>;
   readonly loadSystemStage: ChunkLoader<StageParts>;
   /**
-   * Loads the layout that is shown while a demo is being recorded. `openStoryInRecorder` opens a captioned
-   * run as a recording, and returns the reason if that is not possible.
+   * Loads the layout that is shown while a demo is being recorded, together with the function
+   * `openStoryInRecorder`. That function opens a captioned run as a recording. It returns null on
+   * success, and otherwise the reason for the failure.
    */
   readonly loadRecorderStage: ChunkLoader<
     StageParts & {
@@ -130,19 +135,19 @@ export interface FeatureServices {
   readonly printSlides: (shell: ShellContext) => void;
   /** Loads the code editor that replaces the side column while the user edits a protocol. */
   readonly loadCodeColumn: ChunkLoader<ComponentType>;
-  /** Opens a file of any kind, as dropping it on the page does. */
+  /** Opens a file of any kind, just as if the user had dropped the file on the page. */
   readonly openFile: (app: App, file: File) => Promise<void>;
   readonly enterPresenterView: (shell: ShellContext) => void;
   /** Checks the operation histories in a file, and shows the result on the Check a history page. */
   readonly checkHistoryFile: (app: App, file: File) => Promise<void>;
   /**
-   * Opens a history that is written in textbook notation. Its operations are drawn as bars, beside
-   * the consistency models that it satisfies.
+   * Opens an operation history that is written in textbook notation. The operations are drawn as
+   * bars, next to the consistency models that the history satisfies.
    */
   readonly openTypedHistory: (app: App, text: string) => void;
   /**
-   * Suggests the course's next step to a user who has started the course and comes back to the
-   * app's plain URL.
+   * Suggests the next step of the course. It is meant for a user who has started the course and
+   * later opens the app's URL without parameters.
    */
   readonly offerNextStep: (app: App) => void;
   /** Loads the guided stories that the whiteboard lists beside its puzzles. */
@@ -167,7 +172,7 @@ export interface ListedItem {
  * A run that is split into consecutive time spans (`stretches`), each of which ends with a caption.
  */
 export interface CaptionedStory extends Pick<Scenario, 'shown'> {
-  /** The run, with each fault resolved to the time and the machines that it actually hit. */
+  /** The run. Each of its faults names the exact time and the exact machines that the fault hit. */
   readonly run: Run;
   readonly title: string;
   readonly stretches: readonly {
@@ -200,7 +205,9 @@ export interface PageRecord extends PanelRecord {
   readonly title: TranslatedLabel;
   /** A line of description, shown below the title in a menu. */
   readonly hint?: TranslatedLabel;
-  /** The page that links to this page. A page without a parent is linked from the header. */
+  /**
+   * The parent page, which links to this one. If there is no parent, the header links to this page.
+   */
   readonly parent?: PanelId;
   /** Set to leave the page out of all menus, because it has its own button. */
   readonly isUnlisted?: true;
@@ -210,8 +217,8 @@ export interface PageRecord extends PanelRecord {
    */
   readonly isMenu?: true;
   /**
-   * Loads a function that returns what Share offers for this page. By default, Share offers the
-   * page's URL.
+   * Loads a function that returns the content to share when the user presses Share on this page. By
+   * default, the page's URL is shared.
    */
   readonly loadShareContent?: ChunkLoader<(app: App) => ShareablePageContent>;
 }
@@ -246,13 +253,13 @@ export interface InspectView {
   /** The view's name. It is needed only if the tab has several views. */
   readonly name?: TranslatedLabel;
   /**
-   * The panel ids that open this view when passed to `openPanel`. Selecting the view opens the
-   * first id.
+   * The panel ids that open this view when passed to `openPanel`. When the user selects the view,
+   * the first of these ids is used.
    */
   readonly panels?: readonly PanelId[];
   /**
-   * Marks the fallback view, which is shown when the requested view of the same tab is unavailable.
-   * By default, the first view is the fallback.
+   * Set on the tab's fallback view, which is shown when the requested view is unavailable. If no
+   * view sets this, the tab's first view is the fallback.
    */
   readonly standsIn?: true;
   /**
@@ -263,7 +270,7 @@ export interface InspectView {
   readonly load: ChunkLoader<ComponentType>;
 }
 
-/** A single key, which either opens and closes a panel or acts on the run. */
+/** A single-key shortcut. It either opens and closes a panel, or acts on the run. */
 export type Shortcut = {
   /** `KeyboardEvent.key`, in lower case. */
   readonly key: string;
@@ -280,7 +287,9 @@ export interface WorkItemOpener {
   readonly open: (app: App, item?: WorkItem) => OpenWorkError | null;
   /** Parses the text of a file. Returns null unless the file is of a kind listed in `kinds`. */
   readonly readFile: (text: string) => WorkContent | null;
-  /** Handles a file whose `kind` is listed in `kinds`, but which `readFile` rejected. */
+  /**
+   * Handles an invalid file: one that `readFile` rejected although its `kind` is listed in `kinds`.
+   */
   readonly openInvalidFile?: (app: App, text: string) => OpenWorkError | null;
   /**
    * Opens a file that is not saved work, such as a class list. Returns false if this opener does

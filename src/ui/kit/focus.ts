@@ -10,8 +10,9 @@
 export const TAKES_FOCUS = { 'data-takes-focus': '' } as const;
 
 /**
- * Marks a control that disappears after one press. The focus then moves to the element marked with
- * `FOCUS_RESULT` rather than to a neighbouring control, so that a second Enter does nothing.
+ * Marks a control that disappears after one press. When it disappears, the focus moves to the
+ * element marked with `FOCUS_RESULT`. Otherwise the focus would move to a neighbouring control,
+ * which a second Enter would activate by accident.
  */
 export const LEADS_TO_RESULT = { 'data-leads-to-result': '' } as const;
 /** Marks the element that gets the focus after a `LEADS_TO_RESULT` control disappears. */
@@ -28,14 +29,15 @@ export const canHoldFocus = (element: Element): element is HTMLElement | SVGElem
   isElementVisible(element);
 
 /**
- * Returns true if no control has the focus. The focus is then on the body, or parked on the
- * container of a control that has disappeared.
+ * Returns true if no control has the focus. The focus is then either on `<body>`, or on a container
+ * that holds it temporarily because the focused control has disappeared.
  */
 export const isFocusLost = (): boolean =>
   document.activeElement?.matches('body, [data-focus-waits]') ?? true;
 
 /**
- * The name of an attribute that is set on the root element while the last key press came from a
- * presentation remote (clicker). Someone using a clicker is not navigating by keyboard focus.
+ * The name of an attribute on the root element. The attribute is set if the last key press came
+ * from a presentation remote (clicker). Such key presses do not mean that the user is navigating by
+ * keyboard focus.
  */
 export const CLICKER_ATTRIBUTE = 'data-by-clicker';

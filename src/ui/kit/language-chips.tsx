@@ -47,8 +47,9 @@ export function LanguageChips({ onChoose }: { readonly onChoose?: () => void }) 
 }
 
 /**
- * A button built on a radio or checkbox input. If the user presses it before the app's script has loaded, the input
- * keeps that state, and early-presses.ts acts on it later.
+ * A button that works in the prerendered HTML, before the app's script has loaded. It is built on a
+ * radio or checkbox input, so an early press leaves the input checked. Once the script runs,
+ * `early-presses.ts` acts on the checked input.
  */
 export function PrerenderedButton(props: {
   readonly type: 'radio' | 'checkbox';

@@ -12,8 +12,8 @@ export type ChunkLoader<Part> = (language: Language, subject?: ValueSubject) => 
 const fetched = new Map<ChunkLoader<unknown>, Map<string, unknown>>();
 
 /**
- * Builds the cache key. A chunk is cached per language and subject (what the stored values
- * represent, such as rupees), because its text depends on both.
+ * Builds the cache key from the language and the subject, because a chunk's text depends on both.
+ * The subject is what the stored values represent, such as rupees.
  */
 const cacheKey = (language: Language, subject: ValueSubject): string =>
   JSON.stringify([language, subject]);

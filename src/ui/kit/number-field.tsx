@@ -23,9 +23,9 @@ export interface NumberFieldProps extends Omit<
   /** Called when the field is emptied. If this callback is omitted, an empty field is invalid. */
   readonly onEmpty?: () => void;
   /**
-   * Called when the text becomes invalid. The callback must undo every value reported since the
-   * field got the focus. If it is omitted, the field reports the value from before the typing
-   * again.
+   * Called when the text becomes invalid. The callback must undo every `onChange` since the field
+   * got the focus. If the callback is omitted, the field undoes them itself, by reporting the value
+   * that it had before the user started typing.
    */
   readonly onInvalid?: () => void;
 }
@@ -42,8 +42,8 @@ interface TypedNumber {
   /** The field's value before the typing began. */
   readonly before: number | null;
   /**
-   * The `value` prop after this text was reported. The parent component may have rounded the
-   * number.
+   * The `value` prop that the parent component passed in response to this text. It can differ from
+   * the typed number, because the parent may round.
    */
   readonly value?: number | null;
 }
@@ -83,9 +83,11 @@ function useError(problem: Problem | null, { min, max, unit, value }: NumberFiel
 }
 
 /**
- * An input for a number. It reports each valid number as the user types, and the arrow keys add or
- * subtract 1. Invalid text stays in the field with an error message, and any valid prefix that was
- * already reported is undone.
+ * An input for a number. It calls `onChange` with each valid number as the user types, and the
+ * arrow keys add or subtract 1.
+ *
+ * Invalid text stays in the field, with an error message, and the changes made while typing it are
+ * undone. For example, typing "12x" reports 1, then 12, and then restores the original value.
  *
  * This is a text input because `type="number"` silently drops commas, units and Devanagari digits.
  */
@@ -95,8 +97,9 @@ export function NumberField(props: NumberFieldProps) {
   const errorId = useId();
   const [draft, setDraft] = useState<TypedNumber | null>(null);
   if (draft && !Object.is(draft.value, value)) {
-    // If `value` changed for a reason other than typing, such as Undo, discard the typed text. But
-    // keep the text if the parent is only now undoing the valid prefix of invalid text.
+    // If `value` changed for a reason other than typing, such as Undo, discard the typed text.
+    // There is one exception: after invalid text, the parent restores the original value, possibly
+    // in a later render. The invalid text must then stay visible.
     const isTakenBack = draft.problem !== null && draft.value !== null && value === draft.before;
     const isTyped = draft.value === undefined || parseNumber(draft.text, unit) === value;
     setDraft(isTyped || isTakenBack ? { ...draft, value } : null);
@@ -129,8 +132,8 @@ export function NumberField(props: NumberFieldProps) {
         // from the text shown.
         ref={(element) => element?.setCustomValidity(error)}
         role="spinbutton"
-        // Use the full keyboard if the user may need a minus sign, which the iOS decimal keypad
-        // lacks, or letters as in "50k".
+        // Ask for the full on-screen keyboard if the user may need letters, as in "50k", or a minus
+        // sign. The decimal keypad of iOS has no minus sign.
         inputMode={unit === 'rupees' || (min ?? 0) < 0 ? 'text' : 'decimal'}
         autoComplete="off"
         spellCheck={false}

@@ -1,6 +1,6 @@
 /**
- * The amounts and transfers that the pay buttons of the on-screen phones offer, and what pressing
- * those buttons does.
+ * Defines which amounts and transfers the user can choose on the simulated phones, and what a
+ * phone's pay button does.
  */
 
 import type { Scenario } from '../../engine/internal.ts';
@@ -20,9 +20,9 @@ const AMOUNTS: Readonly<Partial<Record<StoredValueKind, readonly number[]>>> = {
   seats: [1, 2, 4, 6],
 };
 /**
- * The payment amounts offered when a balance is computed as a sum of writes. The smallest can be
- * paid from one replica's share of a split balance. The largest is more than a card terminal may
- * approve while offline.
+ * The payment amounts to offer when a balance is computed as a sum of writes. If the balance is
+ * divided among the replicas, one replica's share covers the smallest amount. The largest amount is
+ * more than a card terminal may approve while offline.
  */
 const POSTINGS = [20, 50, 100, 150, 200, 300, 400, 600];
 /** Transfer amounts. The last exceeds the built-in accounts' balances, so that the user can see a declined payment. */
@@ -47,8 +47,8 @@ const sharedAmounts = new WeakMap<Scenario, readonly number[]>();
 
 /**
  * Adds two large amounts to the list if the phones share their wallet with the background traffic.
- * Such a wallet has a large balance, and these amounts let the two phones overspend it together,
- * both early and late in a run.
+ * Such a wallet has a large balance, which the usual amounts could not overdraw. With the extra
+ * amounts, the two phones together can overdraw it, both early and late in a run.
  */
 function withLargeAmounts(usual: readonly number[], scenario: Scenario): readonly number[] {
   const { key, settings } = displayedDataOf(scenario);
@@ -70,8 +70,9 @@ export function selectableAmounts({ store }: Pick<App, 'store'>, screen: Screen)
 }
 
 /**
- * Lists the transfers that `client` can make: every combination of amount and payee. The payees are the accounts of the
- * other user-controlled clients or, if there are none, the service's other keys.
+ * Lists the transfers that `client` can make: every combination of amount and payee. The payees are
+ * the accounts of the other user-controlled clients. If there are no such clients, the payees are
+ * the service's other keys.
  */
 export function selectableTransfers(scenario: Scenario, screen: Screen, client: string) {
   const { clients, services } = scenario;

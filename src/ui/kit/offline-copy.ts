@@ -5,8 +5,8 @@ import type { OfflineProgress, OfflineCacheRequest } from '../../worker/shared/o
 import { retryWithBackoff } from './retry.ts';
 
 /**
- * A store with the progress of caching the app. It holds null until the service worker has replied,
- * and stays null where there is no service worker: over plain HTTP, and in the single-file build.
+ * A store with the progress of caching the app. It holds null until the service worker has replied.
+ * It stays null if there is no service worker, as over plain HTTP or in the single-file build.
  */
 export const offlineProgressStore = createStore<OfflineProgress | null>(() => null);
 
@@ -23,8 +23,9 @@ export function isMeteredConnection(): boolean {
 
 async function send(wish: OfflineCacheRequest): Promise<void> {
   const { active, installing, waiting } = await navigator.serviceWorker.ready;
-  // Also send the request to a newer service worker that is installing or waiting. That worker only
-  // knows the earlier request, and it will delete this build's cache.
+  // If a newer service worker is installing or waiting, send it the request too. The newer worker
+  // will delete this build's cache when it takes over. Without this message, it would cache only
+  // what was requested earlier.
   (installing ?? waiting)?.postMessage(wish, [new MessageChannel().port2]);
   const { port1, port2 } = new MessageChannel();
   active?.postMessage(wish, [port2]);
@@ -41,9 +42,11 @@ async function send(wish: OfflineCacheRequest): Promise<void> {
 let stopTrying: (() => void) | undefined;
 
 /**
- * Asks the service worker to cache the app, and retries until that succeeds. `isWhole` asks for the
- * whole app rather than only the playground. The service worker remembers such a request, so a
- * later call on a metered connection does not undo it.
+ * Asks the service worker to cache the app, and retries until that succeeds.
+ *
+ * If `isWhole` is true, the whole app is cached, and otherwise only the playground. The service
+ * worker remembers a request for the whole app. A later call with `isWhole` false, as on a metered
+ * connection, does not undo that request.
  */
 export function saveForOffline(language: Language, isWhole = !isMeteredConnection()): void {
   stopTrying?.();

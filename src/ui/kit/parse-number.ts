@@ -78,8 +78,8 @@ function normalizeSeparators(digits: string, unit: NumberUnit): string {
 function isAmbiguous(digits: string, unit: NumberUnit): boolean {
   const [, decimals] = /^[+-]?[1-9]\d*,(\d{2,3})$/.exec(digits) ?? [];
   if (decimals === undefined || unit === 'percent' || GROUPED.test(digits)) return false;
-  // For other units, such as times, decimals are common. So only all-zero decimals, which nobody
-  // types on purpose, are ambiguous.
+  // For other units, such as times, decimals are common, so the comma is read as a decimal comma.
+  // The exception is decimals that are all zeros, as in "12,00", which nobody types on purpose.
   return unit === 'rupees' || unit === 'rate' || Number(decimals) === 0;
 }
 

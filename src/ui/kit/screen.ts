@@ -33,26 +33,29 @@ export interface Screen {
   readonly mapView: MapViewTransform;
   /** The ids of the two clients whose panels are shown. An empty string selects the default client. */
   readonly shownClients: readonly [first: string, second: string];
-  /** The client whose payment the user is watching. Ignored once there is a payment with an id above `latestPaymentId`. */
+  /**
+   * The client whose payment the user has chosen to watch. `latestPaymentId` is the newest payment
+   * at the time of that choice. The choice is ignored as soon as there is a newer payment.
+   */
   readonly followedPayment?: {
     readonly client: string;
     readonly latestPaymentId: number | undefined;
   };
   readonly isPresenterView: boolean;
   /**
-   * True until the screen that the URL asks for has loaded. Parts of the page that this screen does
-   * not show should delay their own loading.
+   * True until the app has loaded the screen that the URL asks for. Components that are not part of
+   * that first screen should delay their own downloads while this is true.
    */
   readonly isFirstScreenLoading: boolean;
-  /** True while a full page has rendered its content. */
+  /** True if a page, such as Learn, is open and has rendered its content. */
   readonly isPageDrawn: boolean;
   /** Text that replaces the normal caption, such as a demo's narration or the presenter's current event, or null. */
   readonly captionOverride: string | null;
   /** True while the user draws a cut on the map. The map must not move meanwhile. */
   readonly isDrawingCut: boolean;
   /**
-   * The cables that the user has selected so far for the cut in the opening (the guided
-   * introduction). Selecting the last required cable makes the cut.
+   * In the opening (the guided introduction), the user cuts the network by selecting cables one by
+   * one. This lists the cables selected so far. Selecting the last required cable makes the cut.
    */
   readonly markedCables: readonly string[];
   readonly faultSelection: FaultSelection;
@@ -63,7 +66,7 @@ export interface Screen {
   /** Controls that the open panel puts on the map. */
   readonly mapControls?: ReactNode;
   /**
-   * True if the run has only leader elections, so that the replicas' labels show election terms
+   * True if the run has only leader elections. The replicas' labels then show election terms
    * instead of balances.
    */
   readonly isElectionOnly?: boolean;
@@ -72,7 +75,7 @@ export interface Screen {
    * times, not only during elections.
    */
   readonly showsHeartbeats?: boolean;
-  /** True if an open panel draws the replicas' logs, so that the logs below the map are hidden. */
+  /** True if an open panel draws the replicas' logs. The logs below the map are then hidden. */
   readonly hasOwnLogs?: boolean;
   /** While the user is placing a message-loss area on the map, how long the loss will last (µs). Otherwise null. */
   readonly pendingStormDuration: number | null;
@@ -97,8 +100,8 @@ export interface StoryMapSettings {
   /** The story's word for the leader, or null if the story never mentions a leader. */
   readonly leaderName: string | null;
   /**
-   * The normal, fault-free delays that the story discusses, by cable id. The map shows them as tags
-   * on the cables.
+   * The cable delays that the story discusses, by cable id. These are the cables' normal delays,
+   * not faults. The map shows them as tags on the cables.
    */
   readonly cableDelays?: CableDelays | undefined;
   /**
@@ -107,7 +110,7 @@ export interface StoryMapSettings {
    */
   readonly boards?: readonly string[] | undefined;
   readonly isCompact?: boolean;
-  /** True if the user controls the run, so that the map keeps its Faults button. */
+  /** True if the user controls the run. The map then keeps its Faults button. */
   readonly offersFaults?: boolean;
   readonly fitAtlas?: (atlas: MapAtlas, scenario: Scenario) => MapAtlas;
 }

@@ -22,8 +22,8 @@ export type SearchKind =
   | 'page';
 
 /**
- * An item that the search can find. All languages must have the same entries with the same parts,
- * because a match in one language is displayed in another.
+ * An item that the search can find. Every language must have the same entries with the same parts,
+ * because the search may find a match in one language and display it in another.
  */
 export interface SearchEntry extends SearchPart {
   readonly kind: SearchKind;
@@ -66,8 +66,8 @@ export interface LearnEntry extends Pick<SearchEntry, 'id' | 'title' | 'open'> {
 }
 
 /**
- * The minimum length of a summary, in characters. It is long enough that a bare “No.” is followed
- * by its reason.
+ * The minimum length of a summary, in characters. Without a minimum, an answer that starts with
+ * "No." would be cut off before it gives the reason.
  */
 const SHORTEST_SUMMARY = 60;
 

@@ -20,8 +20,8 @@ export function Tabs(props: {
 }) {
   const { names, selectedIndex, onSelect, takesFocus = true } = props;
   const selectedTab = useRef<HTMLButtonElement>(null);
-  // Focus the selected tab. This also restores the focus when a link inside one tab selects another
-  // tab and is itself unmounted.
+  // Focus the selected tab. This also covers a link in one tab's content that selects another tab.
+  // The link is then unmounted, and the focus would otherwise be lost.
   useEffect(() => {
     const tab = selectedTab.current;
     if (selectedIndex >= 0 && (takesFocus || tab?.parentElement!.contains(document.activeElement)))

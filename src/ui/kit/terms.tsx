@@ -40,7 +40,10 @@ function wrapTerms(node: ReactNode, isProse: boolean): ReactNode {
   return cloneElement(node, undefined, ...inside);
 }
 
-/** Finds glossary terms in a custom scenario's own names, such as host ids, so that they are not made into links. */
+/**
+ * Returns the glossary terms that occur in a custom scenario's own names, such as its host ids.
+ * These terms are not turned into links.
+ */
 function termsNamedIn(scenario: State['run']['scenario']): readonly GlossaryTerm[] {
   if (typeof scenario === 'string') return [];
   const { name, services, sites, hosts, clients, fibres, cuts } = scenario;
@@ -61,7 +64,8 @@ function Text({ text }: { readonly text: string }) {
       <TermLink key={term} term={term} text={text.slice(startIndex, endIndex)} />,
     ]);
     const all = [...parts, text.slice(links.at(-1)!.endIndex)].filter((part) => part !== '');
-    // One wrapper makes the pieces a single flex item. It is a custom element, so no CSS rule matches it.
+    // Wrap the pieces in one element, so that a flex parent treats them as a single item. The
+    // wrapper is a custom element, so that no CSS rule matches it.
     return all.length === 1 ? all : createElement('linked-text', null, all);
   }, [text, scenario, isFigure]);
 }
@@ -102,8 +106,9 @@ function relinkSoon(): void {
 }
 
 /**
- * Links only the first visible use of each glossary term in a page, dialog or details element. Edits the DOM directly,
- * to avoid re-renders and screen reader announcements.
+ * Links the first visible use of each glossary term, and unlinks the later uses. Each page, dialog
+ * and `<details>` element is treated separately. The function edits the DOM directly, to avoid
+ * re-renders and screen reader announcements.
  */
 function relink(): void {
   isDue = false;

@@ -1,7 +1,8 @@
 /**
  * Saves a page's expanded sections, scroll position and focus in the browser's history entry, and
- * restores them when the user comes back. A control is identified by its text and its index among
- * the controls with the same text.
+ * restores them when the user comes back.
+ *
+ * A control is saved as its text plus an index, such as the third button with the text "Open".
  */
 import { useEffect } from 'react';
 import type { RefObject } from 'react';
@@ -32,8 +33,8 @@ function viewOf(main: HTMLElement, pressed: HTMLElement): PageViewState {
 }
 
 /**
- * Restores a saved view. Returns false, and does nothing, if the control that was pressed has not
- * been rendered yet.
+ * Restores a saved view, and focuses the control that the user pressed last. Returns false, and
+ * does nothing, if that control has not been rendered yet.
  */
 function restoreView(main: HTMLElement, { scrollTop, expanded, pressed }: PageViewState): boolean {
   const find = ([label, index]: ControlKey) => controlsWithLabel(main, label)[index];

@@ -2,8 +2,9 @@ import { useEffect } from 'react';
 import { useShell } from './context.ts';
 
 /**
- * Sets the title of the content on screen, and whether that content is part of the course, while
- * the component is mounted.
+ * Records in the screen's state what is being shown, for as long as the component is mounted.
+ * `subject` is the content's title, and `isOnCourse` says whether the content is part of the
+ * course.
  */
 export function useScreenSubject(subject: string | null, isOnCourse = false): void {
   const { screen } = useShell();

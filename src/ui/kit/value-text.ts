@@ -2,8 +2,8 @@ import type { DisplayValue } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
 
 /**
- * Formats a key's value. Uses its list or text (`shown`) if that is non-empty, and otherwise its
- * number (`valueSeen`).
+ * Formats the value that is stored under a key. If `shown` holds a non-empty list or text, it is
+ * used. Otherwise the number `valueSeen` is formatted.
  */
 export function displayValueText(
   { outcome }: Messages,

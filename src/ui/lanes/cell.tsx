@@ -9,7 +9,10 @@ import './cell.css';
  */
 export type DrawnResultKind = TimelineMark | 'atRisk';
 
-/** The smallest share of a cell's requests that leaves enough height to draw a cross. */
+/**
+ * A kind of result gets its cross symbol only if it has at least this share of the cell's requests.
+ * With a smaller share, its part of the cell is not tall enough.
+ */
 const MIN_SHARE_FOR_SYMBOL = 0.45;
 
 /**
@@ -19,8 +22,9 @@ const MIN_SHARE_FOR_SYMBOL = 0.45;
 const MANY_REQUESTS = 30;
 
 /**
- * Draws the results of the requests in one time interval as a stacked bar, with each kind of result
- * sized by its count. Both live runs and recorded histories use this component.
+ * Draws the results of the requests in one time interval as a stacked bar. The bar has one part for
+ * each kind of result, sized by its count. Both live runs and recorded histories use this
+ * component.
  */
 export function LaneCell(props: {
   readonly parts: readonly (readonly [mark: DrawnResultKind, count: number])[];

@@ -1,7 +1,7 @@
 /**
- * Draws a history of requests as lanes, which are horizontal strips that show the results of reads
- * or writes over time. The history is either a bundled recording of a real database, or a file of
- * the user's.
+ * Draws a history of requests as lanes. A lane is a horizontal strip that shows the results of
+ * reads or writes over time. The history is either a bundled recording of a real database, or a
+ * file that the user has opened.
  */
 import { LANE_CELL_COUNT, ANOMALY_MARKS } from '../../engine/internal.ts';
 import type { FaultSpan, Lane, LanePair, LaneState, LaneChart } from '../../engine/internal.ts';
@@ -150,8 +150,8 @@ export function LaneLegend(
 }
 
 /**
- * Draws all lanes of one history: a named pair of read and write lanes for each group of clients.
- * `sides` is given for a recording of a partition, and holds the display name of each side.
+ * Draws all lanes of one history. Each group of clients gets a name, a read lane and a write lane.
+ * If the history is a recording of a partition, `sides` holds the display name of each side.
  */
 export function HistoryLanes(
   props: TextProps & {

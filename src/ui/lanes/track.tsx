@@ -20,8 +20,9 @@ export interface LaneTrackCell {
 }
 
 /**
- * Returns how many requests to draw as `mark`. Other consistency violations are drawn like stale
- * reads, because one more pattern would make the strip hard to read.
+ * Returns how many requests to draw with the pattern for `mark`. Requests of the kind `violation`
+ * are added to `wrong` (stale reads), because a separate pattern for them would make the strip hard
+ * to read.
  */
 const drawnCount = (marks: Marks, mark: DrawnResultKind): number =>
   (marks[mark] ?? 0) + (mark === 'wrong' ? (marks.violation ?? 0) : 0);

@@ -1,6 +1,7 @@
 /**
- * Draws one log entry in a log grid. The shape shows the entry's status, and the colour shows the
- * side of the partition or the Raft term in which it was written.
+ * Draws one log entry in a log grid. The shape shows the entry's status. The colour shows either
+ * the Raft term in which the entry was written, or the side of the partition on which it was
+ * written.
  */
 import type { ReactNode } from 'react';
 import type { LogCellState } from '../../engine/internal.ts';
@@ -26,7 +27,10 @@ export interface LogCellAppearance {
   readonly isLate?: boolean | undefined;
   /** A short label for the clients that sent the write. */
   readonly badge?: string | undefined;
-  /** The term of the entry that was at this index before. It is shown struck out. */
+  /**
+   * If this entry overwrote another one at the same index, the Raft term of the overwritten entry.
+   * That term is shown struck out.
+   */
   readonly replaces?: number | undefined;
 }
 
@@ -71,8 +75,8 @@ const STROKES: Partial<Record<LogCellShape, string>> = {
 };
 
 export function LogEntryCell({ shape, colour, text, badge, replaces, isLate }: LogCellAppearance) {
-  // A cross would hide the cell's text, so a cell with text gets no cross, and CSS strikes the text
-  // out.
+  // A cross would hide the cell's text. So a cell with text gets no cross, and the stylesheet
+  // strikes the text out instead.
   const strokes = !(text && STROKES[shape] === CROSS) && STROKES[shape];
   return (
     <i className="log-cell" data-shape={shape} data-colour={colour} aria-hidden="true">

@@ -14,8 +14,8 @@ export interface LogGridCell extends LogCellAppearance {
   /** The cell's description for screen readers. */
   readonly name: string;
   /**
-   * The number of columns that the cell spans. The row's own cells in the other spanned columns are
-   * not drawn.
+   * The number of columns that the cell spans. Any other cells of this row in those columns are not
+   * drawn.
    */
   readonly span?: number;
   readonly request?: OperationId | undefined;

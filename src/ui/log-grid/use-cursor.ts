@@ -2,8 +2,9 @@ import { useState } from 'react';
 import type { KeyboardEvent } from 'react';
 
 /**
- * Manages keyboard navigation in a grid, and returns the cursor's column `x` and row `y`. The
- * cursor is stored by column id, so it stays on the same write when the columns shift.
+ * Manages keyboard navigation in a grid, and returns the cursor's column `x` and row `y`. The hook
+ * remembers the column by its id rather than its index, so the cursor stays on the same write when
+ * the columns shift.
  */
 export function useGridCursor(
   ids: readonly string[],

@@ -19,9 +19,9 @@ export interface BlockLanes {
 
 const LANES_MAX = 3;
 /**
- * Returns how far the longest chain may be ahead of a discarded fork of `length` blocks before the
- * fork is hidden. The limit grows with the fork's length, because after a long partition the
- * winning fork is already far ahead.
+ * A discarded fork is hidden once the longest chain is too far ahead of it. Returns the largest
+ * allowed lead over a fork of `length` blocks. A longer fork allows a larger lead, because after a
+ * long partition the winning fork is already far ahead.
  */
 const maxLeadOver = (length: number): number => Math.max(20, 2 * length);
 
@@ -59,8 +59,8 @@ function followedLanes(tree: BlockTree, { groups, faults }: Network): ChainLane[
 }
 
 /**
- * Returns a row for the longest fork that no replica follows any more, or no row. Only forks that
- * are recent or that contain a write from one of the user's clients are considered.
+ * Returns a list with at most one row, for the longest fork that no replica follows any more. A
+ * fork qualifies only if it is recent, or if it contains a write from one of the user's clients.
  */
 function discardedLane(tree: BlockTree, followed: readonly ChainLane[]): ChainLane[] {
   const live = new Set(followed.flatMap(({ blocks }) => blocks));

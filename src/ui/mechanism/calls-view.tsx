@@ -33,8 +33,8 @@ export function ServiceCallsView({ labels }: { readonly labels: MechanismTextCon
   const trail = useTracedPayment();
   const inFlight = useApp(({ summary }) => summary.flows?.inFlight ?? null);
   const snapshot = useDiagram({ about: trail ? [trail.operation.id] : [] });
-  // The diagram shows only the first answer. If that outcome was unknown, the client asks again, so
-  // also show what it has learned since.
+  // The diagram shows only the first answer that the client got. If that answer was "outcome
+  // unknown", the client asks again. So also show what the client has learned since then.
   const learned =
     flowText && trail?.operation.outcome === 'unknown' && paymentStatusText(flowText, trail);
   return (

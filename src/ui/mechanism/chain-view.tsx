@@ -16,15 +16,15 @@ interface Props {
 }
 
 /**
- * The range for the number of blocks per row. Blocks shrink until a row has `most` of them, and a
- * longer fork then wraps onto the next row.
+ * The minimum and maximum number of blocks per row. As a fork grows, its blocks shrink until the
+ * row holds `most` of them. Further blocks wrap onto the next row.
  */
 const PER_ROW = { least: 8, most: 18 };
 const MAX_DRAWN = 3 * PER_ROW.most;
 
 /**
- * Names a fork after the cities of its hosts. A live fork with a single host is named after the
- * host, if that host's city has other hosts too.
+ * Names a fork after the cities of the hosts that follow it. There is one exception: if a live fork
+ * has a single host whose city has other hosts too, the fork is named after that host.
  */
 function nameOf(
   { words, scenario }: MechanismTextContext,

@@ -1,6 +1,7 @@
 /**
- * A close-up of the road behind a moving client, such as a delivery rider. It marks the position
- * that the watching client last read, to show how stale that read is.
+ * A close-up of the road behind a moving client, such as a delivery rider. A second client watches
+ * by reading the rider's position. The close-up marks the position that was last read, to show how
+ * stale that read is.
  */
 import type { CSSProperties } from 'react';
 import type { TrackSettings } from '../../engine/internal.ts';

@@ -14,7 +14,8 @@ export function DiagramView(props: {
   readonly snapshot: DiagramSnapshot;
   readonly showsTimes?: boolean;
   /**
-   * The summary line below the diagram. A summary in the loaded system's own text takes precedence.
+   * The summary line below the diagram. It is ignored if the loaded system (a model of a real
+   * service) has its own summary text.
    */
   readonly children?: ReactNode;
 }) {

@@ -16,11 +16,11 @@ export interface MechanismTextContext {
   readonly text: MechanismMessages;
   readonly scenario: Scenario;
   /**
-   * Returns the loaded system's own text for a label, with measured values filled in, or undefined
-   * if it has none. A system is a model of a real service.
+   * Looks up the label `name` in the texts of the loaded system (a model of a real service), and
+   * fills in any measured values. Returns undefined if the system has no such text.
    */
   readonly custom: (name: string) => string | undefined;
-  /** The loaded system's singular and plural nouns for a write of the displayed key. */
+  /** What the loaded system calls a write to the displayed key, as a singular and a plural noun. */
   readonly noun: readonly string[] | undefined;
 }
 
@@ -87,8 +87,8 @@ export function seenValueText(
 }
 
 /**
- * Returns the name of each result of a single request. The names are those used for counts, except
- * that a confirmed write has a longer name.
+ * Returns the display name for each result that a single request can have. These are the same names
+ * that label counts of requests, except that a confirmed write gets a longer name.
  */
 const resultNames = ({ words, text }: MechanismTextContext) => ({
   ...words.outcomes.result,

@@ -60,8 +60,8 @@ export function LaneStrip(props: {
 }
 
 /**
- * Renders the legend of the strips. Each pattern is labelled with those of its results that occur
- * in `lanes`.
+ * Renders the legend of the strips. One pattern can stand for several results, so each pattern's
+ * label lists only the results that occur in `lanes`.
  */
 export function LaneStripLegend(props: {
   readonly labels: MechanismTextContext;

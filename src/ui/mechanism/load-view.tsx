@@ -115,8 +115,8 @@ function Levels({ labels: { text, words }, snapshot: { levels } }: Props) {
 }
 
 /**
- * The minimum number of stale reads that a full-height bar represents, so that a single stale read
- * does not fill its column.
+ * A full-height bar represents at least this many stale reads. Without the minimum, a single stale
+ * read could fill its column.
  */
 const MIN_STALE_SCALE = 10;
 

@@ -54,8 +54,8 @@ const compareMessages = (nouns: ValueNounsEn) => ({
   ownInterventions: 'as it went',
   otherInterventions: 'other interventions',
   /**
-   * The notice for a client that cannot send because it is waiting for a reply. `waitingSystems`
-   * lists the runs in which it is waiting.
+   * The notice shown when a client cannot send a new request, because its previous request has no
+   * reply yet. `waitingSystems` lists the compared runs in which the client is still waiting.
    */
   busy: (p: { clientName: string; waitingSystems: readonly string[] }) =>
     `One ${nouns === MONEY_NOUNS ? 'payment' : 'request'} at a time: ${p.clientName} still waits in system ${list(p.waitingSystems, 'and')}.`,
@@ -63,8 +63,8 @@ const compareMessages = (nouns: ValueNounsEn) => ({
   rows,
   tabs: { label: 'Map or writes', map: 'Map', writes: 'Writes' },
   /**
-   * One sentence of the headline. `clause` is a text from `payments` or `requests` in this
-   * catalogue.
+   * Builds one sentence of the comparison's headline. `clause` says what happened, and is one of
+   * the texts under `payments` or `requests` below.
    */
   under: (p: { names: string; clause: string; isPhrase: boolean }) =>
     p.isPhrase ? `${p.names}: ${p.clause}.` : `Under ${p.names}, ${p.clause}.`,

@@ -12,7 +12,9 @@ export interface HostPairNames {
 }
 
 /**
- * Whether messages from one host reach another. `hears` means that they do, `both` that they are
- * blocked and held, and `still` that one of the hosts has crashed or is paused.
+ * Whether messages from one host reach another. Three values need explaining:
+ * - `hears`: the messages arrive.
+ * - `both`: one fault blocks the messages, and another holds them.
+ * - `still`: one of the two hosts has crashed or is paused.
  */
 export type LinkState = 'hears' | 'blocked' | 'held' | 'both' | 'cut' | 'still';

@@ -11,8 +11,8 @@ interface Point {
 }
 
 /**
- * The SVG path of each marker shape, relative to the marker's centre. A dot is drawn as a round
- * line cap, so it stays round in a stretched chart.
+ * The SVG path of each marker shape, relative to the marker's centre. The dot is an empty path with
+ * a round line cap. Unlike a circle, a line cap stays round when the chart is stretched.
  */
 const MARKERS = {
   dot: 'Z',

@@ -1,6 +1,9 @@
 /**
- * SVG outlines of the few Devanagari words shown before the font loads, inlined in the HTML to keep them out of the
- * bundle. From Noto Sans Devanagari (OFL-1.1, see NOTICE.txt), shaped with HarfBuzz: 500 units per em, baseline at 0.
+ * SVG outlines of the few Devanagari words that appear before the Devanagari font has loaded. The
+ * outlines are inlined in the HTML, which keeps them out of the script bundle.
+ *
+ * They come from Noto Sans Devanagari (OFL-1.1, see NOTICE.txt), shaped with HarfBuzz. There are
+ * 500 units per em, and the baseline is at y = 0.
  */
 import { OUTLINED_WORDS } from './drawn.tsx';
 
@@ -13,8 +16,9 @@ const OUTLINES: Readonly<Record<keyof typeof OUTLINED_WORDS, string>> = {
 };
 
 /**
- * Returns an `<svg>` that defines the outlines of the Devanagari words. It has zero size instead of being hidden,
- * because hiding it would break the references to those outlines.
+ * Returns the markup of an `<svg>` element that defines the outlines of the Devanagari words. The
+ * element has zero size rather than being hidden, because hiding it would break the references to
+ * the outlines.
  */
 export const outlines = (): string =>
   `<svg class="outlines" width="0" height="0" aria-hidden="true">${Object.entries(OUTLINED_WORDS)

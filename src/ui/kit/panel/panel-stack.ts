@@ -16,8 +16,9 @@ export interface PanelStack {
 export const EMPTY_PANEL_STACK: PanelStack = { previous: [], justClosed: null };
 
 /**
- * Updates the stack of previously open panels when the user leaves `open` for `next`. If `next` is on the stack, pops
- * back to it; otherwise pushes `open`.
+ * Returns the new stack after the user moves from the panel `open` to the panel `next`. If `next`
+ * is already on the stack, the user has gone back, so the stack is popped down to `next`. Otherwise
+ * `open` is pushed.
  */
 export function nextPanelStack(
   stack: PanelStack,

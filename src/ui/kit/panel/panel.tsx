@@ -18,8 +18,8 @@ export interface PanelProps {
 }
 
 /**
- * A context for the component in which a `Panel` renders its title and content. By default that is
- * `Sheet`.
+ * Provides the frame component that `Panel` uses to render its title and content. Without a
+ * provider, the frame is `Sheet`.
  */
 export const PanelFrameContext = createContext<ComponentType<PanelProps> | null>(null);
 
@@ -37,8 +37,11 @@ function Sheet(props: PanelProps) {
   const [modeless] = useState(() => isModeless(panel));
   const { runIndex, screen } = useShell();
   const headless = useApp((state) => state.embedded) || screen.getState().isPresenterView;
-  // A panel normally blocks the page by making the main area inert. Use a native modal dialog instead if the page has
-  // no header, or in a side-by-side comparison, where the panel is inside that area.
+  // A panel normally blocks the page by making the page's main area inert. Use a native modal
+  // dialog instead in two cases:
+  // - The page has no header.
+  // - The panel belongs to a run in a side-by-side comparison, so it is inside the main area
+  //   itself.
   const [modal] = useState(() => !modeless && (headless || runIndex !== undefined));
   const covers = !modeless && !modal;
   const { previous, justClosed } = use(PanelStackContext);
@@ -47,7 +50,7 @@ function Sheet(props: PanelProps) {
     if (dialog.current?.open) return;
     if (modal) dialog.current?.showModal();
     else dialog.current?.show();
-    // After Back, focus the row that opened the panel the user just left.
+    // If the user has just come back from another panel, focus the row that opened that panel.
     const rows = justClosed && `[data-panel=${justClosed}], [data-panel=${panelContainingTab(justClosed)}]`;
     if (rows) dialog.current?.querySelector<HTMLElement>(rows)?.focus();
   }, [modal, justClosed]);

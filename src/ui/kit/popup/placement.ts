@@ -9,8 +9,9 @@ import type {
 import type { RefObject } from 'react';
 
 /**
- * What a popup is attached to: an element, or a rectangle in a drawing. A rectangle is relative to
- * the popup's offset parent, and the popup is then kept inside that parent.
+ * What a popup is attached to: an element, or a rectangle in a drawing. A rectangle's coordinates
+ * are relative to the popup's offset parent. A popup that is attached to a rectangle stays inside
+ * its offset parent.
  */
 export type PopupAnchor = RefObject<Element | null> | Rect;
 
@@ -25,8 +26,8 @@ export interface PlacementOptions {
   /** Pixels between the popup and the edge of the visible area. */
   readonly margin?: number;
   /**
-   * If true and no side has enough room, the popup's CSS variable `--available-height` lets it
-   * shrink instead of covering its anchor.
+   * If true, the popup shrinks instead of covering its anchor when no side has enough room. The
+   * height that is left is passed to the popup in the CSS variable `--available-height`.
    */
   readonly shrinksToFit?: boolean;
 }

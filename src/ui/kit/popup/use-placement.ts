@@ -20,8 +20,9 @@ function followOnceLoaded(
 ): () => void {
   let isOpen = true;
   let stop: (() => void) | undefined;
-  // Make the popup transparent while the code loads. A hidden popup could not take the focus. If
-  // the download fails, the popup is shown without being positioned.
+  // Make the popup transparent while the positioning code loads. Do not hide it, because a hidden
+  // popup cannot take the focus. If the download fails, the popup is shown without being
+  // positioned.
   element.style.opacity = '0';
   const show = (): void => {
     element.style.opacity = '';

@@ -5,14 +5,17 @@ interface PopupOptions {
   /** Whether the popup is open. Only needed for a popup that stays mounted while it is closed. */
   readonly isOpen?: boolean;
   /**
-   * Returns the control that opens the popup. A press on this control does not count as an outside
-   * press, and the focus returns to it on closing. By default, the focus returns to where it was
-   * before.
+   * Returns the control that opens the popup. A press on this control does not count as a press
+   * outside the popup. When the popup closes, this control gets the focus. If `trigger` is omitted,
+   * the focus returns to the element that had it before the popup opened.
    */
   readonly trigger?: () => Element | null | undefined;
   /** The element that gets the focus when the popup opens. By default, the focus does not move. */
   readonly initialFocus?: 'popup' | 'first-button';
-  /** A selector for the elements outside that may take the focus without closing the popup. */
+  /**
+   * A CSS selector for elements outside the popup that may take the focus without closing the
+   * popup.
+   */
   readonly allowsFocusOn?: string;
   readonly onClose: () => void;
 }
@@ -29,8 +32,8 @@ function focus(element: Element | null | undefined): void {
  * Closes a popup when the user presses outside it, moves the focus out of it, or presses Escape.
  * Escape closes only the innermost popup, and restores the focus.
  *
- * Returns a function for the popup's own buttons, which also closes the popup and restores the
- * focus.
+ * Returns a function that closes the popup and restores the focus. The popup's own buttons should
+ * call this function.
  */
 export function usePopup(
   popup: RefObject<HTMLElement | null>,

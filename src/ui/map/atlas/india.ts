@@ -1,7 +1,10 @@
 /**
- * Map of India: the outline as officially depicted, neighbouring land without borders, and the
- * layout of the built-in cities. Lazy-loaded with a scenario in India. Links are modelled routes, not real cables.
- * Geometry (see public/NOTICE.txt) is simplified to about 3 km; islands are kept whole.
+ * The map of India: the country's outline as officially depicted, the neighbouring land without
+ * borders, and the layout of the built-in cities. This module is loaded only when a scenario needs
+ * this map.
+ *
+ * The links are modelled routes, not real cables. The geometry (see public/NOTICE.txt) is
+ * simplified to a resolution of about 3 km, but islands are kept whole.
  */
 import country from './india-outline.json' with { type: 'json' };
 import land from './asia-land.json' with { type: 'json' };
@@ -34,7 +37,10 @@ export const INDIA_OUTLINE: readonly LandOutline[] = country.outline.map((steps,
   points: decodePolyline(steps),
 }));
 
-/** A value for each shape of the map: on a wide screen, on a phone, and in a low strip. */
+/**
+ * One value for each shape that the map can have: on a wide screen, on a phone, and as a strip of
+ * little height (`low`).
+ */
 type ByMapShape<T> = Readonly<Record<'wide' | 'phone' | 'low', T>>;
 
 /** Where a city's value label (`sign`), hosts and client pin are placed on the map. */
@@ -80,7 +86,10 @@ export const CITY_LAYOUTS: Readonly<Record<string, CityLayout>> = {
 
 /** Map layout for scenarios with three cities and a bank beside each. It leaves room for six replicas' labels. */
 export interface BankLayout {
-  /** Offset of each bank from its city, in drawing units; far enough that the user can cut the link between them. */
+  /**
+   * The offset of each bank from its city, in drawing units. A bank is drawn far enough away that
+   * the user can cut its link to the city.
+   */
   readonly offsetsFromCity: Readonly<
     Record<string, ByMapShape<{ readonly dx: number; readonly dy: number }>>
   >;

@@ -8,7 +8,10 @@ const { lakes, rings } = coast;
 
 export type LonLat = readonly [lon: number, lat: number];
 
-/** The map position of a replica's value label: the side of its node, and an offset in drawing units. */
+/**
+ * Where a replica's value label goes on the map: on which side of the replica's node, and with what
+ * extra offset in drawing units.
+ */
 export interface SignPlacement {
   readonly side: 'west' | 'east' | 'north' | 'south';
   readonly dx: number;
@@ -33,8 +36,8 @@ export interface MapAtlas {
   /** Points that must fit in the viewport in addition to the network. */
   readonly pointsInView?: readonly LonLat[];
   /**
-   * The points of a country's outline. The map fits them into the viewport too, unless the network
-   * would then be too small to use.
+   * The points of a country's outline. The map is scaled to show the whole outline, unless the
+   * network would then be too small to use.
    */
   readonly outline?: readonly LonLat[];
   /** Mercator (the default) preserves angles, for cities; conic preserves areas, for countries. */
@@ -47,8 +50,9 @@ export interface MapAtlas {
     readonly a: string;
     readonly b: string;
     /**
-     * The cable's curvature per screen type, as sideways offset divided by length. Negative values
-     * bend to the other side. The value for presenter view defaults to `phone`.
+     * How much the cable bends on each type of screen: its sideways offset divided by its length.
+     * Negative values bend to the other side. If no value is given for presenter view, the `phone`
+     * value is used.
      */
     readonly curvature: {
       readonly wide: number;
@@ -56,7 +60,10 @@ export interface MapAtlas {
       readonly presenter?: number;
     };
   }[];
-  /** For each host that has no network links of its own, the map node whose links carry its traffic. */
+  /**
+   * Some hosts have no network links of their own, and use the links of another map node. This maps
+   * each such host to that node.
+   */
   readonly attachedNodeByHost?: Readonly<Record<string, string>>;
   /** Where each host's value label goes on the map. `presenter` is for presenter view, where labels are larger. */
   readonly signs: Readonly<
@@ -176,8 +183,8 @@ export const MUMBAI_ATLAS: MapAtlas = {
     },
   },
   clients: CLIENTS,
-  // Four labels do not fit in one column on a low strip, so Nariman Point's label swaps sides with
-  // Asha's pin.
+  // When the map is only a short strip, four labels do not fit in one column. So the label of the
+  // replica at Nariman Point swaps sides with the pin of the client Asha.
   strip: {
     signs: {
       'nariman-point': onStrip({ side: 'east', dx: 1.2, dy: 1.1 }),

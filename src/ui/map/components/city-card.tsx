@@ -1,6 +1,6 @@
 /**
- * A popup that lists the replicas that share one city's label on the map. It is a read-only preview
- * until the user selects the label.
+ * When a city has several replicas, they share one label on the map. This popup lists those
+ * replicas. It is a read-only preview until the user selects the label.
  */
 import { useRef, useState } from 'react';
 import type { SignModel } from '../render/map-model.ts';
@@ -44,7 +44,10 @@ interface CardProps {
   readonly replicas: readonly SignModel[];
 }
 
-/** A read-only popup that lists a city's replicas on focus. Screen readers skip it, because it repeats the map label. */
+/**
+ * A read-only popup that lists a city's replicas while the city's label has the focus. It is hidden
+ * from screen readers, because it repeats the label.
+ */
 export function CityPreview({ box, replicas }: CardProps) {
   const card = useCardAt(box);
   return (

@@ -8,7 +8,10 @@ import { placeName, shortPlaceName } from '../../text/names.ts';
 
 type Cities = Readonly<Record<string, readonly string[]>>;
 
-/** Replaces each city's per-host labels with one merged label, at the position of its first host. */
+/**
+ * Replaces the labels of each city's hosts with one merged label, which goes where the label of the
+ * city's first host would be.
+ */
 export function mergeCitySigns(
   words: Messages,
   signs: readonly SignModel[],
@@ -32,8 +35,8 @@ export function mergeCitySigns(
 }
 
 /**
- * Returns the text of a label shared by replicas: their common value, or "differ". `widestValue` sets the
- * label's width.
+ * Returns the text of a label that several replicas share: their common value, or "differ". The
+ * result may include `widestValue`, a text that the label must be wide enough for.
  */
 function valueOf(
   { map }: Messages,
@@ -45,8 +48,9 @@ function valueOf(
   );
   const [first = replicas[0]!, ...others] = holding;
   const widest = first.widestValue === undefined ? {} : { widestValue: first.widestValue };
-  // Treat two numbers as equal if their replicas are on the same side of a partition and equally
-  // stale or fresh. Such values differ only briefly, while a write is being replicated.
+  // Treat two different numbers as equal if their replicas are on the same side of a partition, and
+  // are both stale or both fresh. Such numbers differ only briefly, while a write is being
+  // replicated.
   const isNumber = (replica: SignModel): boolean =>
     replica.widestValue === undefined && /\d/.test(replica.value);
   const isAlike = (replica: SignModel): boolean =>

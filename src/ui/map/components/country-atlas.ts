@@ -42,8 +42,8 @@ const OUTLINE = polygonHull(
 type Cities = Record<string, string[]>;
 
 /**
- * Groups hosts by city. A host's city is normally its site. If that site's `region` names a site with no hosts, the
- * region is used as the city instead.
+ * Groups hosts by city. Normally a host's site is its city. But a site's `region` may name another
+ * site that has no hosts of its own. That other site is then the city.
  */
 function citiesOf({ sites, hosts }: Scenario): Cities {
   const cities: Cities = {};
@@ -60,8 +60,8 @@ function citiesOf({ sites, hosts }: Scenario): Cities {
 type Shape = 'wide' | 'phone';
 
 export function buildCountryAtlas(scenario: Scenario): AtlasWithSignMerging {
-  // Fan out a city's only rack just like several racks. At its true position the rack would hide
-  // the city.
+  // If a city has only one rack, still draw the rack beside the city, as is done for several racks.
+  // At its true position the rack would hide the city.
   const isRack = (city: string): boolean =>
     scenario.fibres.some(({ id, b }) => id === `${city}-1-link` && b === city);
   const shared = Object.entries(citiesOf(scenario)).filter(
@@ -82,8 +82,9 @@ export function buildCountryAtlas(scenario: Scenario): AtlasWithSignMerging {
     ...scenario.hosts.map(({ id }) => id).filter((id) => racks[id] === undefined),
   ];
   /**
-   * Returns the id of the map node that a site's links are drawn to. This is normally the site's first host. It is the
-   * site itself if the site has no hosts, or if its hosts are drawn as a single node.
+   * Returns the id of the map node at which a site's links end. Normally this is the id of the
+   * site's first host. The site's own id is used if the site has no hosts, or if its hosts are
+   * drawn as a single node.
    */
   const nodeAt = (site: string): string => {
     const [first, ...others] = scenario.hosts.filter((host) => host.site === site);

@@ -1,4 +1,7 @@
-/** Draws distant hosts at a city map's edge, in their true direction. At true scale the city would be a dot. */
+/**
+ * Draws distant hosts at the edge of a city's map, each in its true direction. If they were drawn
+ * at their true distance, the city would shrink to a dot.
+ */
 import type { LonLat } from '../atlas/mumbai.ts';
 import { isInMumbaiRegion } from '../../wording/map-choice.ts';
 
@@ -12,7 +15,10 @@ const KM_PER_DEGREE = 111.2;
 
 export interface DrawnHostPositions {
   readonly hosts: Places;
-  /** The real distance in km from the city centre to each distant host, which the map draws closer than it is. */
+  /**
+   * For each distant host, its real distance in km from the city centre. The map draws these hosts
+   * closer than they are.
+   */
   readonly offMapDistancesKm: Readonly<Record<string, number>>;
 }
 

@@ -33,12 +33,14 @@ export function LeaderFlag({
   );
 }
 
-/** How far a title tab extends under the replica's label, in drawing units. */
+/** How far a title tab extends behind the replica's label, in drawing units. */
 const TUCK = 0.5;
 
 /**
- * Draws the title tabs of leaders and candidates. The tabs are kept outside the labels' buttons,
- * because they would shift a button's centre, which is where assistive tools click.
+ * Draws the tabs that show the titles of leaders and candidates.
+ *
+ * Each replica's label is a button, and the tabs are deliberately not part of it. Assistive tools
+ * click the centre of a button, and a tab would shift that centre.
  */
 export function LeaderTitleTabs(props: {
   layout: MapLayout;
@@ -53,7 +55,7 @@ export function LeaderTitleTabs(props: {
     const board = layout.signs.find(({ host }) => host === sign.host)?.rect;
     if (!tab || !board) return null;
     const { x, y, width, height } = tab.rect;
-    // Extend the tab under the replica's label on the edge at which the two meet.
+    // On the edge where the tab touches the replica's label, extend the tab behind the label.
     const left = x > board.x + board.width ? tuck : 0;
     const top = y > board.y + board.height && width <= board.width ? tuck : 0;
     const right = x + width < board.x ? tuck : 0;

@@ -4,7 +4,10 @@ import { applyViewTransform } from '../render/zoomed.ts';
 import { animationStyle } from './motion.ts';
 import type { MapViewport } from './use-viewport.ts';
 
-/** Shows how to cut links: a looping swipe across the cables, or a dashed arrow with reduced motion. */
+/**
+ * Shows the user how to cut links, with a looping animation of a swipe across the cables. If the
+ * user prefers reduced motion, a dashed arrow is shown instead.
+ */
 export function CutGestureHint({
   viewport,
   fibres,

@@ -3,14 +3,15 @@ import { polylinePath } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
 
 /**
- * Where the neighbouring land fades in, as fractions of its width from either end. The land is
- * invisible up to the first fraction, and fully opaque from the second.
+ * The neighbouring land fades out at its western and eastern ends. Both numbers are distances from
+ * an end, as fractions of the land's width. The land is invisible up to the first distance, and
+ * fully opaque from the second.
  */
 const FADE = [0.07, 0.2] as const;
 
 /**
- * Returns the x coordinates at which the data of the neighbouring land ends in the west and east,
- * or null if neither end is in the viewport.
+ * The data for the neighbouring land covers only a limited area. Returns the x coordinates of that
+ * area's western and eastern ends, or null if neither end is in the viewport.
  */
 function endsInView({ lands, width }: MapLayout) {
   const xs = lands.flatMap(({ kind, polygon }) =>

@@ -5,9 +5,11 @@ import type { PlaceModel, SignModel } from '../render/map-model.ts';
 import { nodeRadius } from '../render/pins.ts';
 
 /**
- * Draws the network's nodes. A city whose racks are collapsed is one disc with a dot per rack. A
- * node whose replica has crashed, or that has no replica, is drawn as a small junction, because its
- * links still carry other replicas' messages.
+ * Draws the network's nodes. A city whose racks are collapsed is drawn as one disc, with a dot for
+ * each rack.
+ *
+ * A node without a running replica is drawn as a small junction, because its links still carry
+ * other replicas' messages. This applies if the replica has crashed, and if the node never had one.
  */
 export function MapNodes(props: {
   layout: MapLayout;

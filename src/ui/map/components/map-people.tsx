@@ -12,7 +12,10 @@ export interface PersonFigureProps {
   readonly radius: number;
 }
 
-/** Draws the clients' map pins. Each has the shape (disc or rounded square) shown in its client's panel. */
+/**
+ * Draws the clients' pins on the map. A pin is a disc or a rounded square, matching the shape that
+ * identifies the client in the client's own panel.
+ */
 export function MapClientPins({
   layout,
   clients,

@@ -15,8 +15,8 @@ import { textWidth } from '../render/text-width.ts';
 import { IMAGE_ROLE_PROPS } from './roles.ts';
 
 /**
- * A piece of the tooltip shown while the user drags to cut links. `sideColour` adds a dot of the colour that marks one
- * side of the partition.
+ * One piece of the tooltip that is shown while the user drags to cut links. If `sideColour` is set,
+ * the piece includes a dot in the colour of that side of the partition.
  */
 export interface CutTooltipPart {
   readonly text: string;
@@ -36,13 +36,13 @@ export function PartitionSideLabels(props: {
     if (!placed) return null;
     const { x, y, width } = placed.rect;
     const form = SIDE_LABEL_FORMS[placed.variant]!;
-    // After a repair, a label with room for only one line shows how many writes were lost instead
-    // of the side's name.
+    // After a repair, the label reports how many writes the side lost. If the label has room for
+    // only one line, that count replaces the side's name.
     const loss = chip.writesOutcome && !form.line && chip.statement?.brief;
     const names = loss ? [loss] : nameLinesOf(chip.name, form);
     const { statement } = chip;
-    // If the second line lists the lost payments, put their count after the name, in the longest
-    // wording that fits.
+    // If the second line lists the lost payments, show their count after the side's name. Use the
+    // full wording if it fits, and otherwise the brief one.
     const left = width + props.layout.minLabelGap - textWidth(names.at(-1)!, title);
     const lost =
       form.line === 'detail' &&

@@ -21,7 +21,10 @@ export interface MapLayerStackProps {
   readonly sides: readonly HullSide[];
   readonly labels: PlacedLabelsById;
   readonly isDrawingCut: boolean;
-  /** The links crossed by the cut that the user is drawing: link id -> crossing point along the link (0 to 1000). */
+  /**
+   * The links that the user has dragged across while drawing a cut. Maps each link's id to the
+   * crossing point, from 0 to 1000 along the link.
+   */
   readonly strokeCrossings: ReadonlyMap<string, number>;
   readonly dimmed: ReadonlySet<string>;
   readonly cutTooltip: readonly CutTooltipPart[] | null;
@@ -49,8 +52,8 @@ export function MapLayerStack(props: MapLayerStackProps) {
   const drawn = useLazyMapPart(mapOverlaysModule, isDrawingCut || props.sides.length > 1);
   const frame = {
     viewBox: `0 0 ${layout.width} ${layout.height}`,
-    // Fit the whole map rather than cropping it. A prerendered map does not match its container's
-    // size, and must not lose its outer labels.
+    // Scale the map to fit rather than cropping it. The prerendered map's size may differ from its
+    // container's, and cropping would cut off the outer labels.
     preserveAspectRatio: 'xMidYMid meet',
   };
   const asked = model.cables.filter(({ state }) => state === 'asked').map(({ fibre }) => fibre);

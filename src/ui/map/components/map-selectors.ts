@@ -77,8 +77,8 @@ export const useMapLayout = (
 const SAMPLE_FONT_PX = 100;
 
 /**
- * Returns the width of the actual font relative to the font that label sizes assume. It is measured
- * on mount and whenever fonts load.
+ * Returns how wide the actual font is, relative to the font that the label size estimates assume.
+ * The ratio is measured on mount and whenever a font loads.
  */
 const useFontWidth = (): number => {
   const [ratio, setRatio] = useState(1);
@@ -135,7 +135,10 @@ export const withJunctionNodes = <G extends { readonly hosts: readonly string[] 
   cut: ReadonlySet<string>,
 ): readonly G[] => withJunctions(groups, Object.keys(layout.nodes), linksOf(layout), cut);
 
-/** Returns the model with each partition side (`sideLabels`) extended to include its nodes that hold no replica. */
+/**
+ * Returns a copy of the model in which each side of the partition (`sideLabels`) also includes its
+ * junctions. A junction is a node that holds no replica.
+ */
 export const withJunctionsInSideLabels = (model: MapModel, layout: MapLayout): MapModel => {
   const cut = new Set(model.repairedLinks ?? cutPositionsByFibre(model.cables).keys());
   const sideLabels = withJunctionNodes(model.sideLabels, layout, cut);
@@ -162,8 +165,8 @@ export const unreachableHosts = (
   cut: ReadonlySet<string>,
   blockedFrom: (host: string) => readonly string[] = () => [],
 ): ReadonlySet<string> => {
-  // `focused` may name a host of the previous scenario, because a label that is unmounted fires no
-  // pointer-leave event.
+  // `focused` may still name a host of the previous scenario. It is cleared by a pointer-leave
+  // event, which a label does not fire when it is unmounted.
   if (focused === null || !(focused in layout.nodes)) return new Set();
   const parts = connectedComponents(Object.keys(layout.nodes), linksOf(layout), cut);
   return new Set([

@@ -64,8 +64,8 @@ function Flap({
 
 function Word({ box, value: text, availableWidth, centreY }: ValueProps) {
   const fitting = (0.95 * availableWidth) / textWidth(text, 1);
-  // Squeeze a long word horizontally instead of making it smaller than the name, so that it stays
-  // legible on a projector.
+  // If a word is too long, reduce its font size, but not below the size of the replica's name.
+  // Beyond that, squeeze the word horizontally, so that it stays legible on a projector.
   const size = Math.max(box.nameSize, Math.min(0.74 * box.valueSize, fitting));
   return (
     <text
@@ -81,8 +81,8 @@ function Word({ box, value: text, availableWidth, centreY }: ValueProps) {
 }
 
 /**
- * Draws two rows of values for a city whose replicas are on different sides of a partition. The
- * lower row has the label's own colour.
+ * Draws the values of a city whose replicas are on two sides of a partition, with one row per side.
+ * Only the upper row gets its own background, and the lower row keeps the label's colour.
  */
 function Halves({
   box,
@@ -158,8 +158,8 @@ export function SignBoard({
   const bottom = y + height;
   const right = x + width;
   const r = 0.38 * unitPx;
-  // Mark a stale replica with a folded corner, unless a partition side's colour or a refusal
-  // already shows that the replicas differ.
+  // Mark a stale replica by folding a corner of its label. The fold is not needed if the label
+  // already has the colour of a partition side, or shows a refusal.
   const isFolded = sign.stale && !sign.detail && !sign.side && !sign.refusalText;
   const fold = isFolded ? 0.6 * unitPx : 0;
   const ear = `M${right - fold} ${bottom}V${bottom - fold}H${right}Z`;

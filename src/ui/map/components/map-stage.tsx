@@ -71,8 +71,9 @@ export interface MapStageProps {
   /** True while the map is scrolled out of view. Nothing is painted on the canvas then. */
   readonly isOutOfView?: boolean;
   /**
-   * The clients and places that play no part in the run. If this is set, they and the racks of
-   * healthy cities are hidden until the user interacts with the map.
+   * The clients and places that play no part in the run. If this prop is set, the map hides them
+   * until the user interacts with it. The map then also hides the individual racks of cities that
+   * have no fault.
    */
   readonly collapsibleItems?: CollapsibleItems | undefined;
   readonly resetZoomLabel?: string;
@@ -85,7 +86,7 @@ export interface MapStageProps {
   readonly reducedMotion?: boolean;
   /** Whether the user can drag across links to cut them (default true). False during a replay, for example. */
   readonly canDraw?: boolean;
-  /** If true, plays a looping animation that shows how to drag across the cables that the user is asked to cut. */
+  /** If true, a looping animation shows a drag across the cables that the user should cut. */
   readonly showsCutHint?: boolean;
   /**
    * Supplies the frame to paint. It is polled on every animation frame until the picture stops
@@ -94,8 +95,8 @@ export interface MapStageProps {
   readonly frameSource?: FrameSource;
   readonly followFrames?: SubscribeToFrames;
   /**
-   * Returns the partition sides that cutting these links would create. The default is the network's connected
-   * components, named after their places.
+   * Returns the sides of the partition that would result from cutting the given links. By default,
+   * the sides are the network's connected components, each named after its places.
    */
   readonly groupsOf?: (cut: readonly string[]) => readonly PreviewGroup[];
   /** Text of the tooltip shown while the user drags across links to cut them. Null hides the tooltip. */
@@ -111,8 +112,8 @@ export interface MapStageProps {
   /** Returns the action to offer when the user taps a network link. If omitted, a tap only calls `onCable`. */
   readonly cableAction?: (fibre: string) => MapAction | null;
   /**
-   * Returns the action to offer when the user taps a replica's label. With no action, a tap only shows the reachable
-   * hosts.
+   * Returns the action to offer when the user taps a replica's label. If there is no action, the
+   * tap only shows which hosts the replica can reach.
    */
   readonly signAction?: (host: string) => MapAction | null;
   readonly onSign?: (host: string) => void;
@@ -184,8 +185,8 @@ function useCutting(
     ...strokeCallbacks(props, preview),
     onStart: () => {
       setPicked(null);
-      // Clear the focused label. A tapped label keeps the focus, so its popup of replicas would
-      // otherwise reappear over the new cut.
+      // Forget which label has the focus. A label stays focused after a tap, so its popup with the
+      // city's replicas would otherwise reappear over the new cut.
       setFocused(null);
       props.onStrokeStart?.();
     },

@@ -57,8 +57,8 @@ export function StatusLamp({
 const SMALL_LAMP = 0.76;
 
 /**
- * Returns the status icons to show on a label: one per replica for a city's label, and none on a
- * simplified label whose replicas are all healthy.
+ * Returns the status icons to show on a label. A city's label gets one icon per replica. A
+ * simplified label gets no icons while all its replicas are healthy.
  */
 export function statusLampsOf({
   replicas,

@@ -24,8 +24,9 @@ export function useArrowKeys(stage: RefObject<HTMLElement | null>) {
   const stop = useRef<Element | null>(null);
   const visited = useRef<Element | null>(null);
   /**
-   * True if the focus came from the keyboard. After a pointer press, the arrow keys keep working as
-   * the app's shortcuts, which presentation remotes also send.
+   * True if the map got the focus from the keyboard. Only then do the arrow keys move the focus
+   * within the map. After a pointer press they remain the app's shortcuts, because presentation
+   * remotes send arrow keys too.
    */
   const isByKeyboard = useRef(false);
   const moveStop = (to: Element | null | undefined): void => {

@@ -6,9 +6,11 @@ import type { MapLayout } from '../render/layout.ts';
 import type { MapModel } from '../render/map-model.ts';
 
 /**
- * Collapses the map's details, such as idle clients and the racks of healthy cities. Returns the
- * layout to draw, and a function that shows or hides the details. The details are also shown while
- * the map is zoomed or has the keyboard focus, and always if `idle` is undefined.
+ * Hides the map's details, such as idle clients and the racks of cities that have no fault. Returns
+ * the layout to draw, and a function that shows or hides the details.
+ *
+ * The details appear automatically while the map is zoomed in or has the keyboard focus. If `idle`
+ * is undefined, they are never hidden.
  */
 export function useCollapsibleDetails(
   stage: RefObject<HTMLElement | null>,

@@ -1,6 +1,6 @@
 /**
- * Collects the labels of the map's model and the tags of every layer, and places them all in one
- * pass so that they do not overlap.
+ * Places all labels on the map in one pass, so that they do not overlap. The labels come from the
+ * map's model and from the tags (small text labels) that the map's layers register.
  */
 import { createContext, useDeferredValue, useEffect, useMemo, useState } from 'react';
 import type { Dispatch, SetStateAction } from 'react';
@@ -44,8 +44,8 @@ const useSettledView = (view: MapViewTransform): MapViewTransform => {
 };
 
 /**
- * Places the map's labels. `layout` is the layout on screen, which may have some of the viewport's
- * details collapsed.
+ * Places the map's labels. `layout` is the layout that is actually drawn. It can differ from the
+ * viewport's layout, because details such as idle clients may be hidden.
  */
 export function useLabels(
   { unzoomedLayout, view }: MapViewport,
@@ -59,8 +59,8 @@ export function useLabels(
     TAG_LAYERS.flatMap((layer) => tags[layer] ?? []),
   );
   const plates = useLazyMapPart(mapOverlaysModule, sides.length + others.counters.length);
-  // Defer placing the labels of a partition's sides to a later render, because the frame in which a
-  // cut happens is already the page's busiest.
+  // When the sides of a partition change, place their labels in a later render. The frame in which
+  // a cut happens already has more work to do than any other.
   const sidesKey = useDeferredValue(JSON.stringify(sides));
   const key = JSON.stringify(others);
   const settledView = useSettledView(view);

@@ -13,8 +13,8 @@ import type { PointerHandlers } from './use-stroke.ts';
 const TAP_SLACK = 10;
 
 /**
- * Calls `release`, which lets touches scroll the page again, when the user presses outside the map,
- * leaves the window or scrolls.
+ * Calls `release` when the user presses outside the map, leaves the window or scrolls. After
+ * `release`, touches on the map scroll the page again.
  */
 function useRelease(stage: RefObject<HTMLElement | null>, isHeld: boolean, release: () => void) {
   useEffect(() => {
@@ -49,9 +49,9 @@ function useRelease(stage: RefObject<HTMLElement | null>, isHeld: boolean, relea
 }
 
 /**
- * Wraps the map's pointer handlers so that, until the first tap, they get no touch events except
- * that tap. The `data-touch` attribute tells the stylesheet whether touches go to the page or the
- * map.
+ * Wraps the map's pointer handlers so that touches scroll the page until the user taps the map.
+ * That first tap is passed to the handlers, but earlier touch events are not. The `data-touch`
+ * attribute tells the stylesheet whether touches go to the page or the map.
  */
 export function usePageScroll<Handlers extends PointerHandlers>(
   stage: RefObject<HTMLElement | null>,

@@ -1,10 +1,10 @@
 /**
- * Paints in-flight messages, and the line that the user draws to cut links, on canvases. It runs
- * its own animation loop, to avoid a React render per frame.
+ * Paints two things on canvases: the messages in flight, and the line that the user draws to cut
+ * links. The painter has its own animation loop, to avoid a React render per frame.
  *
- * The loop stops shortly after the last change, so that an idle page does no work. Every React
- * render of the map, and every notification from `followFrames`, restarts it. A frame whose inputs
- * equal those of the previous frame is not repainted.
+ * The loop stops shortly after the last change, so that an idle page does no work. It restarts when
+ * React renders the map, or when `followFrames` reports a change. A frame is not repainted if its
+ * inputs are the same as in the previous frame.
  */
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import type { RefObject } from 'react';
@@ -71,8 +71,8 @@ interface PainterInput {
 
 const MAX_DENSITY = 2;
 /**
- * After painting a message's label, the canvas keeps covering the whole map for this long, so that
- * it is not resized for every label.
+ * How long the canvas stays as large as the whole map after a message's label was painted. The
+ * delay avoids resizing the canvas for every label.
  */
 const FULL_CANVAS_MS = 3000;
 const MAX_MESSAGE_LABELS = { wide: 3, phone: 2 } as const;
@@ -202,8 +202,8 @@ const createPainter = (
     const next = [content, layout, palette, reducedMotion];
     if (next.every((input, i) => input === inputs[i])) return;
     inputs = next;
-    // Note when a label was last painted. Only labels extend beyond the routes, so only they need a
-    // full-size canvas.
+    // Remember when a message's label was last painted. Messages stay on their routes, so a small
+    // canvas is enough for them. Labels extend further, and need a canvas as large as the map.
     if (labelledDots.length > 0 || dots.some(({ label }) => label !== null)) labelledAt = now;
     const ctx = prepareCanvas(
       canvas,
@@ -260,8 +260,9 @@ export const useCanvasPainter = (
     const mine = createPainter(targets, probe, latest);
     let handle: number | null = null;
     let restsAt: number | null = null;
-    // Exclude the time for which the loop was stopped from the painter's clock. Otherwise the
-    // crosses that mark lost messages in a paused run would have expired when the loop restarts.
+    // Do not advance the painter's clock while the loop is stopped. The crosses that mark lost
+    // messages expire by this clock. In a paused run, they would otherwise vanish as soon as the
+    // loop restarts.
     let restedMs = 0;
     let restingSince: number | null = null;
     const tick = (now: number): void => {

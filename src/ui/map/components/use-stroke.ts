@@ -99,8 +99,8 @@ const signUnder = (target: EventTarget): string | null =>
     : null;
 
 /**
- * Handles a tap on a replica's label or, failing that, on a cable. Ignores a tap that an in-flight
- * message has already handled.
+ * Handles a tap. The tap goes to the replica's label under the pointer or, if there is no label, to
+ * the nearest cable. It is ignored if it has already selected a message in flight.
  */
 const tap = (
   { layout, onTap, onTapSign }: StrokeOptions,

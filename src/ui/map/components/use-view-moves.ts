@@ -86,8 +86,9 @@ const wheelChange = (event: WheelEvent, at: Point, { width, height }: ViewportSi
 };
 
 /**
- * Returns whether the page around the map can scroll, for example at a high browser zoom. The map
- * may then fill the window, so it must let the wheel scroll the page.
+ * Returns whether the page around the map can scroll, as it can at a high browser zoom. In such a
+ * page the map may fill the whole window. The wheel must then scroll the page rather than zoom the
+ * map.
  */
 function isInScrollingPage(map: Element): boolean {
   const parts = [map.closest('main'), document.scrollingElement];

@@ -25,8 +25,8 @@ export type NetworkLayout = Omit<MapLayout, 'signs' | 'lands' | 'lakes' | 'sameS
 const LONG_CABLE = 2.5;
 
 /**
- * Returns a position for each board. Each `rect` is the board's preferred position, from the map's
- * atlas.
+ * Returns a position for each board. The `rect` that is passed in for a board is its preferred
+ * position, as given by the map's atlas.
  */
 export function placeReplicaLabels(
   network: NetworkLayout,
@@ -71,8 +71,8 @@ export function placeReplicaLabels(
         const isObstructed = [...otherNodes, ...others].some((other) =>
           rectsOverlap(centre, other),
         );
-        // Penalize a position whose connector line passes through another board's node, because the
-        // board would seem to belong to that node.
+        // A line connects each board to its node. Penalize a position at which this line passes
+        // through another node, because the board would then seem to belong to the other node.
         const misleads = rivals.some((at) => nearestOnSegment(at, ...stem).distance < 0.4 * unitPx);
         const touches = others.some((other) =>
           rectsOverlap(inflateRect(rect, minLabelGap / 2), other),

@@ -115,8 +115,8 @@ export const cableSection = (curve: CableCurve, from: number, to: number): Point
 };
 
 /**
- * Returns the size unit for the marks that show a cut on this cable. The unit is smaller on a short
- * cable, so that the marks do not hide the cable.
+ * Returns the unit by which the marks of a cut on this cable are sized, in pixels. On a short cable
+ * the result is less than `unit`, so that the marks do not hide the cable.
  */
 export const cutMarkUnit = ({ length }: CableCurve, unit: number): number =>
   Math.max(0.55 * unit, Math.min(unit, length / 8));

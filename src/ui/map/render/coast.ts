@@ -18,8 +18,8 @@ export const smoothRing = (ring: readonly Point[], rounds: number): Point[] => {
 };
 
 /**
- * Returns the ring in clockwise order, which paths and clipping need. Two rings in the source data
- * run anticlockwise.
+ * Returns the ring in clockwise order, because drawing and clipping assume that order. Two of the
+ * rings in the source data run anticlockwise.
  */
 export const toClockwise = (ring: readonly Point[]): Point[] =>
   signedArea(ring) >= 0 ? [...ring] : [...ring].reverse();

@@ -8,8 +8,10 @@ export interface CollapsibleItems {
 }
 
 /**
- * Returns the items that can be hidden now: the racks of cities that have no fault, the `idle`
- * nodes that have no fault, and the `idle` clients.
+ * Returns the items that can be hidden now:
+ * - the racks of every city that has no fault
+ * - the nodes in `idle` that have no fault
+ * - the clients in `idle`
  */
 export function findCollapsibleItems(
   layout: MapLayout,
@@ -38,8 +40,8 @@ export function findCollapsibleItems(
 }
 
 /**
- * Returns the layout with each of the `nodes` merged into the node at the other end of its link,
- * and without the `clients`. Nothing else moves.
+ * Returns a copy of the layout in which the given `nodes` and `clients` are hidden. Each hidden
+ * node is merged into the node at the other end of its link. Nothing else moves.
  */
 export function collapsedLayout(
   layout: MapLayout,

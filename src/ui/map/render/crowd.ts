@@ -1,4 +1,7 @@
-/** Arranges the customers of one place in a block, as figures if there is room for them and as dots otherwise. */
+/**
+ * Arranges the customers (simulated clients) of one place in a rectangular block on the map. They
+ * are drawn as human figures if there is room, and otherwise as dots.
+ */
 import type { Point, Rect, Size } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
 
@@ -31,8 +34,8 @@ const MAX_FIGURES = 6;
 /** The minimum width and height of anything that can be pressed (WCAG 2.5.8). */
 export const MIN_TARGET_PX = 24;
 /**
- * The space for one figure, in drawing units. On a small map it is enlarged until it is as wide as
- * `MIN_TARGET_PX`.
+ * The space for one figure, in drawing units. On a small map, this space is scaled up until it is
+ * `MIN_TARGET_PX` wide.
  */
 const FIGURE_CELL = { width: 1.55, height: 2.05 };
 /** The number of dots per column on a phone. Such a column is as high as a replica's label. */
@@ -41,8 +44,9 @@ const DOTS_BESIDE_SIGN = 3;
 const BLOCK_ASPECT = 2.5;
 
 /**
- * Chooses the shape of the block for `count` customers. The scale depends on `mostAtOnePlace`, the
- * largest count on the map, so that all customers have the same size.
+ * Chooses the shape of the block for `count` customers. `mostAtOnePlace` is the largest number of
+ * customers at any place on the map. That number determines a customer's size, so customers are
+ * equally large at all places.
  */
 export function crowdShape(
   { kind, unitPx }: Pick<MapLayout, 'kind' | 'unitPx'>,

@@ -1,4 +1,7 @@
-/** Fades the crosses that mark dropped messages, in wall-clock time so that they show at any speed. */
+/**
+ * Animates the crosses that mark dropped messages. The crosses fade in wall-clock time rather than
+ * simulated time, so that they are visible at any playback speed.
+ */
 import type { DroppedMessageCross } from './paint.ts';
 import type { MessageDotModel } from './map-model.ts';
 
@@ -21,7 +24,10 @@ const opacityAt = (age: number): number =>
       ? 1
       : Math.max(0, 1 - (age - HOLD_MS) / FADE_OUT_MS);
 
-/** Returns the crosses that mark lost messages at wall time `now` (ms), at most one per cable and direction. Updates `dropped`. */
+/**
+ * Returns the crosses to draw for lost messages at wall-clock time `now`, in ms. There is at most
+ * one cross per cable and direction. Also updates `dropped`.
+ */
 export const updateDropCrosses = (
   dropped: DroppedMessageMarks,
   dots: readonly MessageDotModel[],

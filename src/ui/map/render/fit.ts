@@ -1,9 +1,10 @@
 /**
  * Finds the scale and offset at which the network fits into the viewport.
  *
- * Nodes, labels and pins keep their pixel size at any scale, so the scale cannot be computed from a
- * bounding box. Instead, bisection finds the largest scale at which everything fits. Then a fixed
- * list of smaller scales and alignments is tried, until no overlaid control covers a marker.
+ * Nodes, labels and pins (together called markers) keep their pixel size at any scale, so the scale
+ * cannot be computed from a bounding box. Instead, bisection finds the largest scale at which
+ * everything fits. Buttons that float over the map may still cover a marker. So a fixed list of
+ * smaller scales and other alignments is tried next, until no marker is covered.
  */
 
 import { rectsOverlap } from './geometry.ts';
@@ -27,7 +28,10 @@ export interface MapFit {
   readonly offset: Point;
 }
 
-/** To make room for value labels, the drawn network may shrink to this fraction of its size, but no further. */
+/**
+ * Limits how much the network may shrink to make room for value labels. The network keeps at least
+ * this fraction of its size.
+ */
 const MIN_SCALE_FOR_SIGNS = 0.55;
 /** Factors by which to shrink the drawn network, tried in order until no overlaid control covers a marker. */
 const SHRINK = [1, 0.97, 0.94, 0.91, 0.88, 0.85, 0.82, 0.78, 0.74, 0.7];

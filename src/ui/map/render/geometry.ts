@@ -13,8 +13,8 @@ export interface Size {
 export interface Rect extends Point, Size {}
 
 /**
- * A faster replacement for `Math.hypot`. Label placement calls it very often, and it is several
- * times as fast.
+ * A replacement for `Math.hypot` that is several times as fast. Speed matters because label
+ * placement computes very many distances.
  */
 const hypot = (x: number, y: number): number => Math.sqrt(x * x + y * y);
 

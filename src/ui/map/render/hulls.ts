@@ -8,8 +8,8 @@ import type { SideLabelModel, SideColour } from './map-model.ts';
 export type HullSide = Pick<SideLabelModel, 'hosts' | 'sideColour'>;
 
 /**
- * The coloured area behind one side of a partition. It covers `polygon`, and everything within
- * `radius` of `polygon` or `lines`.
+ * The coloured area behind one side of a partition. The area consists of `polygon`, plus a margin
+ * of width `radius` around `polygon` and around `lines`.
  */
 export interface Hull {
   readonly sideColour: SideColour;

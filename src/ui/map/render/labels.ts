@@ -1,13 +1,14 @@
 /**
- * Places all the labels that appear and disappear on the map: place names, the labels of a
- * partition's sides, leaders' titles, vote counters and tags (small text labels that layers add).
+ * Places all the labels that appear and disappear on the map. These are place names, the labels of
+ * a partition's sides, leaders' titles, vote counters and tags (small text labels that layers add).
  *
- * Each label becomes a request with candidate positions and costs, and `place` solves the requests
- * together so that labels do not overlap. The boards (the labels with each replica's name and
+ * Each label becomes a request with candidate positions and costs. `placeBoxes` solves all requests
+ * together, so that labels do not overlap. The boards (the labels with each replica's name and
  * value) were placed earlier, and are obstacles here.
  *
- * Labels should not jump around while a run plays. So the input is reduced to what affects sizes
- * and positions (`labelPlacementInputs`), and the labels that change least often are placed first.
+ * Two measures keep labels from jumping around while a run plays. `labelPlacementInputs` drops all
+ * input that does not affect sizes or positions. And the labels that change least often are placed
+ * first.
  */
 import { pointOnCable } from './cable-curve.ts';
 import { centreOf, gapBetween, containsPoint, squareAround } from './geometry.ts';
@@ -23,8 +24,8 @@ import { statusBadgeRects, buttonCentre, signBorderRect } from './sign-box.ts';
 import { textWidth } from './text-width.ts';
 
 /**
- * A placement request. `anchor` is the point that the label follows while the map is being zoomed,
- * and defaults to `near`.
+ * A request to place one label. While the map is being zoomed, the label moves together with the
+ * point `anchor`, which defaults to `near`.
  */
 export type LabelRequest = BoxRequest & { readonly anchor?: Point };
 
@@ -45,7 +46,7 @@ export const leaderTitleVariants = ({ leaderBadgeText, cannotConfirm }: SignMode
 
 /**
  * Extracts only the parts of the model that affect the labels' positions. Callers use the result as
- * a cache key, so that labels are seldom placed again.
+ * a cache key, so that labels are placed again only when these parts change.
  */
 export const labelPlacementInputs = (model: MapModel, tags: readonly TagShape[]) => ({
   places: model.places ?? [],
@@ -143,9 +144,11 @@ function titleRequest(
 const ON_LINK = [500, 420, 580, 340, 660, 260, 740];
 
 /**
- * Builds the request for a control or a block of customers. It goes at the outer end of its place's
- * board, or beside the node if the place has no board. `block` is the size of the customers' block,
- * and undefined for a control.
+ * Builds the placement request for a control, or for a block of customers, at the place `id`. The
+ * preferred position is next to the place's board, on the side facing away from the node. If the
+ * place has no board, the preferred position is beside the node.
+ *
+ * `block` is the size of the block of customers. It is undefined for a control.
  */
 function placeRequest(
   { nodes, unitPx }: MapLayout,
@@ -180,8 +183,8 @@ function placeRequest(
       cost: i * PLACEMENT_COST.blemish,
     })),
     corners: (size) => [corners(size)[0]!, ...cornersBeside(box, 3)(size)],
-    // Use a smaller margin than for tags. Every board has a block of customers, so a block must sit
-    // very close to its own board to be seen as belonging to it.
+    // Use a smaller margin than for tags. Every board has its own block of customers, so a block
+    // that strays from its board would seem to belong to another one.
     margin: 3,
     reach: 3,
     gap: 2,
@@ -226,8 +229,9 @@ function tagRequest(
     return { ...common, subject: [marker], near, corners: cornersBeside(marker, 2), extraCost };
   }
   const pointsOf = ({ points }: typeof cable) => points.map((at) => squareAround(at, 0));
-  // Require a tag to be nearest to its own link only among long links. A short link has no such
-  // position, so the tag's connector line has to show which link is meant.
+  // A tag should be closer to its own link than to any other link. Apply this rule only between
+  // long links, because beside a short link no position satisfies it. There, the tag's connector
+  // line shows which link is meant.
   const isLong = ({ length }: typeof cable) => length > 4 * layout.unitPx;
   const rivals = layout.cables.filter((other) => other !== cable && isLong(other) && isLong(cable));
   return {

@@ -46,7 +46,10 @@ export interface SignText {
   /** An extra line of text in the replica's label on the map. The label is made wide enough for it. */
   readonly note?: string;
   readonly mayLead?: boolean;
-  /** Set if the label ends with status lines: their number, and the longest text to reserve space for. */
+  /**
+   * Set if the label ends with status lines. `lines` is the number of those lines, and `widestText`
+   * is the longest text to reserve space for.
+   */
   readonly status?: { readonly lines: number; readonly widestText: string };
 }
 
@@ -116,8 +119,10 @@ const PHONE_UNIT = 13.8;
 const PRESENTER_UNIT = 17;
 
 /**
- * Whether to draw the map larger for presenter view: true for a single map, `part` for one of several maps, and false
- * outside presenter view.
+ * Whether to draw the map larger for presenter view:
+ * - true: presenter view shows this map alone.
+ * - 'part': presenter view shows this map as one of several.
+ * - false: the app is not in presenter view.
  */
 export type PresenterScale = boolean | 'part';
 
@@ -151,7 +156,8 @@ const unitFor = (kind: LayoutKind, size: ViewportSize, presenter: PresenterScale
   if (kind === 'phone') return PHONE_UNIT * (presenter ? Math.max(1, phoneScale(size)) : 1);
   const scale = Math.min(size.width / REFERENCE.width, size.height / REFERENCE.height);
   if (presenter) return Math.max(PRESENTER_UNIT, PRESENTER_SCALE * REFERENCE.unit * scale);
-  // A low map has spare width, so shrink its labels by less than its height would suggest.
+  // A map with little height usually has width to spare. So shrink its labels by less than its
+  // height alone would suggest.
   const labelScale = Math.min(size.width / REFERENCE.width, Math.max(scale, Math.cbrt(scale)));
   return Math.min(24, Math.max(12, REFERENCE.unit * labelScale));
 };
@@ -164,7 +170,7 @@ const MARGINS = {
   bare: { x: 3, y: 3 },
 };
 
-/** A wide map that is lower than this many drawing units gets the `low` margins. */
+/** A wide map whose height is less than this many drawing units gets the `low` margins. */
 const LOW_UNITS = 35;
 
 type Spotted = readonly { readonly sign: SignSize; readonly defaultSpot: SignPlacement }[];
@@ -424,8 +430,8 @@ export const layOutMap = (
   const { project, layout } = best;
   return {
     ...layout,
-    // Place the pins again, because on a crowded map a replica's label may now cover a pin. The pin
-    // moves because it is smaller than the label.
+    // Place the clients' pins again, because on a crowded map a replica's label may now cover a
+    // pin. Moving the pin is easier than moving the label, because the pin is smaller.
     clients: placePins(layout),
     ...landShapes(atlas, size, project),
     sameSiteLinks: Object.entries(atlas.attachedNodeByHost ?? {}).map(([a, b]) => ({

@@ -4,8 +4,8 @@
  */
 
 /**
- * The state shown by a replica's status light. `refusing` means that it is up but has no quorum for
- * reads or writes, and `read-only` that it has no write quorum.
+ * The state shown by a replica's status light. A `refusing` replica is up, but has no quorum for
+ * either reads or writes. A `read-only` replica lacks only the write quorum.
  */
 export type ReplicaLampState = 'running' | 'refusing' | 'read-only' | 'paused' | 'crashed';
 
@@ -40,8 +40,8 @@ export interface SignModel {
    */
   readonly side?: SideColour;
   /**
-   * For a city whose replicas are on two sides of a partition, the text of each side. It is shown
-   * instead of `value`.
+   * Set if this label is shared by a city's replicas, and those replicas are on two sides of a
+   * partition. It holds one text per side, and replaces `value`.
    */
   readonly valuesBySide?: readonly { readonly side: SideColour; readonly text: string }[];
   readonly isLeader: boolean;
@@ -51,7 +51,8 @@ export interface SignModel {
   /** The warning text for a leader that cannot get writes confirmed. Undefined otherwise. */
   readonly cannotConfirm?: string;
   /**
-   * True if the replica can become leader, so that a name-only label reserves space for the flag.
+   * True if the replica can become leader. A label that shows only the name then reserves space for
+   * the leader's flag.
    */
   readonly mayLead?: boolean;
   /** The replicas at one site that share this value label. Each gets a status light. Undefined for a single replica. */
@@ -135,8 +136,8 @@ export interface TagShape {
   /** The space reserved for an icon before the text, as a multiple of the font size. */
   readonly iconWidth?: number;
   /**
-   * True if the tag must be shown even when there is no free space. Otherwise it is left out in
-   * that case.
+   * True if the tag must be shown even when there is no free space for it. A tag that is not
+   * required is left out when it does not fit.
    */
   readonly isRequired?: boolean;
 }
@@ -146,8 +147,8 @@ export type TagTone = 'plain' | 'active' | 'wait' | 'bad';
 export interface TagModel extends TagShape {
   readonly tone?: TagTone;
   /**
-   * The text for screen readers. Omit it if the tag only repeats other text, and the tag is then
-   * hidden from screen readers.
+   * The text for screen readers. Omit it if the tag only repeats other text. A tag without this
+   * text is hidden from screen readers.
    */
   readonly label?: string;
 }
@@ -229,8 +230,8 @@ export interface BallotModel extends CounterModel {
 export interface MapModel {
   readonly signs: readonly SignModel[];
   /**
-   * Replication lag of each map node, from 0 to 1. Kept apart from the value labels (`signs`), because a small map
-   * omits some labels.
+   * The replication lag of each map node, from 0 to 1. The lag is stored here and not only in the
+   * replicas' labels (`signs`), because a small map omits some of those labels.
    */
   readonly lags?: Readonly<Record<string, number>>;
   readonly cables: readonly CableModel[];

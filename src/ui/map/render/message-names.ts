@@ -4,15 +4,19 @@ import type { MessageDotModel } from './map-model.ts';
 const MIN_VISIBLE_MS = 700;
 const WEIGHTS = ['hero', 'related', 'background'] as const;
 
-/** Maps the text of each message label on the map to its last position and the time when it appeared. */
+/**
+ * The message labels that are on the map, by their text. Each entry holds the label's last position
+ * and the time at which the label appeared.
+ */
 export type VisibleMessageLabels = Map<
   string,
   { readonly dot: MessageDotModel; readonly shownSince: number }
 >;
 
 /**
- * Chooses up to `most` in-flight messages to label on the map, no two with the same name. `shown` remembers the labels
- * on screen, and is updated for the wall-clock time `now`.
+ * Chooses which messages in flight get a label on the map: at most `most` of them, and no two with
+ * the same name. `shown` holds the labels that are already on screen, and this function updates it.
+ * `now` is the wall-clock time.
  */
 export function chooseMessagesToLabel(
   shown: VisibleMessageLabels,

@@ -3,8 +3,8 @@ import type { Point } from './geometry.ts';
 import type { PaintContext, Palette } from './paint.ts';
 
 /**
- * Returns a deterministic pseudo-random value from 0 to 1 for point `n`. It makes the edge of the
- * user's cut line look torn.
+ * Returns a deterministic pseudo-random value from 0 to 1 for the `n`th point of the line. These
+ * values make the line's edge jagged, like torn paper.
  */
 const tooth = (n: number): number => {
   const mixed = Math.imul(n ^ 0x9e3779b9, 0x85ebca6b);

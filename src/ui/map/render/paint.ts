@@ -58,8 +58,8 @@ type PointWithAngle = Point & { readonly angle: number };
 const RADIUS = { hero: 0.62, related: 0.41, sampled: 0.36, background: 0.17 } as const;
 const DEAD_RADIUS = 0.5;
 /**
- * A lost message is drawn stopping this many drawing units before the point where it was lost, so
- * that it does not hide the cut.
+ * A lost message stops moving this many drawing units before the point where it was lost, so that
+ * it does not hide the cut.
  */
 const STOPS_SHORT = 2.15;
 /**
@@ -68,8 +68,8 @@ const STOPS_SHORT = 2.15;
  */
 const MIN_LINK_FOR_SAMPLED = 3;
 /**
- * The minimum link length for drawing a sampled message that gets lost. It is larger, because the
- * link also carries the fault's mark.
+ * Like `MIN_LINK_FOR_SAMPLED`, but for a sampled message that gets lost. The link must be longer,
+ * because it also needs room for the mark that shows the fault.
  */
 const MIN_LINK_FOR_SAMPLED_LOST = 7;
 const FAINT = 0.6;
@@ -117,8 +117,9 @@ export const messagePosition = (
 };
 
 /**
- * The corners of the forward-pointing pentagon that represents a request on the map. Each is [along, across] the
- * direction of travel, in multiples of the message's radius.
+ * The corners of the pentagon that represents a request on the map. The pentagon points in the
+ * direction of travel. Each corner is a pair of distances, along and across that direction, in
+ * multiples of the message's radius.
  */
 const REQUEST = [
   [-1, -0.8],
@@ -206,8 +207,8 @@ const paintFaint = (
 };
 
 /**
- * Returns the position at which a message is drawn and the drawing unit to use there, or null if
- * the message is not drawn.
+ * Returns where to draw a message, and the drawing unit by which to size it. Returns null if the
+ * message is not drawn.
  */
 const drawnAt = (
   routes: MessageRoutes,
@@ -324,8 +325,8 @@ export const paintMessages = (
 ): void => {
   const labels: MessageLabel[] = [];
   const { cuts = [] } = frame;
-  // Messages on a cut cable get no arrow, which would make the cable look intact, and no name,
-  // which would hide the cut.
+  // A message on a cut cable gets neither an arrow nor a name. The arrow would make the cable look
+  // intact, and the name would hide the cut.
   const isOnCut = ({ at }: MessageDotModel): boolean =>
     'fibre' in at && cuts.some(({ fibre }) => fibre === at.fibre);
   paintFaint(ctx, routes, frame.dots, RADIUS.background * layout.unitPx, palette);

@@ -3,9 +3,9 @@ import type { Rect } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
 
 /**
- * Returns the area, rounded to whole pixels, in which messages, crosses and timeout rings can be
- * painted. The margin grows with the number of racks, because the rings of a collapsed city's racks
- * are concentric.
+ * Returns the area in which messages, crosses and timeout rings can be painted, rounded to whole
+ * pixels. The area's margin grows with the number of racks. This is because a collapsed city has
+ * one timeout ring per rack, each outside the previous one.
  */
 export function paintedArea(layout: MapLayout): Rect {
   const { cables, clients, nodes, offsetNodeIds, unitPx } = layout;

@@ -23,8 +23,8 @@ export const pinRadius = ({ unitPx, isPresenterView }: Scale): number =>
 export const pinBox = (scale: Scale, pin: Point): Rect => squareAround(pin, pinRadius(scale));
 
 /**
- * Returns a node's radius in pixels. A city whose racks are collapsed is larger than a normal node,
- * and a rack is smaller.
+ * Returns a node's radius in pixels. A rack is smaller than a normal node. A collapsed city, which
+ * represents all its racks in one node, is larger.
  */
 export function nodeRadius(layout: Nodes, node: string, isCity: boolean): number {
   const usual = layout.offsetNodeIds.includes(node) ? 0.24 : 0.44;
@@ -32,8 +32,9 @@ export function nodeRadius(layout: Nodes, node: string, isCity: boolean): number
 }
 
 /**
- * Returns the space that each node occupies. A city reserves the space for its collapsed disc even
- * while its racks are shown, so that nothing moves when they collapse.
+ * Returns the space that each node occupies. When a city's racks are collapsed, the city is drawn
+ * as a large disc. The space for that disc is reserved at all times, so that nothing moves when the
+ * racks collapse.
  */
 export function nodeBoxes(layout: Nodes & Pick<MapLayout, 'collapsedInto'>): Rect[] {
   const { cables, offsetNodeIds, collapsedInto = {} } = layout;
@@ -86,8 +87,9 @@ export function placePins(
         const at = centreOf(rect);
         const centre = pinButtonCentre(anchor, at, unitPx);
         const line = [0.2, 0.4, 0.6, 0.8].map((part) => lerpPoint(anchor, at, part));
-        // Penalize a pin that sits on another client's location, or whose line passes through
-        // another pin, because it would seem to belong to that client.
+        // A line connects each pin to its client's location. Penalize a pin that covers another
+        // client's location, or whose line passes through another pin. In both cases the pin would
+        // seem to belong to the other client.
         const isMisleading =
           feet.some((foot) => distance(foot, at) < radius) ||
           others.some((other) => line.some((point) => distance(centreOf(other), point) < radius));

@@ -1,13 +1,15 @@
 /**
  * Places boxes on the map so that they do not overlap. Replicas' labels, clients' pins, tags and
- * counters all use it.
+ * counters are all placed this way.
  *
- * Each box is described by a `BoxRequest`: its possible sizes, the thing that it labels (its
- * subject), and its preferred positions. Every candidate position has a cost (see `PLACEMENT_COST`). Boxes
- * are placed greedily, in the order of the requests. For each box, the search tries the preferred
- * positions and then a grid around the subject, and keeps the cheapest. Further passes move boxes
- * that still have a problem. Finally, a badly placed box is placed again together with a neighbour,
- * in case that neighbour can make room.
+ * A `BoxRequest` describes each box: its possible sizes, its preferred positions, and its subject
+ * (the thing that it labels). Every candidate position has a cost (see `PLACEMENT_COST`). The
+ * search has three phases:
+ * - The boxes are placed greedily, in the order of the requests. Each box takes the cheapest of its
+ *   preferred positions and the points of a grid around its subject.
+ * - Further passes move the boxes that still have a problem.
+ * - Each badly placed box is placed again together with a neighbour, in case the neighbour can make
+ *   room.
  *
  * The result is deterministic. A box that has a `home` position stays there unless that position
  * has a problem.
@@ -53,13 +55,13 @@ export interface BoxRequest {
   /** The rectangles of the thing that the box labels. */
   readonly subject: readonly Rect[];
   /**
-   * Other things that the box could be mistaken to label. The box must not be closer to any of them
-   * than to its subject.
+   * Other things on the map that a viewer might mistake for the box's subject. The box must not be
+   * closer to any of them than to its real subject.
    */
   readonly rivals?: readonly Rect[];
   /**
-   * By how many pixels the box must be closer to its subject than to any rival. Twice this margin
-   * is preferred. It is used for boxes without a line to their subject.
+   * The box must be at least this many pixels closer to its subject than to any rival, and
+   * preferably twice as many. Set this for a box that has no line connecting it to its subject.
    */
   readonly margin?: number;
   /**
@@ -142,8 +144,10 @@ function gapTo(things: readonly Rect[], rect: Rect, most = Infinity): number {
 }
 
 /**
- * Returns a function that lists the top left corners at which a box is aligned with an edge of the
- * rectangle, `air` pixels away from it. The order is above, below, and then left and right.
+ * Returns a function that lists candidate positions (top left corners) for a box next to the given
+ * rectangle. Each position is `air` pixels away from the rectangle, and lines up with one of its
+ * edges. Positions above the rectangle come first, then those below, and then those to the left and
+ * right.
  */
 export const cornersBeside =
   ({ x, y, width, height }: Rect, air: number) =>
@@ -157,15 +161,18 @@ export const cornersBeside =
   ];
 
 /**
- * Copies a rectangle into an object with exactly these four fields. The search reads millions of
- * rectangles, and runs several times as fast if they all have the same hidden class.
+ * Copies a rectangle into an object with exactly four fields. The search reads millions of
+ * rectangles. It runs several times as fast if they all have the same fields, and so share one
+ * hidden class in the JavaScript engine.
  */
 const plainRect = ({ x, y, width, height }: Rect): Rect => ({ x, y, width, height });
 
 /**
- * Builds the cost function for a map. The innermost function returns the cost of placing a
- * request's box at `rect`, given the `others` that are already placed. It stops early once the cost
- * reaches `limit`, and then returns some value of at least `limit`.
+ * Builds the cost function for a map. The function is curried, and its last step returns the cost
+ * of placing a request's box at `rect`. `others` are the boxes that are already placed.
+ *
+ * To save time, the calculation stops as soon as the cost reaches `limit`. The result is then at
+ * least `limit`, but not exact.
  */
 function costIn(ground: PlacementArea) {
   const { width, height, obstacles, avoid = [] } = ground;
@@ -203,8 +210,8 @@ function costIn(ground: PlacementArea) {
       }
       const own = gapTo(subject, rect);
       const other = gapTo(rivals, rect, own + 2 * margin);
-      // Charge for each missing pixel of margin, so that a required box keeps as much of its margin
-      // as it can.
+      // The box is too close to a rival. Make the cost grow with each missing pixel of margin, so
+      // that a box that must be placed stays as far from the rival as it can.
       if (other < own + margin)
         cost += PLACEMENT_COST.astray + (margin && PLACEMENT_COST.doubt * (own + margin - other));
       else if (other < own + 2 * margin) cost += PLACEMENT_COST.doubt;
@@ -222,8 +229,8 @@ function costIn(ground: PlacementArea) {
 }
 
 /**
- * Returns the cheapest position for a request, or `now` if no position is cheaper than the current
- * one.
+ * Returns the cheapest position for a request. `now` is the box's current position, and is returned
+ * if no other position is cheaper.
  */
 function bestPlace(
   { width, height, unitPx }: PlacementArea,
@@ -297,8 +304,9 @@ export function placeBoxes(
     const movable = [...requests.keys()].filter((i) => round === 0 || requests[i]!.home);
     if (!movable.map(improve).includes(true)) break;
   }
-  // A box may be far from its subject only because a neighbour is in the way and could go
-  // elsewhere. So remove both, place this box first, and keep the result if it costs less.
+  // A box may have ended up far from its subject only because a neighbour took the better position.
+  // So remove both boxes and place them again, with the distant box first. Keep the new positions
+  // if they cost less.
   for (const [i, { subject }] of requests.entries()) {
     const neighbours = boxes
       .flatMap((box, j) => (box && j !== i ? [{ j, gap: gapTo(subject, box.rect) }] : []))

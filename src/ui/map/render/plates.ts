@@ -23,8 +23,8 @@ import { PLACEMENT_COST, cornersBeside } from './place.ts';
 import { textWidth } from './text-width.ts';
 
 /**
- * The properties of a side's label that affect its position. The current statement is left out, so
- * that the label does not move when that text changes.
+ * The properties of a side's label that affect its position. The label's `statement` (the text
+ * about what the side can do) is left out, so that the label does not move when this text changes.
  */
 type ChipShape = Pick<
   SideLabelModel,
@@ -32,8 +32,8 @@ type ChipShape = Pick<
 >;
 
 /**
- * One layout of a side's label: how many lines the name takes, which form of the replica count
- * follows it, and which text goes on the line below.
+ * One way to lay out a side's label. It specifies the number of lines for the name, the form of the
+ * replica count after the name, and the text on the line below.
  */
 interface ChipForm {
   /** The number of lines that the name takes. */
@@ -43,8 +43,9 @@ interface ChipForm {
 }
 
 /**
- * Returns the minimum font size for numbers. A low but wide map has a small drawing unit, yet
- * enough width for numbers that can be read from a distance.
+ * Returns the minimum font size for numbers. A wide map gets a larger minimum. Its drawing unit may
+ * be small if it has little height, but it still has room for numbers that are legible from a
+ * distance.
  */
 const minNumberFontSize = ({ width }: MapLayout, otherwise: number): number =>
   width >= 600 ? 14 : otherwise;
@@ -109,8 +110,9 @@ const middleOf = (points: readonly Point[]): Point => ({
 /** Maximum distance in drawing units from a side's label to one of the side's nodes or value labels. */
 const CHIP_REACH = 5;
 /**
- * The cost of a label that crosses a link. Text without a background is illegible there, so the
- * cost is high enough that every shorter form is preferred.
+ * The cost of a label that crosses a link. The label has no background, so the link would make its
+ * text illegible. The cost is so high that any shorter form of the label is preferred to a
+ * crossing.
  */
 const LINK_CROSSING_COST = 5000;
 /** The width of a city with its racks, in drawing units. */
@@ -134,8 +136,8 @@ function hullTests({ cables, kind, unitPx }: MapLayout, hosts: readonly string[]
 }
 
 /**
- * Returns whether a position is level with, and close to, the label of a replica on another side. A
- * side's label there would seem to describe that replica.
+ * Returns true if `spot` is directly beside the label of a replica that belongs to a different side
+ * of the partition. If this side's label were put there, it would seem to describe that replica.
  */
 const isBesideOtherSide = ({ signs, unitPx }: MapLayout, chip: ChipShape, spot: Rect): boolean =>
   signs.some(
@@ -169,8 +171,8 @@ export function sideLabelRequest(
   const side = (isOwn: boolean): Rect[] =>
     things.filter(({ host }) => chip.hosts.includes(host) === isOwn).map(({ rect }) => rect);
   const subject = side(true);
-  // A cut-off rack is drawn in the middle of its city, so its label cannot be required to keep away
-  // from the city's other nodes.
+  // A side's label normally keeps away from the nodes of other sides. That is impossible if the
+  // side is just a cut-off rack, because the rack is drawn among the other nodes of its city.
   const isRack = chip.hosts.every((host) => layout.offsetNodeIds.includes(host));
   const isApart = (rect: Rect): boolean =>
     subject.every((own) => gapBetween(own, rect) > CITY_WIDTH * unitPx);
@@ -184,15 +186,15 @@ export function sideLabelRequest(
     layout.lands.find(({ kind }) => kind === 'country')?.polygon ?? [],
     0.5 * unitPx,
   );
-  // Prefer to keep clear of the space around nodes, where background clients are drawn, and above
-  // each replica's label, where a leader's title may appear.
+  // Prefer to keep two kinds of space free. One is around each node, where background clients are
+  // drawn. The other is above each replica's label, where a leader's title may appear.
   const busy = [
     ...Object.values(nodes).map((node) => squareAround(node, 1.1 * unitPx)),
     ...boards.map(({ parts: [rect] }) => ({ ...rect, y: rect.y - 1.5 * tagFontSize(layout) })),
   ];
   const { isInside, isOffEdge } = hullTests(layout, chip.hosts);
-  // On a country's map there is no room between the cities, so align the label below or above the
-  // label of one of this side's replicas.
+  // On a country's map there is no room between the cities. So put the side's label directly above
+  // or below the label of one of its replicas.
   const aligned = boards.filter(({ host }) => outline.length > 0 && chip.hosts.includes(host));
   return {
     forms: forms.map((form, i) => ({
@@ -218,7 +220,8 @@ export function sideLabelRequest(
       const cost = isCrowded ? 30 : 0;
       if (outline.length > 0 || isInside(rect)) return cost;
       const misleads = isPhone && isBesideOtherSide(layout, chip, rect);
-      // On a phone, a short label inside its side is better than a full one outside it.
+      // On a phone, prefer a short label inside the side's coloured area to a full label outside
+      // that area.
       return cost + (isPhone ? 700 : 150) + (isOffEdge(rect) ? 0 : 30) + (misleads ? 200 : 0);
     },
   };

@@ -163,8 +163,9 @@ function columnsOf(
 }
 
 /**
- * Gives each arrow on one side (`half`) of the diagram a track number, so that arrows whose spans overlap run in
- * parallel instead of on top of each other. Shorter arrows get the inner tracks.
+ * Gives each arrow on one side (`half`) of the diagram a track number. Arrows whose spans overlap
+ * get different tracks, so they run in parallel instead of on top of each other. Shorter arrows get
+ * the inner tracks.
  */
 function tracksOf(
   { arrows }: ProofDiagramContent,

@@ -12,8 +12,8 @@ import { textWidth } from './text-width.ts';
 export const signBorderRect = (rect: Rect, unit: number): Rect => inflateRect(rect, 0.12 * unit);
 
 /**
- * Returns the bounds of the badge that holds the status light of a name-only sign. The badge sticks
- * out to the right. The list is empty for other signs.
+ * A sign that shows only a name has its status light in a badge, which sticks out to the right.
+ * Returns a list with the bounds of that badge, or an empty list for any other sign.
  */
 export const statusBadgeRects = ({ rect, headerHeight }: SignBox, unit: number): Rect[] =>
   rect.height > headerHeight
@@ -90,13 +90,16 @@ const MEASURES = {
 } satisfies Record<string, SignMeasures>;
 
 /**
- * The smallest font size of a value, in drawing units. A long value shrinks down to this size, so
- * that its label keeps its size and position.
+ * The smallest font size of a value, in drawing units. A long value is drawn in a smaller font,
+ * down to this size, so that the label around it does not have to grow or move.
  */
 const MIN_VALUE_SIZE = { wide: 1.42, phone: 1 };
-/** A map with more labels than this, or with extra lines on them, gets the smaller labels. */
+/**
+ * A map with more labels than this uses the smaller label size. So does a map whose labels have
+ * extra lines.
+ */
 const MAX_LARGE_SIGNS = 5;
-/** A map that is narrower or lower than this, in pixels, also gets the smaller labels. */
+/** A map whose width or height is less than this, in pixels, also uses the smaller label size. */
 const SMALL_MAP = { width: 350, height: 270 };
 
 /**

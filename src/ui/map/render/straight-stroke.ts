@@ -74,8 +74,8 @@ export const findStraightCutLine = (
   let bestClearance = -1;
   for (const line of candidateLines(wanted, overshoot)) {
     const marks = cutsOfStroke(line, cables, nodes, 'finger');
-    // Require a real crossing of every link. A line that only ends near a link would cut it for a
-    // finger, but not for a mouse.
+    // Require the line to really cross every link. A line that merely ends near a link may cut it
+    // on a touch screen, where the snap distance is larger, but not with a mouse.
     const exact =
       marks.length === wanted.length &&
       wanted.every((cable) => cableCrossings(line, cable).length % 2 === 1);

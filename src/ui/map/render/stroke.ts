@@ -121,8 +121,9 @@ export const cutsOfStroke = (
 };
 
 /**
- * Keeps a city in one piece when the user's line cuts all its links to other cities. To do so, it
- * removes from `marks` the cuts on links between that city and its own racks.
+ * Keeps a city in one piece when the user's line cuts all its links to other cities. Such a line
+ * may also cross links between the city and its own racks. This function returns `marks` without
+ * the cuts on those rack links.
  */
 export const withoutRackLinkCuts = (
   marks: readonly CableCutMark[],

@@ -23,7 +23,8 @@ export function blockTags(
       : tally
         ? (['wait', text.votes(tally)] as const)
         : (['plain', text.height(blockTree.blocks[tip]!.height)] as const);
-    // A small map may have no room beside the replica's label, so the badge names its place.
+    // On a small map, there may be no room for the badge beside the replica's label. So the badge's
+    // text includes the name of the replica's place.
     const label = isSmall ? text.lies(sign.shortName) : fullText;
     return [{ id: `blocks ${sign.host}`, host, tone, text: label, fullText }];
   });

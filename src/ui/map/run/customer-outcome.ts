@@ -1,4 +1,7 @@
-/** Chooses how the map draws a customer, from the outcome that the engine gave its last request. */
+/**
+ * Chooses how the map draws a customer (a simulated client). The choice depends on the outcome of
+ * the customer's last request.
+ */
 import type { State } from '../../../app/state/state.ts';
 import { displayedDataOf } from '../../../app/run/focus.ts';
 import type { RequestOutcome } from '../../../engine/internal.ts';
@@ -33,7 +36,8 @@ export function customerOutcomes({ scenario, summary }: Pick<State, 'scenario' |
     const phone = summary.phones.find(({ client: owner }) => owner === id);
     if (phone && isCurrentButWrong(phone, summary.expectedBalance)) return 'agreed';
     const drawn = DRAWN_AS[last.outcome];
-    // A payment that timed out and is no longer pending has been answered, because the client polled for its outcome.
+    // After a payment times out, the client keeps polling for its outcome. So if the client is no
+    // longer waiting, it has received an answer.
     if (drawn === 'unknown' && summary.flows && !last.isRead) return 'answered';
     return last.isDeclined && (drawn === 'right' || drawn === 'answered') ? 'declined' : drawn;
   };

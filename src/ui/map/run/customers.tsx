@@ -75,9 +75,9 @@ function usePlaces(layout: MapLayout) {
 }
 
 /**
- * Returns a function that builds the props of a customer's element. The element is a button that
- * opens the diagram of a request. In an embed or a secondary compared run, where no panel can open,
- * it is a plain image.
+ * Returns a function that builds the props of a customer's element. Normally the element is a
+ * button that opens the diagram of a request in a panel. No panel can open in an embedded app, or
+ * for any compared run but the first, so there the element is a plain image.
  */
 function useExplaining() {
   const { app, mainApp = app } = useShell();
@@ -119,8 +119,8 @@ function targetAround(block: Rect, map: Size): Rect {
 }
 
 /**
- * When a whole block is one button, pressing it opens the diagram of one customer's request. This
- * is the order of preference among their outcomes.
+ * When a whole block of customers is one button, pressing it opens the diagram of just one
+ * customer's request. The customer is chosen by outcome, in this order of preference.
  */
 const OUTCOME_PRIORITY: readonly ClientOutcome[] = ['wrong', 'refused', 'unknown', 'agreed'];
 

@@ -171,7 +171,8 @@ function sumTags(
     ),
     ...Object.entries(belowZero).flatMap(([host, keys], i, all) => {
       const isShownKey = keys.length === 1 && keys[0] === key;
-      // True if an earlier replica has the same keys below zero, so this replica's warning badge would be a repeat.
+      // True if an earlier replica has negative values for the same keys. A warning badge on this
+      // replica would then repeat the earlier one.
       const isSaid = all.slice(0, i).some(([, theirs]) => theirs.join() === keys.join());
       if (keys.length === 0 || (isSaid && (isSmall || !isShownKey))) return [];
       const [full, short] = isShownKey
@@ -179,8 +180,8 @@ function sumTags(
         : [map.keysBelowZero(keys.length, isMoney), map.keysBelowZero(keys.length, false)];
       return [tag(`below ${host}`, host, 'bad', full, short)];
     }),
-    // Add a badge to each replica that is missing writes. Skip keys that are updated by another service's transactions,
-    // where every replica would get the same badge.
+    // Add a badge to each replica that is missing writes. Skip the badges if another service's
+    // transactions update the key, because every replica would then get the same badge.
     ...Object.entries(isBehindFlows ? {} : missingAmountByHost).map(([host, amount]) =>
       tag(
         `lacks ${host}`,

@@ -38,8 +38,9 @@ const REPLICA_REQUESTS: ReadonlySet<FlightFrame['kind']> = new Set([
 ]);
 
 /**
- * Converts the messages of an animation frame to dots on the map. Where an operation has several messages of one class,
- * such as a write sent to every replica, only the first gets a label.
+ * Converts the messages of an animation frame to dots on the map. An operation may have several
+ * messages of the same class, such as a write that is sent to every replica. Only the first of them
+ * gets a label.
  */
 export function messageDotsOf({
   frame,

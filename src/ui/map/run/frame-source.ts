@@ -1,6 +1,6 @@
 /**
- * Supplies the messages and timeout rings to paint to the map's canvas on each animation frame. It
- * reads the store without subscribing, so that frames cause no React renders.
+ * Tells the map's canvas which messages and timeout rings to paint on each animation frame. This
+ * code reads the store without subscribing to it, so that frames cause no React renders.
  *
  * In slow motion, messages are drawn at their exact positions. At higher speeds they would be too
  * fast to see, so a slowed-down sample of them (`MessageSample`) is drawn instead.
@@ -33,8 +33,8 @@ const SEEK_MS = 500;
 const MOVING_MS = 100;
 
 /**
- * Returns a subscribe function that fires whenever the run's frame or the store changes, which are
- * the two inputs of a frame source.
+ * Returns a function that subscribes a listener to both inputs of a frame source. The listener is
+ * called whenever the run's frame or the store changes.
  */
 export const frameSubscription =
   (app: App): SubscribeToFrames =>
@@ -44,9 +44,10 @@ export const frameSubscription =
   };
 
 /**
- * Returns whether a message is worth showing while protocol messages are hidden: it carries a write
- * to another replica, or serves one of the user's requests. Anti-entropy messages count only after
- * a repair, which is when they usually carry writes.
+ * Returns whether to show a message even though protocol messages are hidden. This is true if the
+ * message carries a write to another replica, or belongs to one of the user's requests.
+ * Anti-entropy messages are shown only after a repair, because that is when they usually carry
+ * writes.
  */
 const isWorthShowing = (
   { messageClass, prominence }: FlightFrame,
@@ -93,7 +94,8 @@ export function createFrameSource(
     const sampleMs = isSmooth && now - movedAt < MOVING_MS ? now - paintedAt : playedMs;
     paintedAt = now ?? 0;
     const cutNow = Object.keys(summary.cutPositions).length + summary.faults.blocked.length;
-    // After a seek, a replay or a heal, clear the crosses that mark lost messages, or they would look like cut links.
+    // Clear the crosses that mark lost messages after a seek, a replay or a repair. Leftover
+    // crosses would make the links look cut.
     const isSought = frame.time < last || (!playing && playedMs > SEEK_MS) || state.mode !== mode;
     mode = state.mode;
     if (isSought || cutNow < cuts) {
@@ -120,7 +122,8 @@ export function createFrameSource(
     const isBusy = summary.flows !== undefined || summary.contributions !== undefined;
     const isInspected = panel !== null && panelContainingTab(panel) === 'inspect';
     const isStudied = isInspected || (inLesson({ guided }) && isConsensusMode(state.mode));
-    // The built-in lessons do not teach the messages' names.
+    // Hide the messages' protocol names in a built-in lesson, because those lessons do not teach
+    // the names.
     const isUntaught = typeof guided?.step.lessonPlace?.source === 'string' && !isInspected;
     const showsMessageNames =
       showsProtocol && !isUntaught && (playing ? !isSampled && !isBusy : !isSampled || isStudied);
@@ -128,12 +131,11 @@ export function createFrameSource(
     const sampled = isSampled
       ? sample.advance(sampleMs, { ...frame, flights }, scenario, summary, !playing)
       : [];
-    // Votes serve no request (`serves` is 0). Leave out their exact positions while the sample is
-    // moving, because the sample already shows them.
+    // While the run plays and the sample is shown, do not draw votes at their exact positions,
+    // because the sample already includes them. A vote belongs to no request, so its `serves` is 0.
     const exact = isSampled && playing ? flights.filter(({ serves }) => serves !== 0) : flights;
-    // Paint no messages while a lesson or demo is paused, so that the map can be read or put on a
-    // slide. The exception is when a panel is open beside the map, since it can explain the frozen
-    // messages.
+    // Paint no messages while a lesson or demo is paused, so that the map is easy to read or to put
+    // on a slide. Keep them if a panel is open beside the map, because the panel can explain them.
     const isAtRest = inLesson({ guided })
       ? frame.time === guided?.stopAt
       : !playing && currentDemoId({ guided }) !== null;

@@ -1,6 +1,6 @@
 /**
- * Chooses the legend's entries by inspecting the map's DOM, so that the legend lists exactly the
- * marks that some layer has drawn.
+ * Chooses the legend's entries by inspecting the map's DOM. The legend then lists exactly the marks
+ * that are currently drawn.
  */
 import type { LegendMessages } from './text/en.ts';
 
@@ -12,8 +12,8 @@ const LOSSES =
   ".map-cable-cut, .map-way-block, .map-storm, .map-lamp-cross, [data-strain~='lossy']";
 
 /**
- * For each mark, the CSS selector that finds it on the map. Messages are painted on a canvas, so
- * their selectors match the cables and nodes instead.
+ * For each mark, the CSS selector that finds it on the map. Messages are painted on a canvas and
+ * have no DOM elements, so their selectors look for cables and nodes instead.
  */
 const SELECTORS: Readonly<Record<Group, Partial<Record<Mark, string>>>> = {
   replicas: {

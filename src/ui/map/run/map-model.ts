@@ -1,7 +1,9 @@
 /**
- * Builds the map's view model from the state of a run: the replicas' labels (signs), the cables,
- * the clients' pins, the labels of a partition's sides and the vote counters. While a story (a
- * lesson or demo) plays, `storyMap` is set, and the map leaves out what the story does not use.
+ * Builds the map's view model from the state of a run. The model includes the replicas' labels
+ * (signs), the cables, the clients' pins, the labels of a partition's sides and the vote counters.
+ *
+ * While a story (a lesson or demo) plays, `storyMap` is set, and the map leaves out what the story
+ * does not use.
  */
 
 import { isBlockchainMode } from '../../../engine/internal.ts';
@@ -136,9 +138,9 @@ export function buildMapModel(
         };
       })
       .filter(({ client }) => storyMap?.clients.includes(client) ?? !state.isElectionOnly),
-    // In a story, omit the sides' labels where they would add nothing. After a repair they count
-    // lost writes, which a system's demo already shows in its table. On a map of cities they would
-    // only repeat the cities' names.
+    // In a story, omit the labels of the partition's sides where they would add nothing. For
+    // example, after a repair the labels count lost writes, but a system's demo already has a table
+    // with those counts. And on a map of cities, the labels would only repeat the cities' names.
     sideLabels:
       storyMap &&
       ((groups.length < 2 && !inLesson(state)) ||
@@ -152,8 +154,8 @@ export function buildMapModel(
               isSilent: !isControlRevealed(state, 'refusals'),
               waits: waitsForQuorum(state),
             }).map((chip) =>
-              // Omit the replica count in a demo, and for a side with a single replica, where "1/2"
-              // after the name would look like its value.
+              // Omit the replica count in a demo. Omit it too for a side with a single replica,
+              // because "1/2" after the replica's name would look like the replica's value.
               storyMap && (!inLesson(state) || chip.hosts.length === 1)
                 ? { ...chip, shortCountText: '' }
                 : chip,
@@ -177,8 +179,8 @@ function withoutIdleShards(all: readonly SignModel[], scenario: Scenario): reado
 const MAX_LARGE_SIGNS = 7;
 
 /**
- * If the map has too many replica labels, keeps only the important ones: those of leaders, of crashed or paused hosts,
- * and of hosts that a user-controlled client talks to.
+ * If the map has too many replica labels, keeps only the important ones. A label is important if
+ * its host is a leader, is crashed or paused, or serves a client that the user controls.
  */
 function fewEnough(
   all: readonly SignModel[],
@@ -279,8 +281,9 @@ function signs(
       !isDark &&
       isWalletScenario(scenario) &&
       !waitsForQuorum(state);
-    // Mark a candidate only in an election that the summary reports. Replicas on a minority side
-    // start elections again and again without ever winning.
+    // Mark a replica as a candidate only if the run's summary lists its election. Otherwise the
+    // replicas on a minority side would be marked too, because they keep starting elections that
+    // they cannot win.
     const isCandidate =
       !inOpening(state) &&
       !isLeader &&
@@ -401,8 +404,8 @@ function counter(words: Messages, state: MapState): MapModel['quorumCounter'] {
 }
 
 const ballots = (words: Messages, { summary }: MapState): BallotModel[] =>
-  // Hide the vote counters after a double vote, which makes the count wrong. The tag about the
-  // double vote also needs their space.
+  // Hide the vote counters if a replica has voted twice, because the count is then wrong. Hiding
+  // them also makes room for the tag that reports the double vote.
   (summary.doubleVote ? [] : (summary.ballots ?? [])).map(
     ({ host, votes: have, need, isPreVote }) => {
       const text = isPreVote ? words.map.preVotes : words.map.votes;

@@ -49,9 +49,9 @@ const loadPolicyChart = () => import('../../policy/policy-chart.tsx');
 const loadServiceSigns = () => import('./service-signs.ts');
 
 /**
- * Returns whether to show a chart of which rule of a service's adaptive policy is active. Rules
- * that force a failover or change the voting members need no chart, because the map shows their
- * effect.
+ * Returns whether to show the policy chart, which shows when each rule of a service's adaptive
+ * policy was active. Rules that force a failover or change the voting members need no chart,
+ * because the map shows their effect.
  */
 const hasPolicyChart = ({ summary, scenario }: State): boolean =>
   summary.policyChanges !== undefined &&
@@ -284,8 +284,8 @@ function withFaults(
 }
 
 /**
- * Returns the tooltip text while the user draws a cut. It lists the sides of the resulting
- * partition or, if there is no partition yet, says what is left to cut.
+ * Returns the tooltip text to show while the user draws a cut. If the cut would create a partition,
+ * the text lists its sides. Otherwise the text says what is left to cut.
  */
 function bubbleText(
   words: Messages,

@@ -27,8 +27,8 @@ export function DiagramBelowMap() {
   const view = useApp((state) => {
     const isCompared = state.comparedRuns.length > 0;
     if (isCompared && !isWritesGridAvailable(state)) return state.summary.blockTree && 'own';
-    // Hide the writes while the user steps through a payment. That mode has its own grid, which
-    // shows what the replicas know rather than what the client was told.
+    // Hide the grid of writes while the user steps through a payment. The step-by-step view has its
+    // own grid, which shows what the replicas know rather than what the client was told.
     if (isWritesGridAvailable(state))
       return state.showWrites && !isInTab && state.steppedPaymentAt === null && 'writes';
     return (

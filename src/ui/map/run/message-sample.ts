@@ -2,9 +2,10 @@
  * Shows a slowed-down sample of the run's messages. At normal speed a message crosses its link
  * within a frame or two, which is too fast to see.
  *
- * Each link has two lanes, one per direction, and each lane holds at most one message. When a lane
- * is free, it takes a message that is really in flight there, and replays its hop across the link
- * over one to two seconds. So every message shown is real, but most messages are not shown.
+ * Each link has two lanes, one per direction, and each lane holds at most one message. A free lane
+ * picks one of the messages that are really in flight on its link. That message's hop across the
+ * link is then replayed over one to two seconds. So every message shown is real, but most messages
+ * are not shown.
  */
 import type { Scenario } from '../../../engine/internal.ts';
 import { RECEIVER_OFFSET } from '../render/fault-marks.ts';
@@ -20,14 +21,15 @@ import { SHAPE_BY_MESSAGE_CLASS } from './dots.ts';
  */
 const hopDurationMs = ({ id }: FlightFrame): number => 1200 + ((id * 619) % 800);
 /**
- * After a hop, only a write may take the lane for this long. Otherwise heartbeats would crowd out
- * the writes.
+ * For this long after a message has crossed a link, the lane accepts only writes. Otherwise
+ * heartbeats would always occupy the lane, and writes would not be shown.
  */
 const REST_MS = 700;
 
 /**
- * Returns how far into its hop a message starts, in ms, when the sample is first filled while the
- * run is paused. Lost messages that travel from end `a` start at the point where they are lost.
+ * Returns how much of its hop a message has already completed when it is first drawn, in ms. This
+ * is used when the sample is first filled while the run is paused. A lost message that was sent
+ * from the link's end `a` starts at the point where it is lost.
  */
 const headStart = (flight: FlightFrame): number =>
   flight.isDropped && flight.direction === 1
@@ -46,9 +48,11 @@ const hostsBySlot = ({ services }: Scenario): string[] =>
 type Network = Pick<RunSummary, 'cutPositions' | 'faults'>;
 
 /**
- * Returns the position on its link at which a message is lost, null if it is not lost, or undefined
- * if it should not be sampled. The engine drops a blocked message at its receiver, but the map
- * marks the block on a link, so the message is shown only up to that mark.
+ * Returns the position on the link at which a message is lost. Returns null if the message is not
+ * lost, and undefined if it should not be sampled at all.
+ *
+ * The engine drops a blocked message only at its receiver, but the map draws the block as a mark on
+ * a link. So a blocked message is shown as lost at that mark.
  */
 function lossOf(
   flight: FlightFrame,

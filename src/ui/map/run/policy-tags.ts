@@ -43,8 +43,8 @@ export function policyTags(
       const names = latest.map((change) => name(change?.rule ?? null));
       const levels = [...new Set(names)].filter(Boolean);
       const countOf = (level: string) => names.filter((other) => other === level).length;
-      // In a story (a lesson or demo), show one tag per city: the level that most of its replicas
-      // use, in the story's own words.
+      // In a story (a lesson or demo), show only one tag per city. The tag names the consistency
+      // level that most of the city's replicas use, in the story's own words.
       const shown = isStory
         ? levels.toSorted((a, b) => countOf(b) - countOf(a)).slice(0, 1)
         : levels;

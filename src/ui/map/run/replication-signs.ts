@@ -45,8 +45,8 @@ function briefOf(words: Words, now: ReplicationRole): string {
 }
 
 /**
- * Ranks the replicas that share a map label, to pick which replica the label describes: the
- * primary, or else the follower that lags most.
+ * When several replicas share a map label, the label describes the replica with the highest rank.
+ * The primary ranks highest, followed by the follower that lags most.
  */
 function rankOf(now: ReplicationRole): number {
   if (now.role === 'down') return -1;

@@ -15,8 +15,8 @@ import type { FlowTextContext } from '../../wording/flow-text.ts';
 const WIDEST_VALUE = '0'.repeat(7);
 
 /**
- * Returns whether the displayed service coordinates multi-step transactions, and `host` is cut off
- * from all its replicas.
+ * Returns true if the displayed service coordinates multi-step transactions, and `host` cannot
+ * reach any replica of that service because links are cut.
  */
 function isCutOff(scenario: Scenario, { cutPositions }: RunSummary, host: string): boolean {
   const { isFlow, settings } = displayedDataOf(scenario);
@@ -62,9 +62,8 @@ export function adaptSignToService(
   const value = own.value === null ? '—' : format(own.value);
   const base = { ...rest, value, stale: false, isNegative: (own.value ?? 0) < 0 };
   if (own.valueKind !== 'unfinished') {
-    // Show an unused shard as having no replica, because a value of 0 would read as "sold out".
-    // Skip this if services call each other, since a service can then be in use without having
-    // clients.
+    // Label an unused shard as "no replica", because a value of 0 would be read as "sold out". Skip
+    // this if services call each other, because a service without clients may then still be in use.
     if (own.value !== null && !summary.flows && isIdleShard(scenario, own.serviceId)) {
       const { noCopy } = words.map;
       return described(

@@ -32,8 +32,9 @@ const liveOn = (
   );
 
 /**
- * Colours each replica's label by its side of the partition. This happens only while a side refuses
- * requests or two sides hold different values, including just after the repair.
+ * Colours each replica's label by its side of the partition. The colours are applied only while a
+ * side refuses requests, or while two sides hold different values. The values can still differ just
+ * after the repair.
  */
 export function withSideColours(
   signs: readonly SignModel[],
@@ -95,8 +96,8 @@ function statementOf(
   if (ability === 'none') return null;
   if (ability === 'cannot-decide' && waits) return map.mustWait;
   const brief = map.statementsBrief[ability];
-  // Do not mention a quorum for a primary, which serves requests without one. That is why both
-  // sides of a split brain can serve requests.
+  // Do not mention a quorum if this side has a primary. A primary serves requests without a quorum,
+  // which is why both sides can serve requests in a split brain.
   const isPrimary = ability === 'can-decide' && countVoters(voterSets, hosts).total === 1;
   const text = { full: isPrimary ? brief : map.statements[ability], brief };
   const [first] = wallets;
@@ -178,8 +179,9 @@ function nameAndSize(
 }
 
 /**
- * Builds the sides' labels for free play. They show only a name and a size, because the side column
- * and the view of the writes explain what happens on each side.
+ * Builds the labels of a partition's sides for free play. Each label shows only the side's name and
+ * size. What happens on each side is already explained by the column beside the map and by the grid
+ * of writes.
  */
 export function freePlaySideLabels(
   words: Messages,
@@ -262,7 +264,7 @@ function countsOf(
     return { replicaCountText: map.ofVotes(votes), shortCountText: `${votes.have}/${votes.total}` };
   // A service with one voter is primary-backup, so say whether this side has the primary instead of counting votes.
   const { hasPrimary, primary, noPrimary, noPrimaryBrief } = map.replication;
-  // The only voter is not a primary while it prepares to take over.
+  // The only voter does not count as a primary while it is still preparing to take over.
   const isLed = replication
     ? hosts.some((host) => replication[host]?.role === 'primary')
     : votes.have > 0;

@@ -33,12 +33,15 @@ export function withLeaderName(sign: SignModel, name: string | null): SignModel 
 }
 
 /**
- * The most labels of partition sides, and on a phone the most values, that a story's map shows.
- * More would cover its small map.
+ * A limit that keeps labels from covering a story's small map. It applies to the number of labels
+ * for a partition's sides and, on a phone, to the number of values shown.
  */
 export const MAX_STORY_DETAILS = 3;
 
-/** Reduces a label to the place's name unless its value is part of the story. */
+/**
+ * Simplifies the replicas' labels for a story. A label keeps its value only if the story uses that
+ * value. Any other label shows just the place's name.
+ */
 export function simplifySignsForStory(
   { map }: Messages,
   signs: readonly SignModel[],

@@ -42,8 +42,8 @@ export function trafficTags(
     isStory && isConsensusMode(state.mode)
       ? []
       : policyTags(words, state, systemText, signs, isSmall, isStory);
-  // Omit the queue gauges in a story, and on a small, crowded map, where `replicaBadges` shows long
-  // queues as text instead.
+  // Omit the queue gauges in a story. Omit them on a small, crowded map too, where `replicaBadges`
+  // shows long queues as text instead.
   const queued = isStory || (isSmall && isMapCrowded(state.scenario, signs)) ? [] : [...queues];
   const data = (
     flowContext ? replicaBadges(flowContext, state.summary, signs, isSmall) : []

@@ -34,8 +34,8 @@ const anyFault = ({
   [fibres, hosts, moved].some((faults) => Object.keys(faults).length > 0);
 
 /**
- * Returns whether messages on the map can be pressed. They can while the run is paused, or while a
- * user's request awaits its reply.
+ * Returns whether the user can press messages on the map. This is possible while the run is paused,
+ * or while one of the user's requests awaits its reply.
  */
 const isTouchable = ({ playing, summary }: Pick<State, 'summary' | 'playing'>): boolean =>
   playing
@@ -71,7 +71,8 @@ export function useFaultLayers(
   );
   const kit = useLazyFaultUi(free && wanted, reached, onMissing);
   useEffect(() => {
-    // Stop placing a message-loss area (`pendingStormDuration`) on the map when a panel opens or the opening restarts.
+    // If the user is placing a message-loss area on the map, cancel that when a panel opens or the
+    // guided introduction restarts.
     if (pendingStormDuration !== null && (!free || state.panel !== null))
       screen.setState({ pendingStormDuration: null });
   }, [free, state.panel, pendingStormDuration, screen]);

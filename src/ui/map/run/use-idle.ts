@@ -6,12 +6,13 @@ import { useApp, useScreen } from '../../kit/context.ts';
 import { shownPhones } from '../../kit/screen.ts';
 
 /**
- * Returns the items that the map may hide: the playground's clients that have no phone on screen
- * and have done nothing, and the places that have only such clients.
+ * Returns the idle clients and places, which the map may hide. A playground client is idle if it
+ * has done nothing and has no phone on screen. A place is idle if all its clients are.
  *
  * Returns undefined if the map must show everything, for example to mark a fault between two hosts.
- * For a story (a lesson or demo), which chooses its own clients and places, the lists are empty, so
- * that only racks collapse.
+ *
+ * A story (a lesson or demo) chooses its own clients and places. In a story both lists are
+ * therefore empty, and the map hides only racks.
  */
 export function useIdleMapItems({
   places = [],

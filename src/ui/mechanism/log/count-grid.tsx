@@ -18,8 +18,8 @@ export interface CountGridRow {
   readonly name: ReactNode;
   readonly status: ReactNode;
   /**
-   * The index of the row whose replica answered the latest read that was sent to this row's
-   * replica.
+   * The latest read that was sent to this row's replica may have been answered by another replica.
+   * This is the row index of the replica that answered.
    */
   readonly answeredBy?: number;
 }

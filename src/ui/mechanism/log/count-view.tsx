@@ -43,13 +43,14 @@ function Status({ labels, snapshot, row }: Props & { readonly row: number }) {
       : behind > 0
         ? ['wait', text.log[role === 'service' ? 'missing' : 'behind'](behind)]
         : ['plain', confirmed > 0 ? text.log.has(countWrites(surviving)) : text.log.empty];
-  // Add a note about the latest request, unless it is a confirmed write, whose client is already
-  // shown on its log entry.
+  // Add a note about the latest request. A confirmed write needs no note, because its log entry
+  // already shows the client.
   const isNoted =
     request && (request.op.f === 'read' || !['ok', 'atRisk', 'lost'].includes(request.result));
   const refusals = unanswered > 0 && labels.custom('unanswered')?.replace('#', count(unanswered));
-  // If the loaded system has its own label for unanswered requests, their count is the headline.
-  // Otherwise it follows the headline, unless the only unanswered request is the one in the note.
+  // The count of unanswered requests is the headline if the loaded system has its own label for
+  // them. Otherwise the count follows the headline. It is left out if there is only one such
+  // request and the note already describes it.
   const isOnlyNoted =
     unanswered === 1 && isNoted && ['refused', 'timedOut'].includes(request.result);
   // Leave out the count of failures if the loaded system has its own summary.
