@@ -72,7 +72,8 @@ function syncHistory(): void {
   if (leaving !== null) return;
   ({ visit } = historyState());
   const all = openLayers();
-  const countLasting = (count: number): number => all.slice(0, count).filter((panel) => !panel).length;
+  const countLasting = (count: number): number =>
+    all.slice(0, count).filter((panel) => !panel).length;
   const left = Math.min(overlayHistoryDepth(), expectedOverlayCount() - all.length);
   if (left > 0) {
     leaving = currentEntryKey();
@@ -83,7 +84,11 @@ function syncHistory(): void {
   if (inherited < (historyState().inherited ?? 0))
     history.replaceState({ ...history.state, inherited, lasting: inherited }, '');
   while (expectedOverlayCount() < all.length) {
-    const step = { above: overlayHistoryDepth() + 1, panel: all[expectedOverlayCount()], lasting: countLasting(expectedOverlayCount() + 1) };
+    const step = {
+      above: overlayHistoryDepth() + 1,
+      panel: all[expectedOverlayCount()],
+      lasting: countLasting(expectedOverlayCount() + 1),
+    };
     history.pushState({ ...history.state, ...step }, '');
   }
 }

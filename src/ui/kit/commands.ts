@@ -5,7 +5,13 @@ import type { PanelId } from '../../app/state/state.ts';
 import { oneWayCutBlock, MODES } from '../../engine/internal.ts';
 import type { Scenario } from '../../engine/internal.ts';
 import { currentMode } from '../../app/run/main-service.ts';
-import { VIEWPORT_CENTRE, WHOLE_MAP_VIEW, isWholeMap, pannedView, zoomedView } from '../map/render/view.ts';
+import {
+  VIEWPORT_CENTRE,
+  WHOLE_MAP_VIEW,
+  isWholeMap,
+  pannedView,
+  zoomedView,
+} from '../map/render/view.ts';
 import type { MapViewTransform } from '../map/render/view.ts';
 import type { PanelMessages } from '../text/panels/en.ts';
 import { pressPhoneButton } from './offered.ts';
@@ -106,7 +112,9 @@ export const KEY_COMMANDS: readonly KeyCommand[] = [
   {
     descriptionKey: 'cuts',
     keyLabel: '1 2 3',
-    handlers: Object.fromEntries('123456789'.split('').map((key, index) => [key, cutHandler(index)])),
+    handlers: Object.fromEntries(
+      '123456789'.split('').map((key, index) => [key, cutHandler(index)]),
+    ),
   },
   {
     descriptionKey: 'zero',
@@ -132,7 +140,11 @@ export const KEY_COMMANDS: readonly KeyCommand[] = [
     handlers: { ',': ({ app }) => app.actions.step(-1), '.': ({ app }) => app.actions.step(1) },
     repeats: true,
   },
-  { descriptionKey: 'leap', keyLabel: '[ ]', handlers: { '[': stepHandler(-1), ']': stepHandler(1) } },
+  {
+    descriptionKey: 'leap',
+    keyLabel: '[ ]',
+    handlers: { '[': stepHandler(-1), ']': stepHandler(1) },
+  },
   {
     descriptionKey: 'a',
     keyLabel: 'A',
@@ -187,7 +199,9 @@ const HANDLERS: ReadonlyMap<string, { readonly handler: KeyHandler; readonly rep
 function featureHandler(key: string): KeyHandler | undefined {
   const shortcut = featureShortcuts().find((candidate) => candidate.key === key);
   if (!shortcut) return undefined;
-  return 'panel' in shortcut ? togglePanelHandler(shortcut.panel) : ({ app }) => shortcut.onPress(app);
+  return 'panel' in shortcut
+    ? togglePanelHandler(shortcut.panel)
+    : ({ app }) => shortcut.onPress(app);
 }
 
 export const isPanelKey = (key: string): boolean =>

@@ -9,7 +9,9 @@ import type { App } from '../../app/state/app.ts';
 import { perApp } from '../../app/state/per-app.ts';
 import { useShell } from './context.ts';
 
-const detourStore = perApp(() => createStore<{ Back: ComponentType | null }>(() => ({ Back: null })));
+const detourStore = perApp(() =>
+  createStore<{ Back: ComponentType | null }>(() => ({ Back: null })),
+);
 
 /** Shows the component `Back` as the banner on the map. */
 export const showReturnBanner = (app: App, Back: ComponentType): void =>

@@ -18,7 +18,11 @@ const fetched = new Map<ChunkLoader<unknown>, Map<string, unknown>>();
 const cacheKey = (language: Language, subject: ValueSubject): string =>
   JSON.stringify([language, subject]);
 
-function cachedChunk<Part>(load: ChunkLoader<Part>, language: Language, subject: ValueSubject): Part | null {
+function cachedChunk<Part>(
+  load: ChunkLoader<Part>,
+  language: Language,
+  subject: ValueSubject,
+): Part | null {
   return (fetched.get(load)?.get(cacheKey(language, subject)) as Part | undefined) ?? null;
 }
 
@@ -40,7 +44,8 @@ export async function preload<Part>(
   language: Language,
   subject: ValueSubject = 'rupees',
 ): Promise<Part> {
-  const part = cachedChunk(load, language, subject) ?? (await trackPending(load(language, subject)));
+  const part =
+    cachedChunk(load, language, subject) ?? (await trackPending(load(language, subject)));
   const others = fetched.get(load) ?? new Map<string, unknown>();
   fetched.set(load, others.set(cacheKey(language, subject), part));
   return part;

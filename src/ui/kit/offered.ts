@@ -62,7 +62,10 @@ function withLargeAmounts(usual: readonly number[], scenario: Scenario): readonl
   return sharedAmounts.get(scenario)!;
 }
 
-export function selectableAmounts({ store }: Pick<App, 'store'>, screen: Screen): readonly number[] {
+export function selectableAmounts(
+  { store }: Pick<App, 'store'>,
+  screen: Screen,
+): readonly number[] {
   const { scenario } = store.getState();
   const { valueKind, isSumOfWrites } = displayedDataOf(scenario);
   const usual = isSumOfWrites && valueKind === 'rupees' ? POSTINGS : (AMOUNTS[valueKind] ?? ONE);
@@ -90,8 +93,10 @@ export function selectableTransfers(scenario: Scenario, screen: Screen, client: 
  * Returns the index of the selected money transfer in `all`. Defaults to the second transfer, or to
  * the first if there is no second.
  */
-export const selectedTransferIndex = (all: readonly unknown[], chosen: number | undefined): number =>
-  chosen !== undefined && chosen < all.length ? chosen : Math.min(1, all.length - 1);
+export const selectedTransferIndex = (
+  all: readonly unknown[],
+  chosen: number | undefined,
+): number => (chosen !== undefined && chosen < all.length ? chosen : Math.min(1, all.length - 1));
 
 export const isReadOnlyClient = ({ store }: Pick<App, 'store'>, client: string): boolean =>
   WRITE_KIND_BY_VALUE_KIND[displayedDataOf(store.getState().scenario).valueKind] === null ||

@@ -70,7 +70,13 @@ function Text({ text }: { readonly text: string }) {
   }, [text, scenario, isFigure]);
 }
 
-function TermLink({ term: glossaryTerm, text }: { readonly term: GlossaryTerm; readonly text: string }) {
+function TermLink({
+  term: glossaryTerm,
+  text,
+}: {
+  readonly term: GlossaryTerm;
+  readonly text: string;
+}) {
   const { screen } = useShell();
   useEffect(() => {
     relinkSoon();
@@ -117,7 +123,9 @@ function relink(): void {
     const { term } = element.dataset;
     const within = element.closest('dialog, details, .page');
     const earlier = screens.get(within) ?? [];
-    const isRepeat = earlier.some((previous) => previous.dataset['term'] === term && isShown(previous));
+    const isRepeat = earlier.some(
+      (previous) => previous.dataset['term'] === term && isShown(previous),
+    );
     screens.set(within, [...earlier, element]);
     if (element.localName !== 'a' || element === document.activeElement) continue;
     if (isRepeat || element.closest(UNLINKED)) element.removeAttribute('href');

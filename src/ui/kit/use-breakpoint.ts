@@ -7,7 +7,9 @@ import { BREAKPOINTS } from './breakpoints.ts';
  * real window is used. While the page is laid out for printing slides, `view` is a window that has
  * the size of a slide.
  */
-export const layoutWindowStore = createStore<{ readonly view: Window | null }>(() => ({ view: null }));
+export const layoutWindowStore = createStore<{ readonly view: Window | null }>(() => ({
+  view: null,
+}));
 
 /**
  * Returns whether the window matches the named media query, and re-renders whenever that changes.

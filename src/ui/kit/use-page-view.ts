@@ -13,7 +13,9 @@ const CONTROLS = 'summary, button, a';
 const EXPANDED = 'details[open] > summary, [aria-expanded=true]:not([aria-haspopup])';
 
 const controlsWithLabel = (main: HTMLElement, label: string): HTMLElement[] =>
-  [...main.querySelectorAll<HTMLElement>(CONTROLS)].filter((control) => control.textContent === label);
+  [...main.querySelectorAll<HTMLElement>(CONTROLS)].filter(
+    (control) => control.textContent === label,
+  );
 
 function keyOf(main: HTMLElement, control: HTMLElement): ControlKey {
   const label = control.textContent;

@@ -1,8 +1,8 @@
 /**
- * The entry point for mechanism views, which are pictures of a protocol at work, such as logs,
- * queues or replica values. A `Mechanism` says which view to draw. This file asks the worker for
- * that view's data (a snapshot) at the current simulated time, and passes it to the matching
- * component.
+ * The entry point for mechanism views. A mechanism view is a picture of a protocol at work, such as
+ * its logs, queues or replica values. A `Mechanism` object says which view to draw. This file asks
+ * the worker for the view's data (a snapshot) at the current simulated time, and passes the
+ * snapshot to the matching component.
  */
 import { useRef, useState } from 'react';
 import { mechanismTextPrefix, readingsInTemplate } from '../../engine/internal.ts';
@@ -42,8 +42,8 @@ export interface MechanismProps {
   /** A finished exercise run to draw instead of the run on screen. */
   readonly trial?: ExerciseTrial;
   /**
-   * True if the user controls the run. The title, legend and summary written for a prepared demo
-   * are then left out, because they may no longer be true.
+   * True if the user controls the run. Any title, legend and summary that were written for a
+   * prepared demo are then left out, because the user's actions may make them untrue.
    */
   readonly isFree?: boolean;
 }
@@ -66,8 +66,8 @@ function useCustomText(
   return (name) => {
     const template = templates.get(prefix + name);
     if (template === undefined || readingsInTemplate(template).length === 0) return template;
-    // Hide a summary that starts with a count while that count is zero. A no-break space keeps the
-    // line's height.
+    // If a summary starts with a count, hide the summary while the count is zero. It is replaced by
+    // a no-break space, which keeps the line's height.
     const isEmpty =
       name === 'summary' &&
       template.startsWith('{') &&
@@ -179,8 +179,9 @@ export function MechanismView(props: MechanismProps & { readonly text: Mechanism
   const hasFlows = useApp(({ summary }) => summary.flows !== undefined);
   const mechanism = props.mechanism ?? defaultMechanism(scenario, hasBlocks);
   const { service, key } = displayedDataOf(scenario);
-  // When the next lesson loads, the system changes before the picture does. Keep using the noun
-  // that belongs to the picture on screen.
+  // The noun for a write comes from the loaded system (a model of a real service). When the next
+  // lesson loads, the system changes before the picture does. So keep the old noun for as long as
+  // the old picture is on screen.
   const noun = useHeldDuringSeek(system?.text[`noun.${service}.${key}`])?.split('|');
   const labels = {
     words,

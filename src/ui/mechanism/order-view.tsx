@@ -1,6 +1,6 @@
 /**
- * Shows two concurrent writers, who (if anyone) orders their writes, and the value that each writer
- * saw and the result that it got.
+ * Shows two concurrent writers, and who orders their writes, if anyone does. For each writer, the
+ * view also shows the value that it saw and the result that it got.
  */
 import type { OrderSnapshot } from '../../engine/internal.ts';
 import { personName, placeName } from '../text/names.ts';

@@ -13,7 +13,10 @@ import type { MechanismTextContext, StatusTone } from './labels.ts';
 export function MechanismFigure(props: {
   readonly labels: MechanismTextContext;
   readonly title: string;
-  /** The number that replaces `#` in a custom title from the loaded system's text. */
+  /**
+   * The loaded system (a model of a real service) may supply its own title. This number replaces
+   * any `#` in that title.
+   */
   readonly total?: number;
   readonly className?: string;
   readonly legend?: ReactNode;

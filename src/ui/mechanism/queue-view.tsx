@@ -1,7 +1,8 @@
 /**
- * The mechanism view for a service under heavy load. From left to right, it shows the clients that
- * have yet to ask, the requests that are queued or were turned away, and the answered requests or
- * sold stock.
+ * The mechanism view for a service under heavy load. It has three columns:
+ * - Left: the clients that have not sent their request yet.
+ * - Middle: the requests that are queued or were rejected.
+ * - Right: the requests that were answered, or the stock that was sold.
  */
 
 import type { ReactNode } from 'react';
@@ -101,8 +102,8 @@ const symbolGroups = (counts: QueueSnapshot['counts'], places: readonly QueueReq
   places.map((place) => ({ ...STYLES[place], count: counts[place] }));
 
 /**
- * The left column. It shows the clients that have yet to ask or are in the waiting room, or a chart
- * of the load.
+ * The left column. It shows the clients that have not sent their request yet or are in the waiting
+ * room. In some scenarios it shows a chart of the load instead.
  */
 function Arrivals({
   labels,
@@ -264,8 +265,8 @@ function Stock({ labels, snapshot: { stock }, scale }: Props & { readonly scale:
 }
 
 /**
- * Charts the requests over time, with answered requests above the axis, and unanswered and waiting
- * requests below it.
+ * Charts the requests over time. Answered requests are drawn above the axis. Unanswered and waiting
+ * requests are drawn below it.
  */
 function Load({
   labels,

@@ -49,8 +49,8 @@ export function latencyAxisLength(
 }
 
 /**
- * Returns the length of an axis: `least` if all `times` fit in it, or else a round number that the
- * longest time fits in.
+ * Returns the length of a time axis. This is `least` if all `times` fit into that length. Otherwise
+ * it is the longest time, rounded up to a round number.
  */
 export function axisLengthFor(least: number, times: readonly (number | 'never' | null)[]): number {
   const longest = Math.max(1, ...times.filter((time) => typeof time === 'number'));

@@ -15,8 +15,8 @@ export interface Journey {
   readonly key: string;
   readonly position: number;
   /**
-   * The last position that the watching client read, and the furthest position that it has read so
-   * far. It is null before the first read, or if the last read failed.
+   * What the client that watches the rider has read: the latest position, and the furthest position
+   * so far. Null before the first read, or if the last read failed.
    */
   readonly lastRead: {
     readonly position: number;

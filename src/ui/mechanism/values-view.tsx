@@ -1,6 +1,6 @@
 /**
- * The mechanism view that shows each replica's value. After a partition, it draws the value as
- * branching into one branch per side, and merging again after the repair.
+ * The mechanism view that shows each replica's value. During a partition, the value splits into one
+ * branch per side. After the repair, the branches merge again.
  */
 
 import type { CSSProperties, ReactNode } from 'react';
@@ -95,7 +95,8 @@ function Side(props: {
   const { labels, side, start, colour, isRepaired } = props;
   const { words, text, scenario, noun } = labels;
   const { change, writes, counts, shares, clockOffset } = side;
-  // As on the map, a side without a quorum is marked before any request has failed there.
+  // Mark a side as soon as it has no quorum, without waiting for a request to fail there. The map
+  // does the same.
   const lacksQuorum = useApp(({ summary }) =>
     side.hosts.every((host) => summary.refusedByHost?.[host] === 'all'),
   );
@@ -104,12 +105,12 @@ function Side(props: {
   // picture does not give the answer away.
   const isHidden = side.request?.result === 'atRisk' && !showsRefusals;
   const request = isHidden ? { ...side.request, result: 'ok' as const } : side.request;
-  // A side that has confirmed writes without a quorum, as an offline card terminal may, does not
-  // count as refusing.
+  // A side does not count as refusing if it has confirmed writes even without a quorum. An offline
+  // card terminal, for example, may do that.
   const isRefusing = lacksQuorum && showsRefusals === true && writes === 0;
   const isWithheld = (side.isUnavailable || isRefusing) && !isRepaired && shares.length === 0;
-  // Count the problems, but skip a single occurrence that the note about the user's request already
-  // reports.
+  // Count the requests that had each kind of problem. Omit a count of 1 if that one request is the
+  // user's, because it already has its own note.
   const problems = resultCountTexts(
     words,
     counts,

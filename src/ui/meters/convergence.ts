@@ -6,7 +6,10 @@ import { runAsPlayed } from '../../app/run/played.ts';
 const REPAIR_KINDS = ['heal', 'restart', 'unblock', 'release', 'resume'] as const;
 
 export type ConvergenceAfterRepair =
-  /** `apart`: a link is still cut, blocked or withholding messages. `no-repair`: no fault has been repaired yet. */
+  /**
+   * There is no convergence time to report. With `apart`, a link is still cut, blocked or holding
+   * messages back. With `no-repair`, no fault has been repaired yet.
+   */
   | { readonly kind: 'apart' | 'no-repair' }
   /** The replicas still differ. `after` is the time since the repair. */
   | { readonly kind: 'not-yet'; readonly after: Micros }

@@ -8,7 +8,10 @@ import { ReplayedNote } from './replayed-note.tsx';
 import { useDashboardView } from './view.ts';
 import './dashboard.css';
 
-/** Shows the playground's live metrics: the two meters, the latency, and the sentence about the other mode. */
+/**
+ * Shows the playground's live metrics: the two meters, the latency, and a sentence about how the
+ * run would go in the other replication mode.
+ */
 export function Dashboard({ text }: { readonly text: DashboardMessages }) {
   const view = useDashboardView(text);
   // Disable the figures during a replay, because the requests that they link to are not available

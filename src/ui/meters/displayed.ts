@@ -18,8 +18,8 @@ export function replicaHosts(scenario: Scenario): readonly string[] {
 }
 
 /**
- * Returns the number of replicas to display: those of the service being viewed, or all replicas if
- * the scenario offers no choice of service or key.
+ * Returns the number of replicas to display. If the user can choose which service or key to view,
+ * only the replicas of the chosen service are counted. Otherwise all replicas are counted.
  */
 export const shownReplicaCount = (scenario: Scenario): number =>
   (focusOptions(scenario).length > 1

@@ -6,8 +6,8 @@ const EASE_MS = 450;
 
 /**
  * Renders a percentage that counts up or down to its new value. React renders the final value, and
- * the animation overwrites that text until it ends. A paused run is not animated, so screenshots of
- * it are always exact.
+ * the animation temporarily overwrites that text with intermediate values. While the run is paused
+ * there is no animation, so a screenshot always shows the exact value.
  */
 export function EasedPercent({ share }: { readonly share: number | null }) {
   const digits = useRef<HTMLSpanElement>(null);

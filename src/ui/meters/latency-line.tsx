@@ -6,7 +6,10 @@ import { useOtherModeResults } from './use-other-mode.ts';
 import type { DashboardViewProps } from './view.ts';
 import './latency-line.css';
 
-/** The first map of India in the map chooser. Its latencies are realistic. */
+/**
+ * The playground that the latency line links to, so that the user can see realistic latencies. It
+ * is the first map of India in the map chooser.
+ */
 const INDIA = 'india-five-cities';
 
 /** Shows the current median latency, with any notes that are needed to interpret it correctly. */

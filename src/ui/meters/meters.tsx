@@ -23,8 +23,8 @@ interface MetersProps {
    */
   readonly runName?: string | undefined;
   /**
-   * False to leave out the buttons and links, in a non-interactive picture or where the explanation
-   * is already open.
+   * False to leave out the buttons and links. Use this in a non-interactive picture, or if the
+   * explanation that they lead to is already open.
    */
   readonly hasControls?: boolean;
 }
@@ -55,8 +55,9 @@ export function LoadedMeters({
   // to a minimum.
   const linksTerms =
     useApp((state) => currentPlayground(state) === null) && hasControls && !isBrief;
-  // Opening the explanation can seek to a time before the anomaly. The button must stay mounted then, so that the
-  // focus can return to it.
+  // Remember that the user has pressed "See why" in this replication mode. The explanation can seek
+  // to a time before the anomaly, when there would normally be no such button. The button must stay
+  // mounted, so that the focus can return to it.
   const mode = useApp((state) => state.mode);
   const [explainedMode, setExplainedMode] = useState<string | null>(null);
   const explain = (): void => {

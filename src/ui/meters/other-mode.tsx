@@ -8,9 +8,9 @@ import { useOtherModeResults } from './use-other-mode.ts';
 import type { DashboardViewProps } from './view.ts';
 
 /**
- * Renders the row below the meters. It says how the other replication mode would have handled the
- * latest fault, or, in Tunable mode, shows the R and W steppers. It also has the "What if?" and
- * "Compare" buttons.
+ * Renders the row below the meters. The row says how the other replication mode would have handled
+ * the latest fault. In Tunable mode, it shows the steppers for R and W instead. It also has the
+ * "What if?" and "Compare" buttons.
  */
 export function OtherModeRow({ view }: DashboardViewProps) {
   const { app, system, words } = useShell();

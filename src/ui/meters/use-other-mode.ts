@@ -5,7 +5,10 @@ import { useModeName } from '../choices/controls.ts';
 import { safeguardsSwitchedOff, modeWithoutSafeguardsText } from '../wording/safeguards.ts';
 import type { DashboardView } from './view.ts';
 
-/** How far the displayed run and the other mode may drift apart in playback time and still count as in sync. */
+/**
+ * The same run is also simulated in the other replication mode, in the background. That simulation
+ * counts as in sync while it is within this much playback time of the displayed run.
+ */
 const LAG_ALLOWED: Micros = 1.5 * SECOND;
 
 /**

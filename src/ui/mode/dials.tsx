@@ -29,8 +29,8 @@ export function SystemSliders({
 }: {
   readonly record: SystemRecord;
   /**
-   * If the system has more sliders than this, none is shown here, and the user reaches them through
-   * the settings button.
+   * The most sliders to show. If the system has more, no sliders are shown here at all, and the
+   * user reaches them through the settings button.
    */
   readonly maxSliders?: number;
   readonly children: ReactNode;
@@ -109,8 +109,8 @@ function ViewSelect({ record }: { readonly record: SystemRecord }) {
   const label = useLazy(loadControlMessages)?.views;
   const scenario = useApp((state) => state.scenario);
   const view = currentSystemView(record, scenario);
-  // The Inspect panel can display a key that belongs to none of the views. Select no view in that
-  // case, so that choosing any view triggers a change.
+  // Through the Inspect panel, the user can display a key that none of the views shows. In that
+  // case select no view, so that choosing any view fires a change event.
   const isOtherKey = scenario.shown !== undefined && scenario.shown.key !== view?.key;
   const gloss = fillInSettings(
     systemMessage(shell, `view.${view?.service}.${view?.key}.gloss`),

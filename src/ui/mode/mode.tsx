@@ -38,9 +38,9 @@ const loadSwitchedOff: ChunkLoader<ComponentType> = async () =>
 const loadDials = async () => (await import('./dials.tsx')).SystemSlidersWithStrategy;
 
 /**
- * Returns true if the mode switch must be disabled, because the scenario's only service is not
- * switchable. With several services, the switch always works, and sets the mode of the displayed
- * service.
+ * Returns true if the mode switch must be disabled, because the scenario has only one service and
+ * that service's mode cannot be changed. If there are several services, the switch is always
+ * enabled, and sets the mode of the displayed service.
  */
 function hasFixedMode(state: State): boolean {
   const [first, second] = Object.values(state.scenario.services);
@@ -48,9 +48,11 @@ function hasFixedMode(state: State): boolean {
 }
 
 /**
- * Shows the strategies of the open system (a model of a real service), or else the three modes: CP,
- * AP and Tunable. With `isAboveDashboard`, it leaves out the "What if?" button and the R and W
- * steppers, because the dashboard has them.
+ * Lets the user choose among the three replication modes: CP, AP and Tunable. If a system (a model
+ * of a real service) is open, its strategies are offered instead.
+ *
+ * With `isAboveDashboard`, the "What if?" button and the steppers for R and W are left out, because
+ * the dashboard has its own.
  */
 export function ModeRow({ isAboveDashboard = false }: { readonly isAboveDashboard?: boolean }) {
   const opening = useApp(inOpening);
@@ -148,8 +150,8 @@ export function SettingsButton({
 }
 
 /**
- * Returns true if the grid of R and W combinations is available. Its text assumes reads and
- * payments on plain wallets, and in a lesson it would give the answer away.
+ * Returns true if the grid of R and W combinations can be offered. The grid's text fits only reads
+ * and payments on plain wallets. In a lesson, the grid would give the answer away.
  */
 export const isQuorumGridAvailable = (state: State): boolean =>
   isTunableMode(currentMode(state)) && hasPlainWallets(state.scenario) && !inLesson(state);

@@ -83,8 +83,8 @@ function QuorumStepper({ tuner, field }: StepperProps) {
   const { need } = quorumAnalysis[field];
   const total = quorumAnalysis.replicas.length;
   const letter = LETTERS[field];
-  // Show a level by its name only if someone chose it. For the mode's default QUORUM, the number is
-  // more informative.
+  // Show a consistency level by its name only if it was chosen explicitly. If the level is just the
+  // mode's default, QUORUM, the number of replicas is more informative.
   const isNamed = typeof values[field] === 'string' && origin[field] !== 'rule';
   const button = (by: number, label: string, sign: string) => {
     const next = Math.max(1, Math.min(total, need + by));
@@ -104,8 +104,8 @@ function QuorumStepper({ tuner, field }: StepperProps) {
 }
 
 /**
- * Draws the replicas with the write quorum marked above them and the read quorum below, arranged so
- * that the quorums overlap as little as possible.
+ * Draws the replicas in a row, with the write quorum marked above them and the read quorum below.
+ * The picture shows the worst case, in which the two quorums overlap as little as possible.
  */
 function Overlap({ replicas }: { readonly replicas: readonly QuorumReplica[] }) {
   const rank = ({ write, read }: QuorumReplica): number => Number(read) - Number(write);

@@ -4,9 +4,11 @@ import type { Run } from '../../engine/internal.ts';
 import { useShell } from '../kit/context.ts';
 
 /**
- * Returns event handlers for a button that replays the run `runOf()`. The run is prefetched while
- * the button is hovered or focused. Touch has no hover, but some browsers leave the button focused
- * after a tap, which prefetches for the next tap.
+ * Returns event handlers for a button that replays the run that `runOf` returns. The run is
+ * prefetched while the button is hovered or focused.
+ *
+ * A touch screen has no hover. But some browsers leave the button focused after a tap, so the run
+ * for the next tap is still prefetched.
  */
 export function usePrefetchRunOnHover(runOf: () => Run | undefined) {
   const { store } = useShell().app;

@@ -99,8 +99,8 @@ export function DestinationMenu({ className = '' }: { readonly className?: strin
 }
 
 /**
- * Renders the header's navigation. The layouts for wide screens and for phones are both rendered,
- * and CSS hides one, because the page is prerendered without knowing the screen's size.
+ * Renders the header's navigation. The page is prerendered without knowing the screen's size. So
+ * both layouts, for wide screens and for phones, are rendered, and CSS hides one.
  */
 export function MainNavigation() {
   const { navigation } = useMessages();

@@ -1,4 +1,7 @@
-/** A real link: a plain click navigates within the app, and a modified click is left to the browser. */
+/**
+ * A link with a real `href`. A plain click navigates within the app. A click with a modifier key,
+ * such as Ctrl, is left to the browser.
+ */
 import type { ReactNode } from 'react';
 
 export function NavigationLink(props: {

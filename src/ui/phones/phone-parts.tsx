@@ -105,8 +105,9 @@ export function usePhoneAnswer(phone: PhoneState): PhoneAnswer | null {
 }
 
 /**
- * Returns the phone's state for display. Its initial balance is hidden where it could contradict
- * the map: if background clients use the same wallet, or in a lesson.
+ * Returns the phone's state for display. The phone's initial balance is hidden wherever it could
+ * contradict the map. That is the case in a lesson, and when background clients use the same
+ * wallet.
  */
 export function useDisplayedPhone(phone: PhoneState): PhoneState {
   const isShared = useApp(({ scenario: { crowd } }) => crowd?.key === phone.key && crowd.size > 0);
@@ -155,8 +156,9 @@ export function usePhoneDisplay(phone: PhoneState) {
 }
 
 /**
- * Renders a badge with the client's initial. If the initial is the whole name, as for Ravi in
- * Hindi, the badge is left empty, unless `isAlone` says that the name is not shown next to it.
+ * Renders a badge with the client's initial. The initial can be the whole name, as for Ravi in
+ * Hindi. The badge then stays empty, so that it does not repeat the name next to it. Set `isAlone`
+ * if there is no name next to the badge, and the initial is always shown.
  */
 export function ClientBadge(props: { readonly client: string; readonly isAlone?: boolean }) {
   const { client, isAlone } = props;
@@ -173,8 +175,8 @@ export function ClientBadge(props: { readonly client: string; readonly isAlone?:
 }
 
 /**
- * Shows the age of a client's value. Renders nothing if the client has sent requests but got no
- * answer.
+ * Shows the age of a client's value. Renders nothing if the client has sent requests but has not
+ * received any answer.
  */
 export function ValueAge(props: {
   readonly phone: PhoneState;
@@ -200,14 +202,14 @@ export function ValueAge(props: {
 }
 
 /**
- * The age in µs from which a failed request is labelled with its age. Without the label, an old
+ * Once a failed request is this old, in µs, it is labelled with its age. Without the label, an old
  * failure could be mistaken for the current state of the system.
  */
 const OLD_RESULT_AGE = 3_000_000;
 
 /**
- * Shows how long ago the client's last request failed, once the failure is a few seconds old. It is
- * not shown in lessons, which give the time of every request.
+ * Shows how long ago the client's last request failed, once the failure is a few seconds old.
+ * Lessons do not show this age, because they already give the time of every request.
  */
 export function ResultAge({ phone: { lastOperation: last } }: { readonly phone: PhoneState }) {
   const words = useMessages();

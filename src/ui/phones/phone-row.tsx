@@ -35,8 +35,8 @@ export const stalenessText = (
     : undefined;
 
 /**
- * Renders the row of a client that makes multi-step payments. A narrow screen shows only the row
- * with `isFollowed`, whose payment the user is watching.
+ * Renders the row of a client that makes multi-step payments. `isFollowed` is true if the user is
+ * watching this client's payment. A narrow screen shows only that client's row.
  */
 export function PaymentFlowRow({
   phone,
@@ -144,8 +144,9 @@ export function BrokenGuaranteeButton({ phone }: { readonly phone: PhoneState })
 }
 
 /**
- * Shows the client's name, or a dropdown if there are more clients than fit on screen. With `follows`, picking a client
- * also shows the progress of its payment.
+ * Shows the client's name. If there are more clients than fit on screen, the name is a dropdown for
+ * choosing a client. If `follows` is set, choosing a client also shows the progress of that
+ * client's payment.
  */
 export function PhoneOwnerSelect(props: {
   readonly client: string;

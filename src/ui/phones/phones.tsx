@@ -20,8 +20,8 @@ import './wallet-phone.css';
 
 /**
  * The lazily loaded module with the full client panels ("phones"). The guided introduction uses
- * simpler panels, so this module is left out of the first load and fetched together with the
- * playground's captions.
+ * simpler panels, so the first load does not need this module. It is fetched later, together with
+ * the playground's captions.
  */
 export const interactivePhonesModule = lazyModule(() => import('./live-phones.tsx'));
 

@@ -4,8 +4,10 @@ import { useActions, useApp } from '../kit/context.ts';
 
 /**
  * Returns a callback that opens the space-time diagram of the client's last request, or undefined
- * if there is nothing to explain. The guided introduction has no diagram, so there the callback
- * exists only for a failed request, and opens the list of operations.
+ * if there is nothing to explain.
+ *
+ * The guided introduction has no diagram. During the introduction, the callback opens the list of
+ * operations instead, and is returned only if the request failed.
  */
 export function useExplainLastRequest({ lastOperation }: PhoneState): (() => void) | undefined {
   const { openPanel } = useActions();

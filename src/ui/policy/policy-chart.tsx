@@ -1,4 +1,7 @@
-/** Charts each region's share of unanswered requests, and when each policy rule was active at each replica. */
+/**
+ * Charts two things over time: the share of unanswered requests in each region, and which rule of
+ * the adaptive policy was active at each replica.
+ */
 import { useShallow } from 'zustand/shallow';
 import { SECOND } from '../../engine/internal.ts';
 import type { Micros } from '../../engine/internal.ts';

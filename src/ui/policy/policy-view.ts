@@ -11,8 +11,9 @@ type Shown = Pick<State, 'scenario' | 'summary' | 'mode'>;
 type Named = Pick<ActivePolicyRule, 'id' | 'read' | 'write'>;
 
 /**
- * Returns a function that labels a policy rule: by its consistency levels if it sets any, else by its name. A null rule
- * is labelled with the service's default levels.
+ * Returns a function that gives a policy rule its label. The label is the consistency levels that
+ * the rule sets, or the rule's name if it sets none. For null (no active rule), the label is the
+ * service's default levels.
  */
 export function createPolicyRuleLabeller(
   state: Shown,

@@ -20,8 +20,8 @@ interface MissedWritePair {
 }
 
 /**
- * Returns the write that was missed in a violation and the operation that missed it, or null if
- * either is unknown.
+ * In a violation, an operation has failed to see an earlier write. Returns that operation and the
+ * write that it missed, or null if either is unknown.
  */
 export function findMissedWrite(
   evidence: EvidenceContext,
@@ -168,8 +168,8 @@ function cutText(
 }
 
 /**
- * Returns the cut links to blame for a violation: the link that dropped the write's message, if
- * any, or else the links that formed the partition.
+ * Returns the cut links to blame for a violation. If a link dropped the message that carried the
+ * write, that link is blamed. Otherwise all the links that formed the partition are.
  */
 export function linksCausingViolation(
   evidence: EvidenceContext,

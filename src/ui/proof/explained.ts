@@ -1,7 +1,10 @@
 /**
- * Chooses the anomaly that the "See why" panel explains. It is the request that the user selected,
- * or otherwise the anomaly that the main caption reports, so that the panel and the caption agree.
- * The result is a lost write, a violation with a proof, or an anomalous request without a proof.
+ * Chooses the anomaly that the "See why" panel explains. If the user has selected a request, that
+ * request is explained. Otherwise the panel explains the anomaly that the main caption reports, so
+ * that the two agree.
+ *
+ * The result is one of three things: a lost write, a violation with a proof, or an anomalous
+ * request without a proof.
  */
 import { findContradictionAmong } from '../../engine/internal.ts';
 import type {
@@ -22,7 +25,9 @@ import type { DivergedBalances } from './split.ts';
 type Outcomes = RunSummary['outcomes'];
 
 export interface ExplanationSubject {
-  /** If set, the explanation is about this write, and `violation` is one that involves it. */
+  /**
+   * The lost write to explain. If it is set, `violation` is a violation that involves this write.
+   */
   readonly lost?: LostWrite | undefined;
   readonly violation?: FoundViolation | undefined;
   /** An anomalous request that has no proof of its own. */
@@ -39,8 +44,8 @@ export function findDivergedBalances(
   { periods, lostWrites }: Pick<RunSummary, 'periods' | 'lostWrites'>,
 ): DivergedBalances | null {
   if (lost) return null;
-  // Also try the reader, because the checker blames the answer that completes its proof, and that
-  // answer may itself be correct.
+  // Try the blamed operation first, and then the operation that missed the write (`cause.reader`).
+  // The checker blames whichever answer completes its proof, and that answer may itself be correct.
   const suspects = unproved ? [unproved.record?.id] : [violation?.blame, violation?.cause.reader];
   for (const answer of suspects.flatMap((id) => evidence.operations.get(id ?? -1) ?? [])) {
     const split = traceDivergedBalances(evidence, periods, lostWrites, answer);
@@ -89,8 +94,8 @@ function staleReadViolation(
         at: time,
       } as const)
     : alike;
-  // Without a known cause, replication lag is blamed. Give up if a fault was active, because the
-  // fault could be the real cause.
+  // If no cause is known, the explanation blames replication lag. But if a fault was active, the
+  // fault could be the real cause, so return no violation.
   if (!cause && summary.faultyStretches.some((stretch) => periodOverlapsSpan(stretch, span)))
     return undefined;
   return {
@@ -121,8 +126,10 @@ function explainedRequest(state: CaptionedRun, request: JudgedRequest): Explanat
 }
 
 /**
- * Chooses the lost write to explain among those of the current fault. It prefers the user's latest
- * lost write, then the first write lost at or after the repair, then the first lost write.
+ * Chooses which of the current fault's lost writes to explain. In order of preference:
+ * - the user's latest lost write
+ * - the first write that was lost at or after the repair
+ * - the first lost write
  */
 function leadingLoss(summary: RunSummary, { window }: Outcomes): LostWrite | undefined {
   const later = new Set(
@@ -169,8 +176,8 @@ export function chooseExplanationSubject(
         operationIn(summary, blame)?.op.f === 'read',
     );
   if (stale) return { violation: stale };
-  // If two of the user's payments conflict, `example` is the later payment. Explain the earlier
-  // payment instead if it was lost.
+  // If two of the user's payments conflict, `example` is the later one. If the earlier one was
+  // lost, explain that loss instead.
   const rival = example?.record?.byHand && example.op.f !== 'read' && example.missedWrite;
   const lostRival =
     rival && rival.byHand && summary.lostWrites.find((write) => write.version === rival.id);

@@ -1,11 +1,13 @@
 /**
  * Reconstructs how last-write-wins lost a payment.
  *
- * Every payment records the version that it started from. Following those versions back from the
- * lost payment and from the winning payment gives two chains, which meet at the last balance that
- * both knew. The result has that balance, each chain's final balance, and the reason why the chains
- * diverged. If the history does not show all of this, there is no result, so the explanation never
- * guesses.
+ * Every payment records the version of the balance that it started from. Following these versions
+ * backwards from the lost payment gives one chain of payments, and doing so from the winning
+ * payment gives another. The two chains meet at their last common balance.
+ *
+ * The result contains that common balance, each chain's final balance, and the reason why the
+ * chains diverged. If the history does not show all of this, there is no result, so the explanation
+ * never guesses.
  */
 import type { LostWrite, OperationRecord } from '../../engine/internal.ts';
 import type { EvidenceContext } from '../wording/evidence.ts';
@@ -113,8 +115,8 @@ export function traceOverwrite(
   const apartFrom = (other: OperationRecord) =>
     findSeparatingSides(scenario, healed, [payment, other], span);
   const isApart = retained.some(apartFrom);
-  // Both sides may have made more payments, so find each side's last balance before the repair,
-  // which is the balance that the map showed.
+  // Both sides may have made further payments. Use each side's last balance before the repair,
+  // because that is the balance that the user saw on the map.
   const repairedAt = (isApart && healed.findLast((period) => period.sides.length > 1)?.until) || 0;
   const lastLost = latestAfter(operations, payment, repairedAt);
   const lastRetained = latestAfter(operations, winner, repairedAt);
@@ -122,8 +124,8 @@ export function traceOverwrite(
   const own = [...updateAncestry(operations, (isNewer ? lastRetained : winner).id)].filter(
     (update) => update.byHand && !ofLost.has(update),
   );
-  // Mention one of the user's own payments if possible. Otherwise, mention the payment that the
-  // list of lost writes names as the replacement.
+  // Choose the payment that the explanation names on the winning side. Prefer one of the user's own
+  // payments. Otherwise use `winner`, which the list of lost writes also names.
   const rival = [...own, ...retained].find(apartFrom) ?? own[0] ?? winner;
   const sides = apartFrom(rival)?.map(({ name }) => name);
   const isAtOnce =

@@ -3,8 +3,9 @@ import type { ProofMessages } from './text/en.ts';
 
 export interface ProofDiagramBar extends ProofBar {
   /**
-   * The operation's role in a violation's proof. The `misled` operation got the wrong reply: it would have to come both
-   * before and after the `clash` operation.
+   * The operation's role in the proof of a violation. The `misled` operation got a wrong reply. For
+   * that reply to be valid, the operation would have to come both before and after the `clash`
+   * operation.
    */
   readonly role: 'misled' | 'clash' | 'origin' | 'other';
 }
@@ -14,8 +15,9 @@ export interface ProofDiagramModel extends ProofDiagramContent {
 }
 
 /**
- * Two chains of ordering steps that contradict each other: `after` shows that one operation must follow another, and
- * `before` that it must precede it. A step refers to operations by their index in the proof.
+ * Two chains of ordering steps that contradict each other. `after` shows that some operation A must
+ * come after an operation B, and `before` shows that A must come before B. A step refers to
+ * operations by their index in the proof.
  */
 interface ContradictingOrders {
   readonly after: readonly OrderStep[];
@@ -28,8 +30,9 @@ interface OrderStep {
 }
 
 /**
- * For the diagram of a violation, returns each operation's role and the arrows that show which must come before which.
- * `blame` is the index of the operation that revealed the violation.
+ * Returns what the diagram of a violation needs: each operation's role, and the arrows that show
+ * the required order of the operations. `blame` is the index of the operation that revealed the
+ * violation.
  */
 export function proofRoles(
   contradiction: ContradictingOrders | null,

@@ -12,8 +12,8 @@ export const periodOverlapsSpan = (
 ): boolean => since <= to && (until ?? to) >= from;
 
 /**
- * Finds the latest partition within `span` that separated two requests, and returns the side to
- * which each was sent. Returns null if no partition separated them.
+ * Finds the latest partition within `span` that separated two requests. Returns the two sides to
+ * which the requests were sent, or null if no partition separated them.
  */
 export function findSeparatingSides(
   scenario: Scenario,

@@ -1,10 +1,13 @@
 /**
  * Reconstructs why an answer during a partition was wrong.
  *
- * Every payment records the version that it started from. Following those versions back from the
- * answer, and from the other side's latest payment, leads to the last balance that both sides
- * shared. The result has that balance, each side's balance, and the balance that a single wallet
- * would have had. There is no result unless the payments add up exactly to both balances.
+ * Every payment records the version of the balance that it started from. These versions are
+ * followed backwards from two starting points: the wrong answer, and the other side's latest
+ * payment. Both paths lead to the last balance that the two sides shared.
+ *
+ * The result contains that shared balance, each side's own balance, and the balance that a single,
+ * unreplicated wallet would have had. There is no result unless the payments add up exactly to both
+ * sides' balances.
  */
 import type { LostWrite, OperationRecord } from '../../engine/internal.ts';
 import { hostOfOperation } from '../wording/client-location.ts';
@@ -26,8 +29,9 @@ export interface DivergedBalances {
   readonly own: Chain;
   readonly other: Chain;
   /**
-   * The balance that a single, unreplicated wallet would have: `startBalance` minus every confirmed
-   * payment that it does not include. That covers payments lost earlier, and those of a third side.
+   * The balance that a single, unreplicated wallet would have. It is `startBalance` minus all
+   * confirmed payments that are not yet part of `startBalance`. These include payments that were
+   * lost earlier, and payments made on a third side.
    */
   readonly oneWallet: number;
 }
@@ -36,8 +40,9 @@ const totalOf = (payments: readonly OperationRecord[]): number =>
   payments.reduce((sum, payment) => sum + requestedAmountOf(payment), 0);
 
 /**
- * Traces the diverged balances behind `answer`. Returns null unless the answer is missing a payment
- * from another side, and the replies show where both balances came from.
+ * Traces how the balances of two sides diverged before `answer` was given. Returns null if `answer`
+ * is not missing a payment from another side, or if the replies do not show where both balances
+ * came from.
  */
 export function traceDivergedBalances(
   { scenario, operations }: Pick<EvidenceContext, 'scenario' | 'operations'>,
@@ -55,8 +60,8 @@ export function traceDivergedBalances(
     ) ?? {};
   const sideOf = (operation: OperationRecord) =>
     sides.find(({ hosts }) => hosts.includes(hostOfOperation(scenario, operation)));
-  // A read may miss a payment that was confirmed while the read was in progress, so count only
-  // payments confirmed before it began.
+  // A read is allowed to miss a payment that was confirmed while the read was in progress. So for a
+  // read, count only the payments that were confirmed before it began.
   const moment = isRead ? invokedAt : finishedAt;
   const confirmed = [...operations.values()]
     .filter(

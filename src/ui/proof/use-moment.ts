@@ -21,8 +21,9 @@ export const loadViolationHighlight: ChunkLoader<Kit> = async (language) => {
 };
 
 /**
- * Returns the moment of the violation that the user has rewound to, with the lazily loaded text and
- * components that highlight it. Returns null if there is no such moment, or while loading.
+ * The user can rewind the run to the moment that caused a violation. Returns that moment, with the
+ * lazily loaded text and components that highlight it. Returns null if the user has not rewound, or
+ * while the text and components are loading.
  */
 export function useViolationMoment(): (ShownViolationMoment & Kit) | null {
   const violationMoment = useApp((state) => state.violationMoment);

@@ -26,8 +26,8 @@ function useEvidence({ moment }: ShownViolationMoment): EvidenceContext {
 }
 
 /**
- * Renders the toast that describes the moment of a violation, with a button that returns to the
- * time before the rewind.
+ * Renders a toast that describes the moment that caused a violation. The user has rewound to this
+ * moment, and the toast's button returns to where they were before.
  */
 export function MomentPlate(shown: ShownViolationMoment) {
   const { text, moment } = shown;

@@ -40,8 +40,8 @@ export async function findPageAddress(url = baseUrl()): Promise<PageAddress> {
   // Treat any non-HTTP scheme as a file: Android opens downloads at a `content:` address.
   if (!protocol.startsWith('http')) return { url, reachableFrom: 'file' };
   if (!LOOPBACK.test(hostname)) return { url, reachableFrom: null };
-  // Skip the LAN lookup if a public URL is configured. That URL may belong to another server on
-  // this computer, which the page must not contact.
+  // Skip the lookup of the LAN address if a public URL is configured. The public URL may point to
+  // another server on this computer, and the page must not contact that server.
   const network = publicUrl() ? null : await networkUrl(url);
   return network === null
     ? { url, reachableFrom: 'loopback' }
@@ -52,8 +52,9 @@ export const isLocalOnly = ({ reachableFrom }: PageAddress): boolean =>
   reachableFrom === 'loopback' || reachableFrom === 'file';
 
 /**
- * Returns the page's address for share links. While the LAN address is being looked up, it returns
- * the public URL, or else the URL in the address bar.
+ * Returns the page's address for share links. Looking up the LAN address takes time. Until the
+ * lookup ends, the result is the public URL if there is one, and otherwise the URL in the address
+ * bar.
  */
 export function usePageAddress(): PageAddress {
   const [address, setAddress] = useState<PageAddress>(() => ({

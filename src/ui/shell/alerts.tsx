@@ -16,8 +16,9 @@ export function AppAlerts() {
   const { failures } = useStore(renderFailureStore);
   const { reload } = useStore(newerBuildStore);
   const isPresenting = useScreen(({ isPresenterView }) => isPresenterView);
-  // Show the alert about unsaved work before any other. Do not offer a reload then, or during a
-  // presentation, because it would lose the work or interrupt the talk.
+  // The alert about unsaved work takes precedence over all others. No reload is offered while work
+  // is unsaved, because the work would be lost. Nor is one offered during a presentation, because
+  // it would interrupt the talk.
   if (hasWorkAlert) return <Slot name="workAlert" />;
   if (failures.length > 0) {
     const run = (): void => {

@@ -14,8 +14,8 @@ import { pendingLoads } from '../kit/lazy.ts';
 const SETTLE_MS = 50;
 
 /**
- * Opens the `gates`, which hold back other downloads, once the first screen has rendered and its
- * chunks have arrived. Call this after the app has started.
+ * The `gates` hold back background downloads. This function opens them once the first screen has
+ * rendered and its chunks have arrived. Call it after the app has started.
  */
 export function watchFirstScreen(
   { app: { store }, screen }: Pick<ShellContext, 'app' | 'screen'>,
@@ -28,8 +28,8 @@ export function watchFirstScreen(
     const { page, summary } = store.getState();
     if (page === null) gates.run.open();
     const isDrawn = page === null ? summary.traceHash !== '' : screen.getState().isPageDrawn;
-    // Once the user has interacted, do not wait for the remaining chunks, because the code that
-    // saves their work must load.
+    // Once the user has interacted with the page, stop waiting for the remaining chunks. The code
+    // that saves the user's work is among the delayed downloads, and is needed now.
     if (isDrawn && hasActed) finish();
     else if (isDrawn && pendingLoads.getState() === 0) timer ??= setTimeout(finish, SETTLE_MS);
     else {

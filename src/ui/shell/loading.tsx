@@ -2,8 +2,8 @@ import { useApp, useMessages, useScreen, useShell } from '../kit/context.ts';
 
 function LoadingIndicator() {
   const words = useMessages();
-  // Skip the indicator's usual delay during the first load. The prerendered page already shows the
-  // same indicator, which would otherwise flicker.
+  // The indicator normally appears after a delay. Skip the delay during the first load. The
+  // prerendered page already shows the same indicator, and it would otherwise vanish and reappear.
   const isContinued = useScreen((state) => state.isFirstScreenLoading);
   return (
     <progress
@@ -30,8 +30,8 @@ export function MapLoadingIndicator() {
 export function PageLoading() {
   const words = useMessages();
   if (useScreen((state) => state.isPageDrawn)) return null;
-  // Wrap the indicator in a landmark, because screen readers find content by landmarks and the
-  // page's own may not exist yet.
+  // Wrap the indicator in an ARIA landmark. Screen readers find content by landmarks, and the
+  // page's own landmark may not exist yet.
   return (
     <section className="page-loading" aria-label={words.app.loading}>
       <LoadingIndicator />

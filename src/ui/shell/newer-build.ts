@@ -9,8 +9,9 @@ export const newerBuildStore = createStore<{ readonly reload: (() => void) | nul
 }));
 
 /**
- * The key of a per-tab flag that survives a reload. It is set if the user accepted an update and
- * the page reloaded before the new service worker had activated.
+ * The key of a per-tab flag that survives a reload. When the user accepts an update, the page may
+ * have to reload before the new service worker has activated. The flag tells the reloaded page that
+ * this happened.
  */
 const ACCEPTED = 'cap-local-update';
 /**
@@ -23,8 +24,8 @@ export async function watchForNewerBuild({ tabStorage }: App): Promise<void> {
   const workers = navigator.serviceWorker;
   let { controller } = workers;
   const registration = await workers.ready;
-  // If the user has just accepted the update, this page already runs the waiting worker's build, so
-  // do not offer it again.
+  // If the user accepted the update just before this page loaded, the page already runs the new
+  // build, although its service worker is still waiting. Do not offer that update again.
   const accepted = tabStorage.getItem(ACCEPTED) && registration.waiting;
   tabStorage.removeItem(ACCEPTED);
   const reload = (): void => {
@@ -49,8 +50,9 @@ export async function watchForNewerBuild({ tabStorage }: App): Promise<void> {
   check();
   registration.addEventListener('updatefound', check);
   workers.addEventListener('controllerchange', () => {
-    // The controller changes when another tab accepts the update, so offer a reload here too.
-    // Ignore the page's first controller, which belongs to the page's own build.
+    // The page's controller (its active service worker) changes when another tab accepts the
+    // update, so offer a reload in this tab too. Ignore the event when the page gets its first
+    // controller, because that worker belongs to the page's own build.
     if (controller && workers.controller !== accepted) newerBuildStore.setState({ reload });
     ({ controller } = workers);
   });
@@ -78,9 +80,9 @@ export function watchForDeploy({ store }: App): void {
     if (!(await isReplaced())) return;
     const registration = await navigator.serviceWorker?.getRegistration();
     await registration?.update();
-    // Offer the reload now only if no new service worker is pending, because the old worker would
-    // serve the old page again. Otherwise `watchForNewerBuild` offers it once the new worker is
-    // installed.
+    // If a new service worker is installing or waiting, do not offer the reload yet, because the
+    // old worker would serve the old page again. In that case, `watchForNewerBuild` offers the
+    // reload once the new worker is installed.
     if (!registration?.installing && !registration?.waiting)
       newerBuildStore.setState({ reload: () => location.reload() });
     if (store.getState().notice?.key === 'notFetched') store.setState({ notice: null });

@@ -53,8 +53,9 @@ function restore(parent: Node | undefined): void {
 let isIntercepting = false;
 
 /**
- * Patches the four DOM operations with which React changes children, so that they first restore the
- * originals. This is done only once a translation has been detected.
+ * Patches the four DOM operations that React uses to change an element's children. Each patched
+ * operation first restores the element's untranslated children. The patches are installed only
+ * after a translation has been detected.
  */
 function intercept(): void {
   if (isIntercepting) return;
@@ -93,8 +94,8 @@ function onChanges(records: readonly MutationRecord[]): void {
   }
   for (const [parent, changes] of translated) {
     const children = childrenBefore(parent, changes);
-    // Skip an element that was already translated, because its previous children are the earlier
-    // translation and not React's nodes.
+    // Skip an element that had been translated before. Its previous children came from that earlier
+    // translation, and are not the nodes that React knows.
     if (children.some(isFont)) continue;
     originals.set(parent, { children, values });
     for (const child of children) parents.set(child, parent);

@@ -41,8 +41,8 @@ function hasRules({ sheet }: HTMLLinkElement): boolean {
 }
 
 /**
- * Starts retrying failed stylesheets. Call this before anything is lazy-loaded, when every
- * stylesheet in the HTML has either loaded or failed.
+ * Starts retrying failed stylesheets. Call this before anything is lazy-loaded. At that point,
+ * every stylesheet in the HTML has either loaded or failed, and none is still loading.
  */
 export function retryStylesheets(): void {
   for (const link of document.querySelectorAll<HTMLLinkElement>('link[rel=stylesheet]'))

@@ -43,8 +43,9 @@ function kindOf(state: State, hasSystem: boolean): StageKind {
 }
 
 /**
- * Returns the components to show around the map. If `isCompared` is true, a system's own column and
- * bar are not used, because the compared runs replace the column and use the playground's bar.
+ * Returns the components to show around the map. Set `isCompared` during a side-by-side comparison.
+ * A system's own column and bar are then ignored, because the compared runs take the column's place
+ * and use the playground's bar.
  */
 export function useStage(isCompared: boolean): Stage {
   const { system } = useShell();

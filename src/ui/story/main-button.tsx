@@ -17,8 +17,9 @@ export interface MainButtonAction {
 }
 
 /**
- * A selector for the elements that handle the Enter key themselves. It excludes a selected answer
- * option, so that pressing Enter again confirms the answer.
+ * A selector for the elements that handle the Enter key themselves. An answer option that is
+ * already selected does not match. So the first Enter selects the option, and the second one
+ * presses the main button to confirm it.
  */
 const HANDLES_ENTER = `button:not(.story-options > [aria-pressed=true]), a, input, select, textarea, summary,
   [role=button], [tabindex="0"], [data-keeps-enter]`;
@@ -58,8 +59,8 @@ export function MainButton({
       className={`button story-next ${isSkip ? 'quiet' : ''}`}
       data-slide="omit"
       aria-disabled={isResting}
-      // Ignore the second click of a double click on Skip, because the first click may have just
-      // turned this button into Skip.
+      // While this button says Skip, ignore the second click of a double click. The first click may
+      // have advanced the script and changed the button to Skip, and the user did not mean to skip.
       onClick={({ detail }) => (detail < 2 || !isSkip) && press()}
     >
       {label}

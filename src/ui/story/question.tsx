@@ -32,8 +32,8 @@ export function Question({ question, options, chosen, onChoose, confirmLabel }: 
   useStageShortcuts(({ key }) => {
     if (!hasSingleKeys || !/^[1-9]$/.test(key)) return null;
     const index = Number(key) - 1;
-    // Also consume a digit that has no option, or the global shortcut for that digit would cut a
-    // cable.
+    // Consume the digit key even if there is no option with that number. Otherwise the app's global
+    // shortcut for the digit would cut a cable.
     return () => index < options.length && onChoose(index);
   });
   return (

@@ -10,8 +10,8 @@ import './steps.css';
 export interface StepProgress {
   readonly count: number;
   /**
-   * The index of the current step. It is out of range before the first step, and at the ending that
-   * follows the last step.
+   * The index of the current step. The index is out of range before the first step has begun, and
+   * after the last step has ended.
    */
   readonly current: number;
   readonly onGoTo: (index: number) => void;

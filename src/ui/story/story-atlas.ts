@@ -1,6 +1,7 @@
 /**
- * Adapts a map's layout data (its atlas) to a lesson or demo. Sites, hosts and clients that take no
- * part are left out, and the map zooms in on the rest where that helps.
+ * Adapts a map's layout data (its atlas) to a lesson or demo. Sites, hosts and clients that the
+ * lesson or demo does not use are left out. Where it helps, the map then zooms in on those that
+ * remain.
  */
 import type { Scenario } from '../../engine/internal.ts';
 import type { MapAtlas } from '../map/atlas/mumbai.ts';
@@ -14,13 +15,13 @@ const REGIONAL_SPAN = 12;
 /** The minimum span of a zoomed map, in degrees, so that the region can still be recognised. */
 const MIN_SPAN = 8;
 /**
- * On a phone, the vertical offset of a host (a rack or a bank) from its city is multiplied by this
- * factor.
+ * Racks and banks are drawn at an offset from their city. On a phone, the vertical part of that
+ * offset is multiplied by this factor.
  */
 const COMPACT_Y_SCALE = 0.3;
 /**
- * On a phone, the horizontal offset of a bank from its city is multiplied by this factor, so that
- * its links stay long enough to show a fault.
+ * On a phone, a bank's horizontal offset from its city is multiplied by this factor. That keeps the
+ * bank's links long enough to show a fault.
  */
 const COMPACT_X_SCALE = 1.7;
 /**
@@ -98,8 +99,8 @@ export function fitAtlasToStory(
         : client,
     );
     if (!story.isCompact) return { clients: pins, signs, hostOffsets };
-    // On a phone the map is wide and short, so put each label at the same height as its node, on
-    // the side nearer to the edge.
+    // On a phone the map is wide and short. So put each label beside its node rather than above or
+    // below it, on the side that faces the nearer edge of the map.
     return {
       clients: mapped(pins, (client) =>
         client.pinOffset.dx < -1 ? { ...client, pinOffset: { dx: -2.6, dy: 0 } } : client,

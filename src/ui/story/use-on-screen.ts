@@ -4,8 +4,10 @@ import { useApp } from '../kit/context.ts';
 
 /**
  * Delays a value so that it stays in step with the picture on screen. A script enters its next step
- * immediately, but the picture changes only when the worker has finished seeking. During that seek,
- * this hook returns the previous value, or null if there was none. `value` must be memoized.
+ * immediately, but the picture changes only when the worker has finished seeking. While the worker
+ * seeks, this hook returns the value from before the seek, or null if there was none.
+ *
+ * `value` must be memoized.
  */
 export function useHeldDuringSeek<Value>(value: Value): Value | null {
   const isBehind = useApp((state) => state.isSeeking && isNarrated(state));

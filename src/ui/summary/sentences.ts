@@ -112,8 +112,8 @@ export const requestResultSentence = (
   });
 
 /**
- * Describes the actual outcome of a payment that got no answer. The main caption shows this only
- * temporarily.
+ * Describes what really happened to a payment that got no answer. The summary needs its own
+ * sentence for this, because the main caption shows the outcome for only a few seconds.
  */
 export function unansweredPaymentText(
   { words }: SummaryTextContext,
@@ -175,8 +175,9 @@ export function meterFiguresText(wording: SummaryTextContext, readings: Readings
 }
 
 /**
- * Returns a key that decides when the meters' figures are announced again. The key changes with the
- * mode, the faults or the verdicts, but not with every request, so that announcements are rare.
+ * Returns a key for the meters' figures. Screen readers announce the figures again whenever this
+ * key changes. To keep announcements rare, the key depends on the mode, the faults and the
+ * verdicts, but not on individual requests.
  */
 export function figuresAnnouncementKey(
   state: State,
@@ -187,8 +188,8 @@ export function figuresAnnouncementKey(
     [availability.term, currentMode(state), state.run.settings, state.run.seed],
     [window.kind, window.since, sides.map(({ hosts }) => hosts)],
     (sides.length > 0 ? sides : [overall]).map(availabilityGrade),
-    // Include the meter's statement only if it has the anomaly tone, in which case it names a
-    // broken invariant.
+    // Include the meter's statement only if it names a broken invariant, which the tone 'stale'
+    // indicates.
     [consistency.verdict.text, consistency.tone === 'stale' && consistency.statement].filter(
       Boolean,
     ),

@@ -23,8 +23,9 @@ const goTo = (selectors: readonly string[]): void =>
     ?.focus();
 
 /**
- * Renders the skip links, which are the page's first Tab stops. They are buttons instead of `#`
- * links, because the URL fragment holds the run.
+ * Renders the skip links, which are the page's first Tab stops. They are buttons rather than `#`
+ * links, because the URL's fragment already stores the current run, and a `#` link would overwrite
+ * it.
  */
 export function SkipLinks({ loaded: { text } }: SummaryProps) {
   const links = useApp(

@@ -65,8 +65,8 @@ export function Summary({ loaded }: SummaryProps) {
       {isOpening ? (
         <OpeningStep wording={wording} />
       ) : (
-        // Leave out the outcomes during a lesson or demo. It shows its own figures, and hides some
-        // until the user has predicted them.
+        // Leave out the outcomes during a lesson or demo. Lessons and demos show their own figures,
+        // and keep some of them hidden until the user has predicted them.
         !isScripted && <Outcomes wording={wording} />
       )}
       {isPaused && !isScripted && <p>{loaded.text.paused}</p>}
@@ -123,8 +123,8 @@ function OpeningStep({ wording }: PartProps) {
         </p>
       ))}
       {/*
-       * Announce the payments' results only at the split-brain step, because every other caption
-       * already describes its payment.
+       * Announce the payments' results only at the split-brain step. At every other step, the
+       * caption already describes the payment.
        */}
       {isSplitBrain && <Results wording={wording} order="earlier" />}
       <p {...announcementProps({ order: 'hint', topic: hint && `step ${index} ${marked.length}` })}>
@@ -212,8 +212,8 @@ function Figures({ wording, name = '' }: PartProps & { readonly name?: string })
   const readings = { ...useMeterReadings(view), latency: latencyLineText(view) };
   const { outcomes, wholeRun } = view.metrics;
   const topic = useApp((state) => figuresAnnouncementKey(state, readings));
-  // Keep the figures marked for announcement while a fault is repaired. Removing the mark and
-  // adding it again would announce them twice.
+  // Keep the figures marked for announcement after a repair, even while the new metrics are not
+  // ready. Removing the mark and adding it again would announce the figures twice.
   const isReady =
     (useApp(areMetricsReady) || outcomes.window.until !== null) && wholeRun.requests > 0;
   return (

@@ -1,4 +1,7 @@
-/** Adapts UI text to the displayed key's data type: a train's delay, say, is in minutes, not rupees. */
+/**
+ * Adapts the UI's text to the data type of the displayed key. For example, a train's delay is given
+ * in minutes, not rupees.
+ */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { OPENING_SCENARIO } from '../../app/run/first-run.ts';
@@ -42,8 +45,8 @@ export function useRewordedShell(shell: ShellContext): ShellContext {
   }, [isWanted, language]);
   const isLoaded = loaded?.language === language;
   const reword = isLoaded && (system || kinds.length > 0) && loaded.reword;
-  // Serialize the relevant parts of the scenario, so that a new but equal scenario object does not
-  // rebuild the messages.
+  // Serialize the relevant parts of the scenario, and use the string as the memo's dependency. A
+  // new scenario object with the same content then does not rebuild the messages.
   const data = JSON.stringify([kinds, service, key, settings.dynamo?.maxAge]);
   const words = useMemo(
     () => reword && reword(from, system, scenario),

@@ -25,8 +25,8 @@ import { useReadings } from './system.ts';
 import './columns.css';
 
 /**
- * Returns the table's columns: those of the chapter whose demo the user last watched, or else the
- * defaults for the displayed data.
+ * Returns the table's columns. If the user has watched a demo, these are the columns of the chapter
+ * that the latest demo belongs to. Otherwise they are the default columns for the displayed data.
  */
 export function useSystemColumns(): readonly ScoreboardRow[] {
   const { app, mainApp = app, system: opened } = useShell();
@@ -40,8 +40,8 @@ export function useSystemColumns(): readonly ScoreboardRow[] {
 }
 
 /**
- * Returns the columns to show as meters, instead of the two standard meters. The list is empty
- * outside a system, in a lesson, and in a chapter that asks for the standard meters.
+ * Returns the columns to show as meters, in place of the two standard meters. The list is empty if
+ * no system is open, during a lesson, or if the current chapter asks for the standard meters.
  */
 export function useMeteredColumns(): readonly ScoreboardRow[] {
   const { app, mainApp = app, system: opened } = useShell();
@@ -65,7 +65,7 @@ export function useColumnValues(columns: readonly ScoreboardRow[]) {
   return { values: measured ?? last ?? {}, isCurrent: measured !== null };
 }
 
-/** Opens the panel that lists the requests or accounts that a column's value counts. */
+/** Opens the panel that lists the individual requests or accounts behind a column's value. */
 export function openCasesPanel({ app, screen }: ShellContext, reading: string): void {
   screen.setState({ casesMetric: reading });
   app.actions.openPanel('cases');

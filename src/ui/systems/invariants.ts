@@ -3,8 +3,8 @@ import { useShell } from '../kit/context.ts';
 import { useReadings } from './system.ts';
 
 /**
- * Returns the names of the metrics that violate an invariant of the open system (a model of a real
- * service) at the current time. Returns null while they are being measured.
+ * Checks the invariants of the open system (a model of a real service) at the current time. Returns
+ * the names of the metrics that violate an invariant, or null while the metrics are being measured.
  */
 export function useBrokenInvariants(): readonly string[] | null {
   const record = useShell().system?.record;

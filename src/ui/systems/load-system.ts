@@ -33,7 +33,10 @@ function omissionNotice({
   };
 }
 
-/** Loads the scenario's system. `notice` says which of its parts were unusable, and why. */
+/**
+ * Loads the system that a scenario belongs to. In the result, `notice` says which parts of the
+ * system were unusable, and why.
+ */
 export async function loadSystem(
   scenario: Run['scenario'],
   language: ShellContext['language'],
@@ -45,7 +48,8 @@ export async function loadSystem(
   if (!found) return { system: undefined, notice: omissionNotice(own) };
   const { record, builtIn } = found;
   const baseScenario = baseScenarioOf(scenario);
-  // Report problems only in the base system. A variant of it may leave parts out on purpose.
+  // The scenario may be a variant of another system, its base. Report only the base's problems,
+  // because a variant may leave parts out on purpose.
   const ofBase = baseScenario === scenario ? own : readEmbeddedSystem(baseScenario);
   const base = ofBase.carried?.record ?? record;
   const [words, text] = await Promise.all([

@@ -21,7 +21,8 @@ const USUAL_ROWS: Readonly<Record<NonNullable<DisplayedData['invariant']>, Score
 
 /**
  * Returns the metrics to show for the run on screen, with their definitions and labels. `including`
- * names a metric to add if it is not among the defaults, for example one from another chapter.
+ * names one extra metric to show even if it is not among the defaults, such as a metric from
+ * another chapter.
  */
 export function useScoreboard(
   text: ControlMessages['cases'] | undefined,

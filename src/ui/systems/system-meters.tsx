@@ -1,6 +1,7 @@
 /**
- * The custom meters of a system (a model of a real service). There is a card for each column of the
- * system's table of results, with the same value as the table's current row.
+ * The custom meters of a system (a model of a real service). Each meter is a card for one column of
+ * the system's table of results. The card shows the value that this column has in the table's
+ * current row.
  */
 import { unmetCondition } from '../../engine/internal.ts';
 import type { ScoreboardRow } from '../../engine/internal.ts';
@@ -11,8 +12,8 @@ import { ColumnValue, openCasesPanel, useColumnValues } from './columns.tsx';
 import './system-meters.css';
 
 /**
- * Returns the colour tone of a card. A column without a condition has no tone, because its value is
- * neither good nor bad.
+ * Returns the colour tone of a card. A column that has neither a requirement (`must`) nor a `goal`
+ * gets no tone, because its value is neither good nor bad.
  */
 function toneOf(column: ScoreboardRow, values: SystemReadingValues) {
   const isJudged = (column.must ?? column.goal) && (values[column.reading] ?? null) !== null;

@@ -1,7 +1,8 @@
 /**
- * Rewords the page's messages in the terms of a system (a model of a real service), such as seats
- * instead of rupees. The page as a whole uses the terms of the displayed key, and each request uses
- * the terms of its own key.
+ * Rewords the page's messages in the vocabulary of a system (a model of a real service), such as
+ * seats instead of rupees. Each key can have its own vocabulary. General text uses the vocabulary
+ * of the displayed key. Text about a request uses the vocabulary of the key that the request
+ * accesses.
  */
 import { displayedDataOf, valueKindOfKey } from '../../app/run/focus.ts';
 import { DATA_KINDS, keySettingsOf, nameOfCall, paymentStageIn } from '../../engine/internal.ts';
@@ -21,9 +22,9 @@ import { kilometresAt } from './track-position.ts';
 type System = NonNullable<ShellContext['system']>;
 
 /**
- * Returns a formatter for a service whose clients write the current time as their value, under any
- * strategy. Such a value is shown as a position or a time of day. Returns undefined for other
- * services.
+ * In some services, clients write the current time as their value, at least under one of the
+ * strategies. For such a service, returns a function that formats the value as a position or a time
+ * of day. Returns undefined for any other service.
  */
 function timeFormat({ record }: System, { clients, strategies = {} }: Scenario, service: string) {
   const holdsTime =
@@ -37,8 +38,8 @@ function timeFormat({ record }: System, { clients, strategies = {} }: Scenario, 
 }
 
 /**
- * Returns the kind of value that a key holds, with the system's terms for it. A key without terms
- * of its own uses those of another key of the same kind.
+ * Returns the kind of value that a key holds, with the system's words for that value. If the system
+ * has no words for this key, the words of another key of the same kind are used.
  */
 function subjectOf(
   system: System | undefined,
@@ -82,8 +83,8 @@ export async function loadSystemWords(language: Language): Promise<RewordMessage
       if (!settings) return words;
       const group = keySettingsOf(settings, key);
       const table = group?.flow ?? DATA_KINDS[group?.kind ?? 'wallet'].flow;
-      // A multi-step payment uses the terms of the service that its key names. For example, a
-      // checkout uses those of the stock.
+      // The key of a multi-step payment starts with the name of a service. Use that service's
+      // vocabulary. For example, a checkout uses the vocabulary of the stock service.
       const [named = ''] = key.split(':');
       const own = wordsOf(
         subjectOf(system, scenario, table && named in scenario.services ? named : service, key),

@@ -12,7 +12,8 @@ import { useActions, useApp, useShell } from '../kit/context.ts';
 
 /**
  * Subscribes to measurements from the worker while the component is mounted. Each request is a JSON
- * string, under which its result appears in the store's `timelineResults`.
+ * string. That string is also the key under which the result appears in the store's
+ * `timelineResults`.
  */
 export function useMeasurementSubscription(requests: readonly string[]): void {
   const { requestTimeline } = useActions();
@@ -37,8 +38,9 @@ export function useCases(reading: NamedReading | undefined): readonly MetricCase
 }
 
 /**
- * Returns the named metrics at the playhead, or null until all are measured. Their definitions come from `among` if
- * given, or else from the system.
+ * Returns the values of the named metrics at the playhead, or null until all of them are measured.
+ * The metrics' definitions are looked up in `among` if it is given, and otherwise in the open
+ * system.
  */
 export function useReadings(
   names: readonly string[],

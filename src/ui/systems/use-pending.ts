@@ -3,8 +3,9 @@ import { useApp } from '../kit/context.ts';
 import { useReadings } from './system.ts';
 
 /**
- * Counts the payments that are pending now (`now`), and those that were pending at any time
- * (`ever`). It uses the same metrics as the system's table of results, so that the numbers match.
+ * Returns two counts of pending payments: those that are pending `now`, and those that have `ever`
+ * been pending. The counts come from the same metrics as the system's table of results, so that the
+ * numbers match.
  */
 export function usePendingPaymentCounts(): { readonly now: number; readonly ever: number } {
   const service = useApp(

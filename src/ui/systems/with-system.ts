@@ -9,9 +9,9 @@ import type { ShellContext } from '../kit/context.ts';
 import { withPrices } from './prices.ts';
 
 /**
- * Returns true if the scenario may belong to a system (a model of a real service), so that the code
- * for systems must be loaded. A custom scenario that declares data types (`keys`) may need that
- * code too.
+ * Returns true if the code for systems must be loaded for this scenario. A system is a model of a
+ * real service. The code is needed if the scenario may belong to a system, or if it is a custom
+ * scenario that declares data types (`keys`).
  */
 export const mayHaveSystem = (scenario: Run['scenario']): boolean =>
   typeof scenario === 'string'

@@ -2,8 +2,9 @@ import type { ValueSubject } from './datatypes/record.ts';
 import type { Language } from './load.ts';
 
 /**
- * A translation module. It exports either its messages (as `en`, `hiLatn` or `hi`) or a function `forValueKind` that builds
- * them for a kind of stored value, such as rupees or seats.
+ * A translation module. Normally it exports its messages as `en`, `hiLatn` or `hi`. If the messages
+ * depend on the kind of stored value, such as rupees or seats, it exports a function `forValueKind`
+ * that builds them.
  */
 type CatalogueFile<T> =
   | { readonly forValueKind: (subject: ValueSubject) => T }
@@ -12,8 +13,8 @@ type CatalogueFile<T> =
   | { readonly forValueKind?: never; readonly hi: T };
 
 /**
- * Creates a function that loads a catalogue in one language, so that each language is a separate
- * chunk. The `__NO_SIDE_EFFECTS__` annotation lets the bundler drop unused loaders.
+ * Creates a function that loads a catalogue in one language at a time, so that each language is a
+ * separate chunk. The `__NO_SIDE_EFFECTS__` annotation lets the bundler drop unused loaders.
  */
 /* @__NO_SIDE_EFFECTS__ */
 export function catalogueLoader<T>(

@@ -29,21 +29,21 @@ export type Messages = typeof en & {
   /** The kind of value that these messages have been reworded for, such as seats. */
   readonly subject?: ValueSubject;
   /**
-   * Returns the messages for the kind of data that a request accesses. It is set only in a scenario
-   * with several kinds of data.
+   * Returns the messages that are worded for the kind of data that `request` accesses. This
+   * function exists only if the scenario has several kinds of data.
    */
   readonly about?: (request: Pick<OperationRecord, 'service' | 'op'>) => Messages;
   /**
-   * Describes the status that a client learned from its reply or from a later status check. It is
-   * set only for a key that holds multi-step payments.
+   * Describes the status of a multi-step payment, as its client learned it from the reply or from a
+   * later status check. This function exists only for a key that holds such payments.
    */
   readonly flowReply?: (
     request: OperationRecord,
     status?: MessageDetails['status'],
   ) => { headline: string; detail: string };
   /**
-   * Describes what a call asks another service to do. It is set only for a key that holds
-   * multi-step payments.
+   * Describes what a call between services asks the called service to do. This function exists only
+   * for a key that holds multi-step payments.
    */
   readonly flowCall?: (call: OperationId) => string;
 };

@@ -4,8 +4,8 @@ const word = ({ source, flags }: RegExp): RegExp =>
   new RegExp(`(?<![\\w-])(?:${source})(?![\\w-])`, `g${flags}`);
 
 /**
- * The regular expression for each glossary term. To avoid false matches, a term that is also an everyday English word
- * is matched only inside a technical phrase or in Hindi text.
+ * The regular expression for each glossary term. Some terms are also everyday English words. To
+ * avoid false matches, those are matched only inside a technical phrase or in Hindi text.
  */
 const SPELLINGS = {
   cap: /CAP(?: theorem)?(?! Local)/,
@@ -60,7 +60,10 @@ export interface TermOccurrence {
   readonly endIndex: number;
 }
 
-/** Returns each term's first occurrence, in text order. Of overlapping matches, the earliest wins, then the longest. */
+/**
+ * Returns the first occurrence of each term, in text order. If matches overlap, the one that starts
+ * first wins. If they start together, the longer one wins.
+ */
 export function findTerms(text: string): readonly TermOccurrence[] {
   const all = PATTERNS.flatMap(([term, pattern]) =>
     [...text.matchAll(pattern)].map(({ index, 0: { length } }) => ({

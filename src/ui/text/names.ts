@@ -63,8 +63,9 @@ export function personName(words: Messages, client: string): string {
 }
 
 /**
- * Matches the initial of a name: its first letter, with any Devanagari vowel sign. The Devanagari
- * letter "ra" alone looks like the rupee sign, so the next letter is included after it.
+ * Matches the initial of a name: its first letter, with any Devanagari vowel sign. On its own, the
+ * Devanagari letter "ra" looks like the rupee sign. So for a name that starts with "ra", the
+ * initial includes the second letter too.
  */
 const INITIAL = /^(\u0930.\p{M}*|.[\u093E-\u094C]?)/u;
 

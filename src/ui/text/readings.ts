@@ -38,14 +38,15 @@ export function fillMetricTemplate(
 }
 
 /**
- * The metrics that come from a consistency checker. They are null only if no checker applies to the
- * data.
+ * The metrics that come from a consistency checker. If one of them is null, no checker applies to
+ * the data.
  */
 const CHECKS = ['staleReads', 'staleness', 'violations'];
 
 /**
  * Returns the figure and the note for a metric's cell in a table of results. For lost writes, the
- * figure counts only the writes that no live replica holds.
+ * figure counts only the writes that no live replica holds. Writes that some live replica still
+ * holds appear in the note as "at risk".
  */
 export function metricCellText(
   words: OutcomeMessages,

@@ -1,6 +1,6 @@
 /**
- * Names counts of request results, such as "48 refused". Systems, lessons and views choose which
- * counts to show, but all take the wording from here.
+ * Provides the wording for counts of request results, such as "48 refused". Systems, lessons and
+ * views each choose which counts to show, but they all use this wording.
  */
 import { resultsCountedBy } from '../../engine/internal.ts';
 import type { Outcomes, Readings, RequestResult, SystemText } from '../../engine/internal.ts';
@@ -37,8 +37,9 @@ export const resultCountTexts = (
   });
 
 /**
- * Describes the unanswered requests that reduce availability in a time window. They are listed by
- * result, or as one total if some were sent to a replica that was down.
+ * Describes the unanswered requests that reduce availability in a time window. Normally each result
+ * has its own count, as in "48 refused, 6 timed out". If some requests were sent to a replica that
+ * was down, there is a single total instead.
  */
 export function unansweredCountText(
   words: OutcomeMessages,
@@ -52,8 +53,9 @@ export function unansweredCountText(
 }
 
 /**
- * Returns the column heading for a count of `results`. A count that includes lost writes is headed
- * just "lost", because its cells list the writes at risk separately.
+ * Returns the column heading for a count of `results`. If `results` includes lost writes, the
+ * heading is just "lost". It does not mention writes at risk, because the column's cells list those
+ * separately.
  */
 const headingOf = (words: OutcomeMessages, results: readonly NamedResult[]): string =>
   resultName(words, ...(results.includes('lost') ? (['lost'] as const) : results));

@@ -4,8 +4,9 @@ import { useActions, useApp, useShell } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
 
 /**
- * Half of 0.1 s, in µs. It is added before the time is rounded down to seconds. Other views round
- * to tenths of a second, so without it the clock could show "19 s" while they show "20.0 s".
+ * Half of 0.1 s, in µs. The clock adds this before rounding the time down to whole seconds. Other
+ * views round to the nearest tenth of a second. Without the addition, 19.96 s would be "19 s" on
+ * the clock but "20.0 s" elsewhere.
  */
 const HALF_A_TENTH = 50_000;
 

@@ -7,9 +7,9 @@ const SCISSORS =
 const BOLT = 'M12 4.5L7.5 11.5h7L10 17.5';
 
 /**
- * Draws a bracket over each fault on the time line, labelled with the fault's name and, once it has
- * ended, its totals. A label may extend up to the next fault. Parts of a label that do not fit are
- * hidden entirely.
+ * Draws a bracket over each fault on the time line. The bracket's label gives the fault's name and,
+ * once the fault has ended, the totals of its requests. A label may extend up to the next fault.
+ * Any part of a label that does not fit is hidden entirely rather than cut off.
  */
 export function FaultMarks({
   wording,

@@ -17,8 +17,8 @@ import type { TimeLineWording } from './wording.ts';
 
 const SIGNS: Partial<Record<OutcomeStretch['kind'], string>> = { refused: '×', agreed: '=' };
 /**
- * The number of a lane's latest stretches (periods with the same outcome) that are described to
- * screen readers.
+ * A lane is divided into stretches, which are periods with the same outcome. Only this many of the
+ * latest stretches are described to screen readers.
  */
 const SPOKEN_STRETCHES = 6;
 /** The lane's size until it has been measured. */

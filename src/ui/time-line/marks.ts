@@ -2,9 +2,9 @@
  * Positions the marks and labels on a lane (a row) of the time line. All lengths are in pixels from
  * the start of the lane.
  *
- * A mark has a fixed width, but the time per pixel depends on the screen and on the run's length,
- * so marks can overlap. Overlapping marks are shifted without changing their order, and the label
- * of a time interval gets the space that remains.
+ * Marks can overlap, because a mark has a fixed width, while the time per pixel depends on the
+ * screen and on the run's length. Overlapping marks are shifted apart without changing their order.
+ * The label of a time interval then goes in the space that the marks leave free.
  */
 import { greatest } from 'd3-array';
 
@@ -28,8 +28,8 @@ export function separateMarks<Mark extends PixelExtent>(
     left: mark.left + distance,
     right: mark.right + distance,
   });
-  // Shift marks to the left first, so that none appears later than the current time. Then shift
-  // those that fell off the start back to the right.
+  // First separate the marks by shifting them to the left, so that none appears later than the
+  // current time. If that pushes marks past the start of the lane, shift those back to the right.
   let limit = laneWidth;
   const fromTheRight = marks
     .toSorted((earlier, later) => later.right - earlier.right)

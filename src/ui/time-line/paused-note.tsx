@@ -7,9 +7,10 @@ import { floorToSecond } from './stretches.ts';
 import { faultTotalsText } from './wording.ts';
 
 /**
- * Renders a note while the run is paused at an earlier time. The note shows the totals of the fault
- * at that time, and offers to explain a request that went wrong in that second. It prefers a
- * request from `pressedLane`, the row of the time line that the user clicked.
+ * Renders a note while the run is paused at an earlier time. The note shows the request totals for
+ * the fault that was active then. It also offers to explain a request that went wrong in that
+ * second. The request is taken from `pressedLane` if possible, which is the row of the time line
+ * that the user clicked.
  */
 export function PausedNote(
   props: Omit<TimeLineDrawingProps, 'scale'> & { readonly pressedLane: number },

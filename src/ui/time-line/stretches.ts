@@ -1,15 +1,16 @@
 /**
- * Turns the per-second outcomes of one lane (a row of the time line) into what is drawn: stretches,
- * which are periods with the same outcome, and marks for lost writes and the user's requests.
+ * Computes what to draw on one lane (a row) of the time line, from the lane's outcomes per second.
+ * The result consists of stretches and marks. A stretch is a period with the same outcome. Marks
+ * show lost writes and the user's requests.
  *
  * Each second is classified by its worst outcome, and adjacent seconds of the same class form a
- * stretch. Replication lag makes occasional answers stale, and each would become a thin stripe. So
- * two stretches with failures are joined, together with the correct answers between them, if they
- * are too close to tell apart on screen. The number of stretches therefore depends on the time
- * line's resolution, and not on the run's length.
+ * stretch. Replication lag makes occasional answers stale, and each of those would become a thin
+ * stripe. To avoid that, two stretches with failures are joined if they are too close to tell apart
+ * on screen. The joined stretch includes the correct answers between them. The number of stretches
+ * therefore depends on the time line's resolution, and not on the run's length.
  *
- * Every request is counted in exactly one stretch or lost-write mark, and a `right` stretch
- * contains only correct answers.
+ * Every request is counted exactly once, either in a stretch or in a mark for lost writes. A
+ * `right` stretch contains only correct answers.
  */
 import { group as groupBy, sum } from 'd3-array';
 import { SECOND } from '../../engine/internal.ts';
@@ -27,8 +28,8 @@ export interface OutcomeStretch {
   readonly kind: StretchKind;
   readonly counts: Counts;
   /**
-   * The outcomes to draw, worst first. There are several if the worst outcome does not account for
-   * nearly all requests.
+   * The outcomes to draw, worst first. If nearly all requests had the worst outcome, it is the only
+   * one listed.
    */
   readonly parts: readonly StretchKind[];
   /** True if at least one of the stretch's anomalies is a stale read. */
@@ -64,8 +65,8 @@ interface TimedCell extends LaneOutcomes {
 const NEARLY_ALL = 0.9;
 
 /**
- * Returns the distance in time below which stretches and marks are joined, on a time line that
- * covers `span`.
+ * Returns the time line's resolution when it covers the duration `span`. Stretches or marks that
+ * are closer in time than the resolution are joined.
  */
 export const timeLineResolution = (span: Micros): Micros => Math.max(3 * SECOND, span / 25);
 
@@ -131,9 +132,9 @@ function groupsOf(
 }
 
 /**
- * Splits off a long period in which every request failed, together with the partly failed second at
- * each end. Otherwise, one stale answer shortly before a partition would make the whole partition
- * appear as "some stale".
+ * If a group contains a long period in which every request failed, makes that period a group of its
+ * own. The partly failed second at each end goes with it. Without the split, one stale answer
+ * shortly before a partition would make the whole partition appear as "some stale".
  */
 function splitAtSolidPart(group: Group, edges: readonly Micros[], resolution: Micros): Group[] {
   const { kind, cells } = group;
@@ -202,8 +203,9 @@ function clustersOf(cells: readonly TimedCell[], resolution: Micros) {
 const lostIn = (cells: readonly TimedCell[]): number => sum(cells, ({ marks }) => marks.lost);
 
 /**
- * Returns the marks for lost writes. All lost writes in a long stale stretch share one mark at its
- * end, because a partition loses many writes, and separate marks would hide the stretch's label.
+ * Returns the marks for lost writes. All lost writes in a long stale stretch share one mark, at the
+ * end of the stretch. A partition loses many writes, and separate marks for them would hide the
+ * stretch's label.
  */
 function lossesOf(
   cells: readonly TimedCell[],

@@ -1,6 +1,6 @@
 /**
- * The time line of the whole run. It shows the faults, a draggable playhead, and a lane (a row)
- * with the outcomes of the requests for each side of a partition.
+ * The time line of the whole run. It shows the faults and a draggable playhead. For each side of a
+ * partition, it has a lane (a row) that shows the outcomes of that side's requests.
  */
 import { memo, useMemo, useState } from 'react';
 import type { PointerEvent } from 'react';
@@ -60,8 +60,8 @@ function LoadedTimeLine(props: Required<TimeLineProps> & { readonly wording: Tim
   const { seekAndPause } = useActions();
   const span = useApp((state) => timelineSpan(state.playedUntil));
   const scale = useMemo(() => linearTimelineScale(span), [span]);
-  // A small screen has no button that returns to the latest time, so dragging to the right stops at
-  // that time instead.
+  // A small screen has no button that returns to the latest time. Instead, dragging the playhead to
+  // the right stops at the latest time.
   const isCompact = useBreakpoint('compact');
   const drawn = useTimeLineMetrics(span, {
     keepsLater: variant !== 'picture',
@@ -69,8 +69,8 @@ function LoadedTimeLine(props: Required<TimeLineProps> & { readonly wording: Tim
   });
   // The timeline panel has its own slider, so this slider is a duplicate while that panel is open.
   const isDuplicate = useApp(({ panel }) => panel === 'time') || variant === 'run';
-  // The index of the lane that the user last clicked. It is null until the user has used this
-  // slider, and -1 if no lane was clicked.
+  // The index of the lane that the user last clicked. It is null if the user has not used this
+  // slider yet, and -1 if the user used it without clicking a lane.
   const [pressedLane, setPressedLane] = useState<number | null>(null);
   const notePressedLane = ({ currentTarget, target, clientY }: PointerEvent): void => {
     if (!(target as Element).closest('.time-line')) return;

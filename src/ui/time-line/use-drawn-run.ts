@@ -22,8 +22,9 @@ function useFurthestShown(span: Micros, keepsLater: boolean): Metrics {
   const scenario = useApp((state) => state.scenario);
   const isPlaying = useApp((state) => state.playing);
   const isSeeking = useApp((state) => state.isSeeking || state.seekStatus !== null);
-  // `isOfRun` is false for metrics stored during the seek that opens a run, because they may still
-  // belong to the previous run.
+  // `isOfRun` says whether the stored metrics are known to belong to `run`. It is false if they
+  // were stored while a newly opened run was still seeking, because they may then come from the
+  // previous run.
   const [retained, retain] = useState({ run, scenario, metrics: latest, isOfRun: !isSeeking });
   const isRetainedValid =
     retained.isOfRun && retained.run === run && retained.scenario === scenario;
@@ -41,8 +42,9 @@ interface DrawingOptions {
   /** If false, the drawing ends at the playhead. */
   readonly keepsLater: boolean;
   /**
-   * True to ask the worker for the metrics of a part that was played but never on screen. A run has
-   * such a part if it opens at an earlier time, for example after a reload.
+   * True to ask the worker for the metrics of times that were played but have not been on screen.
+   * Such times exist if a run opens at an earlier time than the furthest one played, for example
+   * after a reload.
    */
   readonly asksWorker: boolean;
 }

@@ -80,8 +80,8 @@ export function faultTotalsText(
   const { words, text, labels, scenario } = wording;
   const { availability, sides, anomalies, down } = totals;
   if (availability.closed + anomalies + down === 0) return null;
-  // Name a side only if it is the only one with poor availability, because naming it implies that
-  // the other sides were answered.
+  // Name a side only if it is the only one with poor availability. Naming one side implies that the
+  // requests on all other sides were answered.
   const [side, another] = sides.filter((candidate) => availabilityGrade(candidate) === 'bad');
   const share =
     side && !another && sides.length > 1
@@ -93,8 +93,8 @@ export function faultTotalsText(
   const unanswered = availability.closed - availability.answered;
   const parts = [
     unanswered > 0 && down === 0 && share,
-    // Add the requests to a replica that was down. Availability does not count them, but the lanes
-    // show them.
+    // Include the requests that were sent to a replica that was down. The availability figure
+    // ignores them, but the lanes show them.
     down > 0 && labels.totals.unanswered({ count: unanswered + down }),
     anomalies > 0 && labels.totals.wrong({ count: anomalies }),
   ].filter(Boolean);

@@ -77,8 +77,8 @@ function NoticeToast({ notice, text }: { readonly notice: Notice; readonly text:
     <div
       ref={place}
       className="toast"
-      // Ignore touch for hovering. A touch fires `pointerleave` before `click`, so the toast could
-      // move at that moment and miss the tap.
+      // Do not treat a touch as hovering. A touch fires `pointerleave` before `click`. The toast
+      // may move as soon as the hover ends, so the tap would miss its button.
       onPointerEnter={({ pointerType }) => setOver(pointerType !== 'touch')}
       onPointerLeave={() => setOver(false)}
       onFocus={() => setFocused(true)}

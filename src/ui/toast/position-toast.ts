@@ -1,7 +1,7 @@
 /**
- * Moves a toast to a spot where it covers no controls, replicas or text. It tries positions in
- * small vertical steps, at the centre and at both edges, and takes the first that covers nothing,
- * or else the one that covers least.
+ * Moves a toast to a spot where it covers no controls, replicas or text. Positions are tried in
+ * small vertical steps, at the centre and at the left and right edges. The first position that
+ * covers nothing is used. If there is none, the position that covers least is used.
  */
 
 import { BREAKPOINTS } from '../kit/breakpoints.ts';
@@ -9,7 +9,7 @@ import { BREAKPOINTS } from '../kit/breakpoints.ts';
 const STEP = 8;
 const MARGIN = 4;
 /**
- * How many times worse it is to cover a control, a replica or a replica's row than to cover the
+ * Covering a control, a replica or a replica's row counts this many times as much as covering the
  * same area of text.
  */
 const CONTROL_WEIGHT = 1000;

@@ -35,8 +35,8 @@ export function useLazyNoticeText(notice: Notice | null): LazyText {
 }
 
 /**
- * Returns the text for the notice that a language could not be fetched. The offline copy stores
- * only one language, so the text says how to get the other.
+ * Returns the text of the notice that a language could not be downloaded. The app's offline copy
+ * stores only one language, so the text explains how to get the language that the user asked for.
  */
 function useUnsavedLanguage(notice: Notice | null): LazyText {
   const wanted = notice?.key === 'notFetched' && notice.parameters['language'];

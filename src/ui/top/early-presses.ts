@@ -1,6 +1,7 @@
 /**
- * Applies a language choice or a click on Skip made before the script loaded. Inline event handlers are forbidden by
- * the content security policy, so both controls are native inputs whose state is read here.
+ * Applies a language choice, or a click on Skip, that the user made before the script loaded. The
+ * content security policy forbids inline event handlers, so the HTML cannot record such clicks with
+ * a script. Instead, both controls are native inputs, and this module reads their state.
  */
 import type { Language } from '../../engine/internal.ts';
 import type { Actions } from '../../app/state/state.ts';

@@ -72,7 +72,9 @@ export function LanguageMenu() {
       <summary
         className="chip"
         onClick={(event) => {
-          // Toggle manually: a native details element fires `toggle` late, so an early Escape would be missed.
+          // Toggle the menu here instead of leaving that to the browser. A `<details>` element
+          // fires its `toggle` event late, so an Escape pressed right after opening would be
+          // missed.
           event.preventDefault();
           setOpen(!open);
         }}

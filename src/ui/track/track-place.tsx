@@ -10,8 +10,8 @@ async function load(language: Language) {
 }
 
 /**
- * Lazy-loads the UI that tracks a moving client, such as a delivery rider. If `part` is a `MapLayout`, renders the
- * markers on the map.
+ * Lazy-loads the UI that tracks a moving client, such as a delivery rider. Pass 'phones' as `part`
+ * to render the clients' cards, or the map's layout to render the markers on the map.
  */
 export function LazyRiderTracking(props: { readonly part: 'phones' | MapLayout }) {
   const track = useShell().system?.record.track;

@@ -1,14 +1,15 @@
 import type { Metrics } from '../../worker/shared/metrics.ts';
 
 /**
- * Without a partition, replication lag makes a few answers stale. The replicas still count as agreeing up to this
- * share of stale answers.
+ * The largest share of stale answers at which the replicas still count as agreeing. The limit is
+ * above zero because replication lag makes a few answers stale even without a partition.
  */
 const MAX_STALE_FROM_LAG = 0.1;
 
 /**
- * Returns whether the replicas agree on a value from which lost writes are missing. The meters then
- * report that agreement, because a percentage of correct answers would mislead.
+ * Returns true if writes have been lost, and the replicas agree on a value that lacks those writes.
+ * The meters then say that the replicas agree, because a percentage of correct answers would be
+ * misleading.
  */
 export function agreesDespiteLostWrites({
   live,

@@ -18,8 +18,8 @@ export function anomalyText(words: Messages, scenario: Scenario, request: Judged
   if (isAtRisk) return verdict.atRisk({ writerName: readerName });
   if (outcome === 'lostWrite')
     return verdict.lost({ writerName: readerName, amount: requestedAmountOf(record) });
-  // The balance after the missed payment is the correct answer only if no other write is missing
-  // too. If more is missing, state the correct balance explicitly.
+  // Normally the correct answer is the balance that the missed write left. If other writes are
+  // missing too, the correct balance is different, so state it explicitly.
   const lacksMore = shouldBe !== undefined && shouldBe !== missedWrite?.data;
   if (missedWrite && lacksMore && (outcome === 'staleRead' || !violation)) {
     return verdict.lacks({

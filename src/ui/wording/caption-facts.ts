@@ -21,14 +21,14 @@ export type CaptionedRun = Pick<
   Partial<Pick<State, 'showWholeRun'>>;
 
 /**
- * A caption's headline and its second line. The line must make sense alone, because the headline is
- * shown only for runs with plain wallets.
+ * A caption's headline and its second line. The second line must make sense on its own, because the
+ * headline is shown only if the run stores plain wallet balances.
  */
 export type HeadlineAndLine = readonly [headline: string, line: string];
 
 /**
- * The number of consecutive unanswered requests that counts as an outage. An ordinary leader
- * election fails fewer requests than this.
+ * This many consecutive unanswered requests count as an outage. An ordinary leader election makes
+ * fewer requests fail than this.
  */
 export const MIN_REQUESTS_FOR_OUTAGE = 15;
 
@@ -64,8 +64,8 @@ export const refusalsOf = (state: CaptionedRun) =>
   workingHosts(state).map((host) => state.summary.refusedByHost?.[host]);
 
 /**
- * Returns how many requests to working replicas have finished, and how many were answered, since
- * the latest fault or repair.
+ * Counts the requests that have finished since the latest fault or repair, and how many of them
+ * were answered. Only requests to working replicas are counted.
  */
 export const availabilitySinceLatestFault = ({
   summary,
@@ -76,8 +76,9 @@ export const isRepaired = ({ summary: { outcomes } }: Pick<CaptionedRun, 'summar
   outcomes.window.kind === 'fault' && outcomes.window.until !== null;
 
 /**
- * Returns whether enough requests have failed, with none answered, to call it an outage. The count
- * starts at the latest fault, or at a later change of a delay or loss rate.
+ * Returns true if there is an outage: enough requests have failed, and none was answered. Requests
+ * are counted from the latest fault. If a delay or loss rate has changed since then, they are
+ * counted from that change.
  */
 export function isOutageMeasured({ run, summary }: CaptionedRun): boolean {
   const { series, faultsChangedAt } = summary;

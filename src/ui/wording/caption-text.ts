@@ -16,8 +16,8 @@ export const plainCaption = (main: string, secondLine: string | null = null): Ca
 });
 
 /**
- * Returns a caption's text for screen readers. The second line is a separate paragraph, so that it
- * is not repeated when only the first line changes, and vice versa.
+ * Returns a caption's text for screen readers. The caption's two lines become separate paragraphs,
+ * so that when one line changes, the other is not spoken again.
  */
 export const spokenCaption = ({ main, aside, secondLine }: CaptionText): string =>
   `${main} ${aside ?? ''}\n${secondLine ?? ''}`.trim();

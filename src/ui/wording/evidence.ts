@@ -29,8 +29,9 @@ export function doubleSpendPayments(
     ({ outcome, op, seen }) => outcome === 'ok' && op.f !== 'read' && seen,
   );
   /**
-   * The payments flagged as double spends, grouped by the version that they read. A group may mix wallets, because
-   * every wallet's initial version has the same id.
+   * The payments that were flagged as double spends, grouped by the version that they read. A group
+   * may contain payments from different wallets, because every wallet's initial version has the
+   * same id.
    */
   const blamed = new Map<number | undefined, OperationRecord[]>();
   for (const operation of payments.filter(({ id }) => blames.has(id))) {

@@ -11,8 +11,8 @@ import { describeActiveFaults } from './fault-sentences.ts';
 import { latestMissedTargetText } from './miss-text.ts';
 
 export function faultCaption(words: Messages, state: CaptionedRun): CaptionText {
-  // Do not name the cut-off side if clients are stranded, because the sentence about them already
-  // names that place.
+  // If clients are stranded (they can reach no replica), do not name the cut-off side. The sentence
+  // about the stranded clients already names that place.
   const namesSide = !state.summary.strandedSites?.length;
   const faults = describeActiveFaults(words, state).map(({ kind, sentence }) =>
     kind === 'partition' && namesSide

@@ -32,8 +32,9 @@ export function faultTextContext(
 }
 
 /**
- * Names the place where the map draws `client` while it uses `host`: normally the host's location. A client that uses
- * its default host from another site is drawn at its own home.
+ * Names the place where the map draws `client` while the client uses `host`. Normally this is the
+ * host's location. But if `host` is the client's default host, and the client lives at a different
+ * site, the client is drawn at its home.
  */
 export function drawnClientPlace(
   { words, scenario, hostName }: FaultTextContext,

@@ -51,14 +51,14 @@ export const isOverdrawn = (scenario: Scenario, { wentBelowZero }: Metrics): boo
   wentBelowZero && displayedDataOf(scenario).valueKind === 'rupees';
 
 /**
- * How long after a fault the meters' numbers become meaningful. Requests to a cut-off side fail
- * only when they time out, so earlier numbers would look too good.
+ * The meters' numbers become meaningful only this long after a fault. Requests to a cut-off side
+ * count as failed only once they time out, so before that the numbers look too good.
  */
 const FIGURES_AFTER = 3 * SECOND;
 
 /**
- * Returns whether the meters' numbers are meaningful yet. They are not while the run plays the
- * first seconds after a fault or a repair.
+ * Returns whether the meters' numbers are meaningful yet. Returns false while the run is playing
+ * through the first seconds after a fault or a repair.
  */
 export const areMetricsReady = ({
   playing,

@@ -174,7 +174,7 @@ export function callVerb(
 ): string {
   const { acts } = flowContext.text.trail;
   const { act, of = '' } = calls[name]!;
-  // Call the undoing of a prepare an abort rather than a refund, because no money moves before the
+  // Undoing a prepare is called an abort rather than a refund, because no money moves before the
   // commit.
   if (act === 'undo' && isPrepare(calls[of]?.act)) return acts.abort;
   return (!isPrepare(act) && lookUp(flowContext, `call.${name}`)) || acts[act];
@@ -192,8 +192,9 @@ export function callName(
 }
 
 /**
- * Returns whether a call took effect. An undo or commit (`settle`) needs special handling, because its `effect` field
- * describes the earlier call that it undoes or commits.
+ * Returns whether a call took effect. For most calls, this is just the `effect` field. But for an
+ * undo or a commit (`settle`), that field describes the earlier call that is being undone or
+ * committed, so the result has to be derived from it.
  */
 export function callEffect({ act: intervention, effect }: PaymentCall): PaymentCall['effect'] {
   if (effect === 'unknown') return effect;
@@ -263,8 +264,9 @@ function stageCaption(
 }
 
 /**
- * Returns a caption that names the services which a network fault has cut off from the displayed
- * service, and the effect on requests. Returns null if no service is cut off.
+ * Returns a caption for when a network fault has cut other services off from the displayed service.
+ * The caption names those services, and says how requests are affected. Returns null if no service
+ * is cut off.
  */
 function reachCaption(flowContext: FlowTextContext, summary: RunSummary): string | null {
   const { words, text, scenario } = flowContext;
@@ -304,8 +306,8 @@ export function flowCaption(
 ): string | null {
   const { caption } = flowContext.text;
   const { service, settings, key, isFlow } = displayedDataOf(flowContext.scenario);
-  // Use the partition captions below only if no host is down, because unlike the normal caption
-  // they do not mention crashes.
+  // Use the partition captions below only if no host is down. They do not mention crashes, whereas
+  // the normal caption does.
   const isParted = summary.groups.length > 1 && summary.downHosts.length === 0;
   if (!summary.flows) {
     const isEscrow = Object.entries(settings.keys ?? {}).some(

@@ -19,9 +19,9 @@ export interface LatencyLineText {
   readonly figures: readonly { readonly time: string; readonly label: string }[];
   readonly note: string;
   /**
-   * True if latency should be drawn as the largest number. That is the case while there is no fault
-   * and no recent anomaly, because the modes then differ only in latency (the "else" case of
-   * PACELC).
+   * True if latency should be drawn as the largest number on the dashboard. This is so while there
+   * is no fault and no recent anomaly. The replication modes then differ only in latency, which is
+   * the "else" case of PACELC.
    */
   readonly isMainFigure: boolean;
 }
@@ -34,8 +34,8 @@ const sampleOf = ({ byPlace, lanes }: RecentOutcomes): LatencySample => ({
 });
 
 /**
- * Builds the latency line. `other` is the same run under the other consistency mode, and its
- * latency is included only while no fault is active.
+ * Builds the latency line. `other` is the same run under the other consistency mode. The latency of
+ * `other` is included only while no fault is active.
  */
 export function latencyLineText(
   { words, text: { latency: text }, scenario, metrics, mode }: MeteredRun,
@@ -66,8 +66,8 @@ export function latencyLineText(
   }
   const time = shortDuration(now.p50);
   const theirs = other?.metrics.live.now;
-  // Compare the two modes only if both medians cover all clients, because the line has just one
-  // note for both.
+  // Compare the two modes only if both medians cover all clients. The line has a single note about
+  // excluded clients, and that note could not describe both medians.
   const isComparable =
     (common.isMainFigure || window.kind === 'run') &&
     theirs &&

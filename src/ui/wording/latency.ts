@@ -1,10 +1,11 @@
 /**
- * Builds the notes that accompany every latency on screen.
+ * Builds the two notes that can accompany a latency on screen.
  *
- * Latency is measured over answered requests only, so it falls when the slowest customers start to
- * time out. One note therefore says whose requests are left out. The other note says when the map's
- * cables are slower than real ones, because a city would otherwise seem to have the latencies of a
- * country.
+ * The first note says whose requests are left out. Latency is measured over answered requests only,
+ * so it drops when the slowest customers start to time out.
+ *
+ * The second note says that the map's cables are slower than real ones. Without it, the user would
+ * think that latencies within a city are as high as those across a country.
  */
 import type { Availability, Scenario, HostSide } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';

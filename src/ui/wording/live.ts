@@ -23,8 +23,8 @@ export interface LiveTextContext {
 type RecentLane = RecentOutcomes['lanes'][number];
 
 /**
- * Returns the name of a lane: the clients on one side of a partition, on all remaining sides, or
- * everyone if there is no partition.
+ * Returns the name of a lane. A lane is a group of clients: those on one side of a partition, those
+ * on all remaining sides, or everyone if there is no partition.
  */
 export function laneName({ words, text, scenario }: LiveTextContext, { sides }: SideLane): string {
   if (sides.length === 0) return text.timeLine.everyone;
@@ -38,7 +38,9 @@ export function laneColour({ periods }: Metrics, { sides: [own] }: SideLane): st
   return period ? `var(--group-${period.sides.find(isOwn)!.sideColour})` : 'var(--act)';
 }
 
-/** Returns "now", or the name of the time window that the numbers cover instead. */
+/**
+ * Returns the name of the time window that the numbers cover. For current numbers, this is "now".
+ */
 export function timeWindowText(
   { words, text }: LiveTextContext,
   { window }: RecentOutcomes,
@@ -57,8 +59,8 @@ export const answeredShareText = (
   share.closed < MIN_REQUESTS_FOR_PERCENTAGE ? availability.of(share) : availabilityText(share);
 
 /**
- * The minimum number of answered reads or writes for saying that this kind of request is served.
- * Fewer could have succeeded by chance, for example at the end of an election.
+ * A side counts as serving reads only after it has answered at least this many of them, and
+ * likewise for writes. Fewer answers could be due to chance, for example at the end of an election.
  */
 export const MIN_ANSWERS_PER_KIND = 3;
 

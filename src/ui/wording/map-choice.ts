@@ -48,8 +48,8 @@ export function mapNodePositions({ sites, hosts }: Scenario): Record<string, Lon
 }
 
 /**
- * Maps each host that has no cables of its own on the map to the node that has them. Cables are
- * drawn to only one node per site.
+ * The map draws a site's cables to only one of the site's nodes. Returns a table that maps each of
+ * the site's other hosts to that node.
  */
 export function attachedNodesByHost(
   { hosts }: Scenario,
@@ -97,8 +97,8 @@ export function findBuiltInCable({
 }
 
 /**
- * The latency in µs from which a Mumbai cable counts as artificially slowed. Light in a real fibre
- * crosses the city in under a millisecond, while the built-in links take 15 ms or more.
+ * A Mumbai cable with at least this latency, in µs, counts as artificially slowed. Light in a real
+ * fibre crosses the city in under a millisecond, while the built-in links take 15 ms or more.
  */
 const MIN_SLOWED_LATENCY = 10_000;
 

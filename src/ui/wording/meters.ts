@@ -30,8 +30,8 @@ import { compareReadWriteAvailability, reasonForNeutralVerdict } from './outcome
 import type { GradedText, Verdicts } from './outcomes.ts';
 
 /**
- * The outcome whose colour a meter uses. `plain` is for a value that is neither a pass nor a
- * failure.
+ * The colour of a meter, named after the request outcome that has the same colour. `plain` is for a
+ * value that is neither a pass nor a failure.
  */
 type MeterTone = 'right' | 'refused' | 'stale' | 'agreed' | 'plain';
 
@@ -64,8 +64,8 @@ export interface MeterContent {
    */
   readonly bars: readonly MeterBar[];
   /**
-   * True if the bars include answers with the outcome `agreed`, which match the replicas but lack a
-   * lost write. The bars are then not drawn green.
+   * True if the bars include answers with the outcome `agreed`. Such an answer matches the
+   * replicas' value, but that value lacks a lost write. The bars are then not drawn green.
    */
   readonly isAfterLoss?: boolean;
   readonly notes: readonly string[];
@@ -127,8 +127,8 @@ function availabilityVerdict(run: MeteredRun): GradedText {
 const MAX_PLACE_BARS = 2;
 
 /**
- * Returns the bars for a run without a partition. They contrast the places whose requests are
- * rarely answered with all the other places.
+ * Returns the bars for a run without a partition. The bars compare two groups: the places whose
+ * requests are rarely answered, and all other places.
  */
 function placeBars({ words, text, scenario, metrics }: MeteredRun): MeterBar[] {
   const places = metrics.live.now.byPlace.map((counts, index) => ({
@@ -170,8 +170,8 @@ function availabilityBars(run: MeteredRun): MeterBar[] {
 }
 
 /**
- * Returns notes on what the percentage of answered requests alone would hide, such as a backlog or
- * retries.
+ * Returns notes about problems that the percentage of answered requests does not show, such as a
+ * backlog or retries.
  */
 function availabilityNotes({ words, text, scenario, metrics }: MeteredRun): string[] {
   const { answered, closed, firstTry, down, waiting, reads, writes } = metrics.live.now;
@@ -235,8 +235,8 @@ export function availabilityMeter(run: MeteredRun): MeterContent {
 }
 
 /**
- * Counts the answers that are not anomalies, and all answers. The result has the shape of an
- * `Availability`, so that the same formatters apply.
+ * Counts all answers, and those among them that are not anomalies. The counts are returned as an
+ * `Availability`, so that the formatters for availability can be reused.
  */
 const notAnomalous = ({ right, agreed, anomalous }: AnswerCounts): Availability => ({
   answered: right + agreed,
@@ -292,8 +292,9 @@ function explanationOf(run: MeteredRun, isScripted: boolean): string | null {
 function anomaliesText({ words, text, scenario, metrics }: MeteredRun): string | null {
   const { now, judged, erased } = metrics.live;
   const { anomalies, example } = judged;
-  // If a scripted run has a single anomaly, the meter describes it, because the caption describes only the user's own
-  // anomalies.
+  // If a run without background traffic has exactly one anomaly, describe it in the meter. Skip
+  // this if the caption already describes it, which the caption does only for the user's own
+  // requests.
   const isInCaption = example?.record?.byHand === true && hasPlainWallets(scenario);
   if (anomalies === 1 && example && !isInCaption && !scenario.crowd?.size)
     return anomalyText(words, scenario, example);
@@ -311,8 +312,8 @@ interface ConsistencyFacts {
   /** True if a phone's balance is wrong, although its answer was not an anomaly. */
   readonly isPhoneWrong: boolean;
   /**
-   * True in a lesson, where the meter must not suggest switching the traffic on, because the viewer
-   * cannot do that.
+   * True during a lesson. The meter must not then suggest switching the background traffic on,
+   * because the user cannot do that in a lesson.
    */
   readonly isScripted: boolean;
 }
@@ -325,8 +326,8 @@ export interface ConsistencyMeterContent extends MeterContent {
 }
 
 /**
- * Returns the checker's verdict for the meter. A pass is worded as a guarantee, but gets no tick if
- * the balance is wrong.
+ * Returns the checker's verdict for the meter. A pass is normally worded as a guarantee, and gets a
+ * tick. If the balance is wrong, a pass keeps its plain wording and gets no tick.
  */
 function consistencyVerdict(run: MeteredRun, { consistency }: Verdicts, isBalanceWrong: boolean) {
   if (consistency.grade !== 'good') return consistency;
@@ -358,8 +359,8 @@ export function consistencyMeter(
   const { now, judged } = metrics.live;
   const { merges, isRegister, settings } = displayedDataOf(scenario);
   const hasAnomalies = metrics.wholeRun.anomalies > 0;
-  // Call the balance wrong only with further evidence. If no answer has been wrong, a replica with
-  // a different balance is merely lagging.
+  // A replica whose balance differs from the expected one may just be lagging. So call the balance
+  // wrong only if there is further evidence, such as a wrong answer.
   const isBalanceWrong =
     !!expectedBalance && (hasAnomalies || isPhoneWrong || (merges && !isConsensusMode(mode)));
   const verdict = consistencyVerdict(run, verdicts, isBalanceWrong);
@@ -399,8 +400,8 @@ export function consistencyMeter(
   const few = text.ofFew({ right: counts.answered, count: counts.closed });
   return {
     ...common,
-    // Answers with the outcome `agreed` count towards the percentage, but lack a lost write, so use
-    // a label that does not call them right.
+    // An answer with the outcome `agreed` counts towards the percentage, although it lacks a lost
+    // write. If there are such answers, use a label that does not call the answers "right".
     gloss: hasAgreed
       ? glossOf(run, Infinity, text.glossAfterLoss, few)
       : glossOf(run, counts.closed, text.gloss, few),

@@ -1,7 +1,7 @@
 /**
- * Explains why a recorded fault missed its target in a replay. A fault is meant for a certain
- * machine, leader or step of a request, which may not exist when the run is replayed with other
- * settings.
+ * Explains why a recorded fault missed its target in a replay. A fault targets a certain machine,
+ * the leader, or a certain step of a request. When the run is replayed with other settings, that
+ * target may not exist.
  */
 import { latestMissedIntervention } from '../../engine/internal.ts';
 import type { MissedIntervention } from '../../engine/internal.ts';
@@ -25,8 +25,8 @@ export function missedTargetText(
 }
 
 /**
- * Returns the explanation for the latest fault in the dashboard's time window that missed its
- * target, or null if no fault did.
+ * Finds the latest fault that missed its target within the dashboard's time window, and returns the
+ * explanation. Returns null if no fault missed.
  */
 export function latestMissedTargetText(
   words: Messages,

@@ -22,8 +22,8 @@ interface MeasuredMode {
 }
 
 /**
- * A side that answers at least this share of its requests counts as available. An ordinary leader
- * election can fail the rest.
+ * A side counts as available if it answers at least this share of its requests. The threshold is
+ * below 100 % because an ordinary leader election makes some requests fail.
  */
 const MIN_AVAILABLE_SHARE = 0.75;
 /**
@@ -45,8 +45,9 @@ function answersText(
   if (availability.answered === 0) return text.none;
   const silent = sides.filter(({ answered }) => answered === 0);
   const rest = sumAvailability(sides.filter(({ answered }) => answered > 0));
-  // Name the unanswered sides only if the other sides are mostly answered, as the sentence implies,
-  // and if most failures are refusals. Clients that reach no replica do not count as refused.
+  // The sentence can name the sides that got no answers. That wording needs two conditions:
+  // - The other sides are mostly answered, because the sentence implies it.
+  // - Most failures are refusals. Clients that reach no replica do not count as refused.
   const isBySide =
     refused - down > rest.closed - rest.answered &&
     silent.length > 0 &&
@@ -60,8 +61,8 @@ function answersText(
 }
 
 /**
- * Returns the other mode's name, followed by anything else in which its run differs from the
- * displayed run.
+ * Returns the name of the other mode. If its run also differs from the displayed run in other
+ * settings, those differences follow the name.
  */
 function nameWithDifferences(
   { other: text }: DashboardMessages,
@@ -98,11 +99,12 @@ export function otherModeText(
   const isTooEarly = overdue > 0 || hasWaitingSide;
   if (availability.closed === 0 || (isTooEarly && availability.answered === availability.closed))
     return null;
-  // Say nothing if nearly all requests went to replicas that were down. The few that remain merely
-  // coincided with the repair.
+  // Say nothing if nearly all requests went to replicas that were down. The few other requests just
+  // happened to arrive around the time of the repair, so they are not representative.
   if (MAX_DOWN_RATIO * availability.closed < outcomes.down) return null;
-  // With background traffic, wait for more requests before reporting an outage. The first to finish
-  // are quick refusals, or failures during an election.
+  // If there is background traffic, wait until more requests have finished before reporting an
+  // outage. The first requests to finish are not typical: they are quick refusals, or failures
+  // during an election.
   const hasTraffic = scenario.clients.some(({ workload }) => workload);
   if (availability.answered === 0 && hasTraffic && availability.closed < MIN_REQUESTS_FOR_OUTAGE)
     return null;

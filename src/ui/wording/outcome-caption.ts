@@ -78,8 +78,9 @@ function weaknessOf(state: CaptionedRun): 'lag' | 'race' | 'localSerial' | null 
 }
 
 /**
- * Returns the cause of the anomalies that no fault explains, or null if there are none. It
- * considers only anomalies in the time window since the network or the mode last changed.
+ * Returns the cause of any anomalies that no fault explains, or null if there are none. An anomaly
+ * is considered only if it is in the time window, and occurred after the last change to the network
+ * or the replication mode.
  */
 export function causeWithoutFault(state: CaptionedRun): ReturnType<typeof weaknessOf> {
   const { violations, periods, epoch } = state.summary;
@@ -104,8 +105,8 @@ function effectText({ caption }: Messages, state: CaptionedRun): string {
   if (availability.answered < availability.closed)
     return anomalies > 0 ? caption.unansweredAndWrong : caption.unanswered;
   if (anomalies === 0) return '';
-  // The example is an anomaly caused by a fault whenever there is one. So if the example is due to
-  // lag, no fault caused any anomaly.
+  // If any anomaly was caused by a fault, `example` is such an anomaly. So if `example` is due to
+  // replication lag, no fault has caused an anomaly.
   const isLag = example?.violation?.cause.kind === 'lag' && causeWithoutFault(state) === 'lag';
   return isLag ? caption.lagGoesOn : caption.wrong;
 }
@@ -124,8 +125,9 @@ export function unansweredSinceText(
 }
 
 /**
- * Describes the effect of the active faults. If the time window still belongs to an earlier fault
- * that has been repaired, only the requests since the latest fault are described.
+ * Describes the effect of the active faults. The dashboard's time window may still cover an earlier
+ * fault that has been repaired. In that case, only the requests since the latest fault are
+ * described.
  */
 export function faultEffectText(words: Messages, state: CaptionedRun): string {
   const since = unansweredSinceText(words, state);
@@ -152,13 +154,14 @@ export function leaderlessText(
  */
 function faultImpactText(words: Messages, { summary }: CaptionedRun): string {
   const { caption } = words;
-  // Prefer the totals over all overlapping faults, because the time window may cover only their
-  // last part.
+  // If several faults overlapped, prefer the totals for their whole duration (`wholeFault`). The
+  // time window may cover only the last part of it.
   const paid = summary.wholeFault ?? summary.outcomes;
   const { availability, refused, timedOut, notSent, down, window } = paid;
   const failed = refused + timedOut + notSent - down;
-  // Give the counts only if they add up. A late answer that waited for the repair lowers the
-  // percentage, but was neither refused nor timed out.
+  // Give the counts of refused and timed-out requests only if they explain the whole loss of
+  // availability. They do not if a request waited for the repair and was answered late. Such a
+  // request lowers availability, but was neither refused nor timed out.
   const hasCounts = failed > 0 && failed === availability.closed - availability.answered;
   const price = caption.price({
     during: windowLabel(words, window),
@@ -187,16 +190,16 @@ function repairedCaption(words: Messages, state: CaptionedRun): HeadlineAndLine 
     const isByConflict =
       !isConsensusMode(currentMode(state)) &&
       window.faults.every((kind) => /partition|cut|block|hold/.test(kind));
-    // The second line must explain the headline. If conflicts lost several writes, naming that
-    // cause says more than describing one of them.
+    // The second line must explain the headline. It normally describes one lost write. But if
+    // conflicts caused several lost writes, naming that cause is more informative.
     const isQuoted = example?.outcome === 'lostWrite' && (lostWrite === 1 || !isByConflict);
     const cause = isByConflict ? caption.lastWriteWins : free.joined;
     const isByClock =
       own !== null &&
       window.faults.includes('skew') &&
       /skew|lww/.test(example?.lostWrite?.cause ?? '');
-    // Count the lost writes of the whole run in the headline, as the meter and the correct balance
-    // do.
+    // In the headline, count the lost writes of the whole run. The consistency meter and the
+    // correct balance are also based on the whole run.
     const title = headline.lost({ lostWriteCount: state.summary.wholeRun.lostWrite });
     if (isByClock) return [title, caption.lostByClock];
     return [title, isQuoted ? anomalyText(words, state.scenario, example) : cause];
@@ -204,8 +207,8 @@ function repairedCaption(words: Messages, state: CaptionedRun): HeadlineAndLine 
   if (anomalies > 0) return [headline.someWrong({ wrongAnswerCount: anomalies }), quote];
   const price = faultImpactText(words, state);
   if (!price) return [headline.repaired, idleLine(words, state)];
-  // Do not claim that no answer was wrong if the run has an earlier anomaly, which is still on
-  // screen.
+  // Do not claim that no answer was wrong if an anomaly occurred earlier in the run, because that
+  // anomaly is still visible on screen.
   const isClean = state.summary.wholeRun.anomalies === 0;
   return [isClean ? headline.noneWrong : headline.repaired, price];
 }
@@ -227,8 +230,9 @@ function healthyNews(state: CaptionedRun) {
   const { kind, until } = state.summary.outcomes.window;
   const isPlain = hasPlainWallets(state.scenario);
   const isOwn = isPlain && example?.record?.byHand === true;
-  // Fall back to the mode's known weakness for the user's own request, because a write can be lost
-  // before any answer shows a violation.
+  // A write can be lost before any answer shows a violation, and then no cause has been recorded.
+  // If the anomaly is in the user's own request, fall back to the known weakness of the replication
+  // mode.
   const cause = causeWithoutFault(state) ?? (isOwn && kind === 'run' ? weaknessOf(state) : null);
   // Talk about the repair, unless the user has caused an anomaly since then.
   const isAboutRepair =
@@ -277,14 +281,15 @@ export function healthyCaption(words: Messages, state: CaptionedRun): HeadlineAn
     return [headline.anomalies, own ?? anomalyText(words, scenario, example)];
 
   const wallets = Object.keys(settings.initial).length;
-  // A repair reaches this point only in runs without plain wallets. The others were handled by
-  // `repairedCaption` above.
+  // A run with plain wallets never gets here after a repair, because `repairedCaption` above
+  // handles it. So this sentence is only for other runs.
   const price = isRepaired(state) ? faultImpactText(words, state) : '';
   const wrong = summary.outcomes.anomalies > 0 ? ` ${caption.wrong}` : '';
   const line = price ? price + wrong : idleLine(words, state);
   const replicaCount = summary.replicaHosts.length;
   const crowdSize = scenario.crowd?.size ?? 0;
-  // Mention the other customers, to explain why the balance falls although neither phone has paid.
+  // Mention the background customers. Their payments explain why the balance falls even when
+  // neither of the user's phones has paid.
   if (wallets === 1)
     return [
       crowdSize > 1

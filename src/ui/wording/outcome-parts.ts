@@ -20,8 +20,8 @@ export function windowLabel(
   if (kind === 'named' && startTime === 0 && endTime === null) return text.soFar;
   if (kind === 'named' || partial)
     return endTime === null ? text.since({ startTime }) : text.between({ startTime, endTime });
-  // Do not count the partition as a separate fault. Cutting links one by one is a single fault,
-  // which becomes a partition partway through the window.
+  // If the window has both a cut and a partition, name only the cut. Cutting links one by one is a
+  // single fault, even if it becomes a partition partway through the window.
   const kinds = faults.includes('cut') ? faults.filter((fault) => fault !== 'partition') : faults;
   const names: Partial<Record<string, string>> = text.during;
   return kinds.length > 1 ? text.during.several : (names[kinds[0]!] ?? text.during.one);
@@ -102,8 +102,8 @@ export function outcomeBreakdownText(words: OutcomeMessages, outcomes: OutcomeCo
 }
 
 /**
- * Returns the notes shown beside the availability percentage, on what it would otherwise hide:
- * retries, requests to replicas that were down, and overdue requests.
+ * Returns the notes shown beside the availability percentage. They report what the percentage does
+ * not show: retries, requests to replicas that were down, and overdue requests.
  */
 export const availabilityNotes = (
   words: OutcomeMessages,

@@ -1,6 +1,6 @@
 /**
- * Words and grades the outcomes of the requests in a time window. Every screen that shows totals
- * uses this module.
+ * Describes and grades the outcomes of the requests in a time window. Every screen that shows
+ * totals uses this module.
  */
 import type {
   Availability,
@@ -121,8 +121,9 @@ export function verdictsOf(
 }
 
 /**
- * Returns why a window without anomalies is not graded green, for example because no request was
- * answered or the settings give no guarantee. Returns null if there is no such reason.
+ * A time window can be free of anomalies and still not be graded green. Returns the reason, for
+ * example that no request was answered or that the settings give no guarantee. Returns null if
+ * there is no such reason.
  */
 export function reasonForNeutralVerdict(metrics: Metrics, outcomes: Outcomes) {
   const { verdict, requests } = outcomes;
@@ -133,9 +134,9 @@ export function reasonForNeutralVerdict(metrics: Metrics, outcomes: Outcomes) {
 }
 
 /**
- * Returns the availability of reads and of writes if the difference is large and statistically
- * significant, and otherwise null. `only` names the kind that is served, if the other kind is
- * unavailable.
+ * Compares the availability of reads with that of writes. Returns both figures if the difference is
+ * large and statistically significant, and otherwise null. If one kind of request is unavailable,
+ * `only` names the kind that is still served.
  */
 export function compareReadWriteAvailability(reads: Availability, writes: Availability) {
   if (reads.closed === 0 || writes.closed === 0) return null;

@@ -1,4 +1,7 @@
-/** Builds the caption that explains what happened to a payment of the user's that got no answer. */
+/**
+ * Builds the caption for when the user's payment got no answer. The caption explains what really
+ * happened to the payment.
+ */
 import { SECOND } from '../../engine/internal.ts';
 import type { PaymentEffect } from '../../engine/internal.ts';
 import { currentMode, isConsensusMode } from '../../app/run/main-service.ts';
@@ -9,8 +12,8 @@ import type { CaptionedRun, HeadlineAndLine } from './caption-facts.ts';
 import { requestedAmountOf } from './phone-text.ts';
 
 /**
- * How long the caption is shown after the payment times out, and again after a repair, which may
- * decide the payment's outcome.
+ * How long the caption is shown after the payment times out. It is shown for this long again after
+ * a repair, because the repair may decide the payment's outcome.
  */
 const CAPTION_DURATION = 8 * SECOND;
 
@@ -38,8 +41,8 @@ export function unansweredCaption(words: Messages, state: CaptionedRun): Headlin
   const isNews = effect.result !== 'open' && time - since < CAPTION_DURATION;
   if (!isAwaited && !isNews) return null;
   const payment = { clientName: personName(words, client), amount: requestedAmountOf(operation) };
-  // Add a note if the meter does not count this payment. Otherwise it could show 100 % beside a
-  // request that got no answer.
+  // Add a note if the availability meter does not count this payment. Without the note, the user
+  // would see 100 % availability next to a request that got no answer.
   const isUncounted = operation.invokedAt < outcomes.window.since && state.showWholeRun !== true;
   const { availability } = outcomes;
   const isPerfect = availability.closed > 0 && availability.answered === availability.closed;

@@ -14,8 +14,8 @@ import type { PhoneResultText } from './phone-text.ts';
 
 export interface PhoneAnswer {
   /**
-   * The style of the answer. Only `right` gets a tick. `plain` is for a request that is still
-   * pending, and for an answer whose balance has changed since.
+   * The style of the answer. Only `right` gets a tick. `plain` is used while the request is
+   * pending, and when the answer was right but the balance has changed since.
    */
   readonly tone: 'right' | 'stale' | 'agreed' | 'refused' | 'plain';
   readonly headline: string;
@@ -26,8 +26,8 @@ const isAnomalous = ({ judged }: PhoneState): boolean =>
   ANOMALY_OUTCOMES.some((anomaly) => anomaly === judged?.outcome);
 
 /**
- * Returns the icon for a phone's last result. A tick is replaced if the answer was not right, or if
- * its balance differs from `shouldBe`.
+ * Returns the icon for a phone's last result. A successful result normally gets a tick. It gets
+ * another icon if the answer was not right, or if its balance differs from `shouldBe`.
  */
 export function judgedResultIcon(
   phone: PhoneState,
@@ -41,10 +41,11 @@ export function judgedResultIcon(
 
 /**
  * Returns the text and style of a phone's last answer. `ticket` is the result as the client itself
- * knows it, and `shouldBe` is the correct balance that the consistency meter shows.
+ * knows it. `shouldBe` is the correct balance, as shown by the consistency meter.
  *
- * A correction names the same balance as the meter whenever possible. Otherwise it gives, in the
- * past tense, the balance that was correct at the time of the answer.
+ * For a wrong answer, the text says what the balance should be. If possible, it gives the same
+ * balance as the meter. Otherwise it gives the balance that was correct at the time of the answer,
+ * in the past tense.
  */
 export function phoneAnswer(
   words: Messages,

@@ -9,7 +9,10 @@ import { placeName } from '../text/names.ts';
 export interface HostLookup {
   /** Returns the host id of the replica with this scenario-wide index (slot), or null if there is none. */
   readonly hostOfSlot: (slot: number) => string | null;
-  /** Returns the host of a service's replica `id`. `slot` is the global index of any replica in that service. */
+  /**
+   * Returns the host of the replica with index `id` within its service. `slot` identifies the
+   * service: it is the scenario-wide index of any replica in that service.
+   */
   readonly hostOfPeer: (slot: number, id: number) => string | null;
   readonly hostName: (host: string | null) => string;
 }

@@ -80,8 +80,9 @@ function ownFieldAt(path: string): keyof EditorMessages['ownFields'] | null {
 }
 
 /**
- * Returns a readable name for the scenario field at `path`, for error messages: the item (such as a
- * link) plus the field's label. Falls back to the item alone, and then to the path.
+ * Returns a readable name for the scenario field at `path`, for use in error messages. The name
+ * combines the item, such as a link, with the field's label. If the field has no label, the result
+ * is just the item, or failing that, the raw path.
  */
 function fieldName(context: ProblemTextContext, path: string, nameOf: NameOf): string {
   const { text: editorText } = context;

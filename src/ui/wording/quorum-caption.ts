@@ -15,8 +15,8 @@ import { sideId, sideName, sideTitle } from './sides.ts';
 
 interface QuorumSide {
   /**
-   * The side's name. Null if the name is a plural, which the sentences cannot inflect for, or if
-   * the map has no name for the side.
+   * The side's name, or null if the map has no name for the side. It is also null if the name is a
+   * plural, because the sentences are written for a singular name.
    */
   readonly name: string | null;
   readonly replicaCount: number;
@@ -40,8 +40,8 @@ function sidesOf(words: Messages, state: CaptionedRun): QuorumSide[] {
 }
 
 /**
- * Returns the quorum sizes R and W, or null if anything besides a side's number of replicas affects
- * which requests it can answer.
+ * Returns the quorum sizes R and W, provided that a side's number of replicas alone decides which
+ * requests the side can answer. Otherwise returns null.
  */
 function plainQuorums(state: CaptionedRun) {
   const { scenario } = state;
@@ -89,8 +89,8 @@ function headlineOf(
   if (paying.length === 0) return naming(reading, headline.oneReads, headline.onlyReads);
   if (reading.length === 0) {
     const onlyOne = naming(paying, headline.onePays, headline.quorum);
-    // If a side has a write quorum but cannot pay, that looks like a bug. So say in the headline
-    // that it cannot read.
+    // A payment needs both a read and a write. A side that has a write quorum but still cannot pay
+    // would look like a bug. So the headline explains that the side cannot read.
     const silent = sides.filter(({ can }) => can === 'nothing');
     const hasWriteQuorum = silent[0]!.replicaCount >= writeQuorum;
     return hasWriteQuorum ? naming(silent, headline.cannotRead, onlyOne) : onlyOne;

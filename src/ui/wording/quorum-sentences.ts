@@ -19,7 +19,7 @@ export function majorityQuorumOf({ summary: { groups, downHosts } }: CaptionedRu
 
 /**
  * Returns the quorum that no replica can reach. Returns null if some replica can reach it, or if
- * the settings give it no single size.
+ * the settings do not give the quorum one fixed size.
  */
 export function lostQuorum(state: CaptionedRun) {
   const mode = currentMode(state);
@@ -91,8 +91,8 @@ export function slownessText(words: Messages, state: CaptionedRun): string | nul
 }
 
 /**
- * If Dynamo's replication factor N is less than the number of hosts, returns a sentence about what
- * the hosts without a replica do. Otherwise returns null.
+ * In Dynamo-style replication, N can be less than the number of hosts, so some hosts have no
+ * replica. Returns a sentence about what those hosts do, or null if there are none.
  */
 export function fewReplicasText(words: Messages, state: CaptionedRun): string | null {
   const mode = currentMode(state);

@@ -1,12 +1,16 @@
 /**
- * Builds the caption that describes the run during free play: what is wrong with the system now or,
- * if nothing is, what the last fault did.
+ * Builds the caption that describes the run during free play. The caption says what is wrong with
+ * the system now. If nothing is wrong, it says what the last fault did.
  *
- * `situationCaption` picks the most urgent subject. Split brain and a double vote come first, then
- * an election or overload, and then the active faults. A single kind of fault has its own detailed
- * caption, and several kinds share a combined caption. With no fault, `healthyCaption` takes over.
- * A caption must be true for any combination of faults, so a specific caption returns null when it
- * does not apply, and a more general caption is used.
+ * `situationCaption` picks the most urgent subject, in this order:
+ * - split brain or a double vote
+ * - an election or overload
+ * - the active faults, with a detailed caption if they are all of one kind, and a combined caption
+ *   otherwise
+ * - `healthyCaption`, if there is no fault
+ *
+ * A caption must be true for any combination of faults. So the function for a specific caption
+ * returns null when that caption does not apply, and a more general one is used instead.
  */
 import {
   isBlockchainMode,
@@ -68,8 +72,9 @@ import { unansweredCaption } from './payment-caption.ts';
 import type { FaultEffects } from '../../worker/shared/situation.ts';
 
 /**
- * How long after a fault the caption is only about the election. An election that is still going on
- * after that is being repeated, so the caption names the faults that cause this.
+ * For this long after a fault, the caption describes only the election. If an election is still
+ * going on after that, elections are being repeated, so the caption names the faults that cause the
+ * repeats.
  */
 const ELECTION_TIME = 4.5 * SECOND;
 /** The number of characters that fit in the line under a headline. */
@@ -290,8 +295,8 @@ function partitionCaption(words: Messages, state: CaptionedRun): HeadlineAndLine
   if (shardsOf(scenario).length > 0) return [headline.partition, lineWith(free.sharded)];
   const decides = majoritySide(state);
   const readsGoOn = refusalsOf(state).includes('writes');
-  // A single voter is a primary. It needs no other replica's vote, however few replicas are on its
-  // side.
+  // If there is only one voter, it is a primary. A primary needs no votes from other replicas, so
+  // the size of its side does not matter.
   const [primary, second] = new Set(decides?.voterSets.flat());
   if (primary && !second) {
     // Give no caption here if the primary is not answering, as happens while a takeover is pending.
@@ -323,8 +328,9 @@ function leaderlessCaption(
   const refusals = refusalsOf(state);
   if (sides.every(({ ability }) => ability === 'answers-alone') && !refusals.some(Boolean)) {
     const { crowd } = state.scenario;
-    // If the background traffic uses its own wallets, as in older links without the `traffic`
-    // setting, explain that the anomalies are in wallets that the map does not show.
+    // The background traffic may use wallets of its own, as it does in share links that have no
+    // `traffic` setting. In that case, explain that the anomalies are in wallets that the map does
+    // not show.
     if (distinctValueCount < 2 && isPlayground(state.run) && crowd?.size && crowd.key === undefined)
       return [headline.partition, caption.otherWallets];
     return [
@@ -348,8 +354,8 @@ function leaderlessCaption(
     ];
   if (refusals.includes('writes')) return [headline.someOnlyRead, caption.someOnlyRead];
   const isRace = causeWithoutFault(state) === 'race';
-  // Mention a quorum in the headline only if some working replica refuses. The only side without a
-  // quorum may have all its replicas down.
+  // Mention a quorum in the headline only if some working replica refuses requests. A side can lack
+  // a quorum without refusing anything, if all its replicas are down.
   const title = refusals.some(Boolean) ? headline.quorum : headline.partition;
   return [title, lineWith(isRace ? free.tunableRace : free.tunable)];
 }
@@ -364,8 +370,8 @@ function crashCaption(words: Messages, state: CaptionedRun): HeadlineAndLine | n
     state.summary.groups.at(-1)?.voterSets ?? [hosts],
     working,
   );
-  // Skip this caption, which counts replicas, if another service's hosts are down or if only a
-  // primary matters.
+  // This caption counts the service's replicas. Skip it if hosts of another service are down too,
+  // or if the service depends only on its primary.
   const hitsOthers = state.summary.downHosts.length > down.length;
   if (hitsOthers || (votes && totalReplicas === 1 && hosts.length > 1)) return null;
   const line = free.outOfAction({
@@ -378,16 +384,17 @@ function crashCaption(words: Messages, state: CaptionedRun): HeadlineAndLine | n
   });
   const refusals = refusalsOf(state);
   if (refusals.every(Boolean)) {
-    // Spell out the quorum size unless fewer than half of the voters are up, which is obviously no
-    // majority. That exactly half is no majority is less obvious.
+    // State the size of the missing quorum. Leave it out if fewer than half of the voters are up,
+    // because that is obviously not a majority. It is less obvious that exactly half is not a
+    // majority.
     const lost = votes && 2 * workingCount < totalReplicas ? null : lostQuorum(state);
     return [
       refusals.includes('writes') ? headline.onlyReads : headline.tooFew,
       lost ? `${line} ${shortage.needs(lost)}` : line,
     ];
   }
-  // Say that the service continues only if its behaviour is predictable. With an injected bug or
-  // the user's code, no refusals are reported even if they occur.
+  // Say that the service keeps working only if it is known to follow the quorum rules. With an
+  // injected bug or a user-written protocol, `refusals` reports nothing even if replicas do refuse.
   const goesOn = !refusals.some(Boolean) && followsQuorumRules(state.scenario, currentMode(state));
   const outage = goesOn && state.summary.outcomes.anomalies === 0 && leaderlessText(words, state);
   // Check whether the leader was paused. The map then shows two leaders, which the caption must
@@ -421,8 +428,8 @@ function blockCaption(
   const { blocked, held } = state.summary.faults;
   const line = combinedLine(words, state, faults);
   if (!isOneWay([...blocked, ...held])) return [headline.unheard, line];
-  // Mention the failure detector, which explains why replicas also diverge in the direction that
-  // still works.
+  // Mention the failure detector. It explains why the replicas stop exchanging updates even in the
+  // direction that still works.
   const isSuspected =
     isPlayground(state.run) &&
     hasConsistencyLevels(currentMode(state)) &&

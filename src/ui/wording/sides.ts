@@ -11,8 +11,8 @@ import { sideNameForTitle, sideNameInSentence, placeName } from '../text/names.t
 import { isAcrossIndia } from './map-choice.ts';
 
 /**
- * Returns a function that gives a site's city. It gives the site's own id instead if the site has no hosts, or if the
- * scenario has only one city.
+ * Returns a function that maps a site to its city. If the site has no hosts, or if the scenario has
+ * only one city, the function returns the site's own id.
  */
 export function createCityLookup({ sites, hosts }: Scenario): (place: string) => string {
   const machines = new Set(hosts.map(({ site }) => site));
@@ -27,8 +27,9 @@ const hasCities = ({ sites }: Scenario): boolean =>
 export const COMPASS_DIRECTIONS = ['north', 'south', 'east', 'west'];
 
 /**
- * Returns the sites of a side that the engine names by a compass direction. A country's map lists
- * these sites instead, because "north" there would suggest a whole territory.
+ * Returns the sites on a side of a partition whose id is a compass direction, such as "north". On a
+ * country's map, the side is named by listing these sites, because "north" would suggest a whole
+ * territory.
  */
 function sitesOfSide(scenario: Scenario, id: string): string[] | undefined {
   if (!COMPASS_DIRECTIONS.includes(id)) return undefined;
@@ -48,8 +49,8 @@ const MAX_NAMES = 5;
 type HostedSide = Pick<HostSide, 'name' | 'hosts'>;
 
 /**
- * Returns the id from which a side's display name is made. A side with only one site uses that
- * site's id, because a compass direction would make it sound larger than it is.
+ * Returns the id from which a side's display name is made. If the side has only one site, this is
+ * the site's id. A compass direction such as "north" would make the side sound larger than it is.
  */
 export function sideId({ hosts, cuts }: Scenario, side: HostedSide): string {
   const listed = cuts

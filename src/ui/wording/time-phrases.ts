@@ -127,8 +127,11 @@ export function branchDisplayNames(
 }
 
 /**
- * Describes how a branch's interventions differ from those of the run on screen, or returns null if they do not. Picks
- * one difference: faults and repairs come before client requests, and large time shifts before small ones.
+ * Describes how a branch's interventions differ from those of the run on screen, or returns null if
+ * they are the same.
+ *
+ * Only one difference is described. Faults and repairs take priority over client requests, and a
+ * large shift in time takes priority over a small one.
  */
 function interventionDifference(
   context: TimelineTextContext,

@@ -51,8 +51,9 @@ export function latestFlowOf({ flows }: RunSummary): { client: string; id: numbe
 }
 
 /**
- * Returns the client whose transaction is traced. That is the client that started the latest
- * transaction, unless the user has picked another client since then.
+ * The UI follows the progress of one multi-step transaction at a time. Returns the client that made
+ * that transaction. This is the client that started the latest transaction, unless the user has
+ * picked another client since then.
  */
 export function tracedClientOf(
   summary: RunSummary,

@@ -7,16 +7,17 @@ import { useBreakpoint } from '../kit/use-breakpoint.ts';
 import { useAcrossRuns } from '../compare/compared-apps.ts';
 
 /**
- * Returns true if the run needs a special picture instead of the grid of writes, because it has a
- * blockchain, multi-step payments, a waiting room, or a value that is a sum of writes.
+ * Returns true if the run needs a special picture instead of the grid of writes. This applies to a
+ * run with a blockchain, multi-step payments, a waiting room, or a value that is a sum of writes.
  */
 export const needsSpecialMechanismView = ({ scenario, summary }: State): boolean =>
   (summary.blockTree ?? summary.flows ?? scenario.waitingRoom) !== undefined ||
   displayedDataOf(scenario).isSumOfWrites;
 
 /**
- * Returns true for a user's scenario that belongs to no system (a model of a real service). It
- * checks the run's scenario, because the system itself loads later.
+ * Returns true if the scenario was written by a user and belongs to no system (a model of a real
+ * service). This looks at the run's scenario rather than at the loaded system, because the system
+ * loads later.
  */
 export const isPlainScenario = ({ run: { scenario } }: State): boolean =>
   typeof scenario !== 'string' && scenario.system === undefined;
@@ -31,8 +32,8 @@ export const isWritesGridAvailable = (state: State): boolean =>
 export const hasManyHosts = ({ scenario }: State): boolean => scenario.hosts.length > 5;
 
 /**
- * Returns true if the map and the grid of writes are shown as two tabs, because the compared runs
- * have no height for both.
+ * Returns true if the map and the grid of writes are shown as two tabs. Tabs are used in a
+ * side-by-side comparison when there is not enough height for both.
  */
 export function useIsWritesGridInTab(): boolean {
   const isCompact = useBreakpoint('compact');

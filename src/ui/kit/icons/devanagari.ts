@@ -22,5 +22,7 @@ const OUTLINES: Readonly<Record<keyof typeof OUTLINED_WORDS, string>> = {
  */
 export const outlines = (): string =>
   `<svg class="outlines" width="0" height="0" aria-hidden="true">${Object.entries(OUTLINED_WORDS)
-    .map(([word, { id }]) => `<path id="${id}" d="${OUTLINES[word as keyof typeof OUTLINED_WORDS]}"/>`)
+    .map(
+      ([word, { id }]) => `<path id="${id}" d="${OUTLINES[word as keyof typeof OUTLINED_WORDS]}"/>`,
+    )
     .join('')}</svg>`;

@@ -27,7 +27,9 @@ export function nextPanelStack(
 ): PanelStack {
   if (open === null || next === null) return EMPTY_PANEL_STACK;
   if (panelContainingTab(open) === panelContainingTab(next)) return stack;
-  const known = stack.previous.findIndex((panel) => panelContainingTab(panel) === panelContainingTab(next));
+  const known = stack.previous.findIndex(
+    (panel) => panelContainingTab(panel) === panelContainingTab(next),
+  );
   if (known !== -1) return { previous: stack.previous.slice(0, known), justClosed: open };
   return { previous: [...stack.previous, open], justClosed: null };
 }

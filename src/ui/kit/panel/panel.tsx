@@ -51,7 +51,8 @@ function Sheet(props: PanelProps) {
     if (modal) dialog.current?.showModal();
     else dialog.current?.show();
     // If the user has just come back from another panel, focus the row that opened that panel.
-    const rows = justClosed && `[data-panel=${justClosed}], [data-panel=${panelContainingTab(justClosed)}]`;
+    const rows =
+      justClosed && `[data-panel=${justClosed}], [data-panel=${panelContainingTab(justClosed)}]`;
     if (rows) dialog.current?.querySelector<HTMLElement>(rows)?.focus();
   }, [modal, justClosed]);
   useModalPanel(covers);

@@ -24,8 +24,9 @@ export interface PlacedRow extends Row {
 }
 
 /**
- * Returns true if the replicas at indexes `a` and `b` hold the same writes. It ignores the newest
- * write, which may still be in transit, and reads, which appear only at the replica that answered.
+ * Returns true if the replicas at indexes `a` and `b` hold the same writes. The newest write is
+ * ignored, because it may still be in transit. Reads are ignored too, because a read appears only
+ * at the replica that answered it.
  */
 function holdSameWrites({ columns }: WritesSnapshot, a: number, b: number): boolean {
   const writes = columns.filter(
@@ -37,9 +38,9 @@ function holdSameWrites({ columns }: WritesSnapshot, a: number, b: number): bool
 }
 
 /**
- * Returns the rows to draw, grouped by side of the partition and ordered from north to south, as on
- * the map. If there are many replicas, those of a region share one row as long as they hold the
- * same writes.
+ * Returns the rows to draw. They are grouped by side of the partition, and ordered from north to
+ * south as on the map. If there are many replicas, the replicas of a region share one row as long
+ * as they hold the same writes.
  */
 export function layOutReplicaRows(scenario: Scenario, snapshot: WritesSnapshot): PlacedRow[] {
   const { rows, sides } = snapshot;
@@ -93,8 +94,8 @@ export interface ColumnSlot extends Pick<WriteColumn, 'id' | 'marks' | 'skipped'
 }
 
 /**
- * Removes the column at index `at`. The next column inherits its marks (faults and repairs), and
- * counts it as skipped.
+ * Removes the column at index `at`. The next column takes over the removed column's marks (faults
+ * and repairs), and its `skipped` count grows accordingly.
  */
 function withoutColumn(columns: readonly WriteColumn[], at: number): WriteColumn[] {
   const gone = columns[at]!;

@@ -1,7 +1,9 @@
 /**
  * Fits a log into the available width. While there is room, each entry gets a numbered box.
- * Otherwise, consecutive entries with the same state are merged into a "run", which is drawn as one
- * wide cell with a count.
+ * Otherwise, consecutive entries with the same state are merged and drawn as one wide cell with a
+ * count.
+ *
+ * In this file, a "run" is such a sequence of merged entries, not a simulation run.
  */
 import { sum } from 'd3-array';
 import type { LogCell, LogColumn } from '../../../engine/internal.ts';
@@ -42,9 +44,10 @@ function joined(run: readonly LogColumn[], row: number): LogCell | null {
 }
 
 /**
- * Merges the columns into runs where necessary, and computes their widths. `widthOf` returns the
- * width in em that a cell needs, as a numbered box or as a wide cell. No run crosses `fork`, the
- * position at which the logs diverge.
+ * Merges consecutive columns where necessary, and computes the columns' widths. Columns are never
+ * merged across `fork`, the position at which the logs diverge.
+ *
+ * `widthOf` returns the width in em that a cell needs, whether it is a numbered box or a wide cell.
  */
 export function layOutCountColumns(
   given: readonly LogColumn[],
@@ -92,8 +95,8 @@ export function layOutCountColumns(
   const runsIn = (row: number) =>
     runsOf(
       columns,
-      // Among the writes that a row is missing, do not merge the lost writes with those that may
-      // still arrive.
+      // Keep two kinds of missing write in separate cells: those that are lost or at risk, and
+      // those that may still arrive.
       (a, b) =>
         isAlike(a, b, row) &&
         (a.cells[row]?.state !== 'missing' || isLostOrAtRisk(a) === isLostOrAtRisk(b)),

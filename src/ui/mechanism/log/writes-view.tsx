@@ -22,8 +22,8 @@ type Text = MechanismTextContext['text']['writes'];
 type Named = keyof Text['shapes'];
 
 /**
- * The shapes that have a fixed colour, instead of the colour of the partition side that made the
- * write.
+ * A cell normally has the colour of the partition side that made the write. The shapes in this list
+ * have a fixed colour instead.
  */
 const UNCOLOURED: readonly LogCellShape[] = [
   'elected',
@@ -41,7 +41,10 @@ function shapeOf({ state, isAcknowledger, isLate }: LogCell, { cells }: WriteCol
   return cells.some((cell) => cell?.isAcknowledger) ? 'copied' : state;
 }
 
-/** Returns a write's clients and amount, from which the user can work out the balances. */
+/**
+ * Returns the clients and the amount of a write. These are shown so that the user can work out the
+ * balances.
+ */
 const factsOf = (
   { words }: MechanismTextContext,
   { clients, amount }: LogCell,
@@ -70,8 +73,8 @@ function columnOf(text: Text, slot: ColumnSlot, before: ColumnSlot | undefined):
     width,
     kind: column ? undefined : skipped > 0 ? 'gap' : 'free',
     name: marks.length > 0 ? text.after(own ?? text.next, events.join(', ')) : own,
-    // A removed entry is drawn next to the entry that replaced it at the same index, so strike out
-    // its index.
+    // A removed entry and its replacement have the same log index, and are drawn side by side.
+    // Strike out the index of the removed entry to tell them apart.
     head:
       skipped > 0 ? (
         `+${count(skipped)}`
@@ -158,7 +161,8 @@ export function WriteLogView(props: {
       request: cell.request,
       colour: UNCOLOURED.includes(shape) ? undefined : colourOf(cell.side),
       name: [...names, ...factsOf(labels, cell, personName)].join(', '),
-      // With many replicas the rows are short, so show the text only in each region's labelled row.
+      // With many replicas, the rows have little height. So show the text only in the one row per
+      // region that carries the region's name.
       text: row.label && !isBare ? textOf(cell) : undefined,
     };
   };

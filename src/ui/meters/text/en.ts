@@ -92,9 +92,9 @@ export const en = {
     india: 'See real delays across India',
   },
   /**
-   * The text that describes how the same run would go in the other mode. The first entries are
-   * phrases for who would be answered and what else would differ. They are inserted into one of the
-   * last four entries.
+   * The text that describes how the same run would go in the other replication mode. The last four
+   * entries are sentence templates. The entries before them are phrases for those templates, which
+   * say who would be answered and what else would differ.
    */
   other: {
     all: 'answer everyone',

@@ -141,8 +141,8 @@ const proofMessages = (nouns: ValueNounsEn) => ({
         }
       : null,
   /**
-   * The text that explains how one balance diverged into two, during and after a partition, and the
-   * labels for the picture of it.
+   * The text that explains how one balance diverged into two, both during a partition and after it.
+   * It includes the labels for the picture of the two balances.
    */
   overwrite:
     nouns === MONEY_NOUNS
@@ -262,8 +262,8 @@ const proofMessages = (nouns: ValueNounsEn) => ({
     ) =>
       `${cablesCut(p.fibres)}, causing a network partition: ${p.sourceReplica} could not replicate ${nouns.changeByAuthor(p)} to ${p.place}, so the replica in ${p.place} answered ${p.reader} without it.`,
     /**
-     * Explains a write that was missed because traffic from one host to another was blocked,
-     * although no link was cut.
+     * Explains a missed write in the case where no link was cut, but traffic from one host to
+     * another was blocked.
      */
     closed: (p: MissedWriteParams & { sender: string; receiver: string }) =>
       `${p.receiver} could not hear ${p.sender}, so the replica that answered ${p.reader} did not know of ${nouns.changeByAuthor(p)}.`,

@@ -1,13 +1,13 @@
 /**
  * The page's only ARIA live region, through which screen readers learn what has changed.
  *
- * A running simulation changes the page many times a second, so separate live regions would talk
- * over each other. Instead, components mark their text (see `ui/kit/announced.ts`), and the
- * announcer checks the marked text whenever the DOM changes. It waits until new text has stopped
- * changing and the run has settled, and then speaks all of it in one announcement.
+ * A running simulation changes the page many times a second, so separate live regions would
+ * interrupt each other. Instead, components mark their text (see `ui/kit/announced.ts`), and the
+ * announcer checks the marked text whenever the DOM changes. It waits until the new text has
+ * stopped changing and the run has settled. It then speaks all the new text in one announcement.
  *
- * The response to a user's action comes quickly. Further announcements without a new action are
- * separated by long pauses. Text that stays on the page is never spoken twice.
+ * The first announcement after a user's action comes quickly. Until the user acts again, later
+ * announcements are separated by long pauses. Text that stays on the page is never spoken twice.
  */
 import { isOnScreen, isInUnfocusedFigure, statementsOnPage } from './statements.ts';
 import type { AnnouncedStatement } from './statements.ts';
@@ -25,31 +25,32 @@ export interface RunPace {
    */
   readonly phase: 'busy' | 'answering' | 'unfolding' | 'narrating' | 'settled';
   /**
-   * A number that changes when a script moves to its next step. The announcer treats that like a
-   * user's action.
+   * A number that changes when a script moves to its next step. The announcer treats such a change
+   * like an action by the user.
    */
   readonly step?: number | undefined;
 }
 
 const CHECK_EVERY_MS = 200;
 /**
- * The response to a user's action is delayed by this long, so that a second key press can replace
- * it.
+ * How long to wait after a user's action before announcing its result. If the user presses another
+ * key in that time, only the newer result is announced.
  */
 const RESPONSE_MS = 400;
 /**
- * Any other new text must stay unchanged for this long before it is spoken. This is longer than the
- * update interval of a counter.
+ * New text that is not the response to an action must stay unchanged for this long before it is
+ * spoken. Counters update more often than this, so a running counter is not spoken.
  */
 const NEWS_MS = 1500;
 /**
- * The longest time after an action that an announcement waits for the reply to the user's request
- * (`answering`), and for the run to settle (`unfolding`).
+ * The longest that an announcement is delayed, counted from the user's last action. `answering`
+ * limits the wait for the reply to the user's request. `unfolding` limits the wait for the run to
+ * settle.
  */
 const MAX_WAIT_MS = { answering: 3000, unfolding: 10_000 };
 /**
- * The minimum pauses after an announcement: first after the response to an action, and then after
- * each later announcement.
+ * The minimum pause after an announcement. The first value applies after the response to a user's
+ * action. The second applies after every later announcement.
  */
 const PAUSES_MS = [2000, 12_000] as const;
 
@@ -125,8 +126,8 @@ export function attachAnnouncer(paceOf: () => RunPace = () => ({ phase: 'settled
         isInUnfocusedFigure(statement) ? 'spoken' : (known.get(statement.topic) ?? now),
       ]),
     );
-    // Clear the region once its text is no longer true, because a screen reader's user can still
-    // navigate to it later.
+    // Clear the live region once its text is no longer true. A screen reader user can navigate to
+    // the region at any time, and would read the outdated text.
     if (now - spokenAt > PAUSES_MS[0] && lastSpoken.some(({ topic }) => !known.has(topic))) {
       region.replaceChildren();
       lastSpoken = [];

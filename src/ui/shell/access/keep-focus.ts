@@ -2,10 +2,11 @@
  * Moves the keyboard focus to a sensible place when the focused control is removed, hidden or
  * disabled. Otherwise the browser would reset the focus to the start of the page.
  *
- * Whenever a control gets the focus, its ancestors and the page's Tab stops are recorded. If the
- * control later disappears, the focus goes to the first of these that exists: a control marked with
- * `TAKES_FOCUS`, a neighbouring control, or a container, where the focus is parked until a marked
- * control appears.
+ * Whenever a control gets the focus, this module records the control's ancestors and the page's Tab
+ * stops. If the control later disappears, the focus goes to the first of the following that exists:
+ * - a control that is marked with `TAKES_FOCUS`
+ * - a neighbouring control
+ * - a container, which holds the focus until a marked control appears
  */
 import { CLICKER_ATTRIBUTE, canHoldFocus } from '../../kit/focus.ts';
 import type { PointerFocusTracker } from '../keys/pointer-focus.ts';
@@ -14,8 +15,8 @@ import { watchPageMutations } from './watch-page.ts';
 type Focusable = HTMLElement | SVGElement;
 
 /**
- * The delay before checking the focus. It gives a component that moves the focus itself time to do
- * so.
+ * The delay before checking the focus. Some components move the focus themselves, and the delay
+ * lets them do so first.
  */
 const CHECK_EVERY_MS = 80;
 const TAB_STOPS =
@@ -42,8 +43,9 @@ function placeOf(control: Element): FocusSnapshot {
 }
 
 /**
- * Finds a replacement for a control that has disappeared. It searches the control's ancestors from
- * the inside out, and prefers a new control, then the next control, and then the previous control.
+ * Finds a replacement for a control that has disappeared. The search starts in the control's parent
+ * and widens to each further ancestor. Within an ancestor, it prefers a newly added control, then
+ * the next control in Tab order, and then the previous one.
  */
 function neighbourOf({ control, ancestors, stops }: FocusSnapshot): Focusable | undefined {
   const earlier = new Set(stops);
@@ -58,8 +60,9 @@ function neighbourOf({ control, ancestors, stops }: FocusSnapshot): Focusable | 
 }
 
 /**
- * Returns a container in which to park the focus until a control takes it: a marked result, the
- * enclosing dialog or the main area. The container is made focusable until it loses the focus.
+ * Returns a container that can hold the focus until a control takes it. In order of preference,
+ * this is one of the `results` elements, the enclosing dialog, or the main area. The container is
+ * made focusable for as long as it has the focus.
  */
 function waitingPlace(
   { ancestors }: FocusSnapshot,
@@ -82,8 +85,8 @@ function waitingPlace(
 }
 
 /**
- * Scrolls a newly focused control into view. Components often focus with `preventScroll`, assuming
- * that their layout fits the window, but at a high zoom it does not.
+ * Scrolls a newly focused control into view. Components often focus with `preventScroll`, because
+ * they assume that the whole page fits in the window. At a high zoom level, the page does not fit.
  */
 function bringIntoView(control: Element): void {
   const { top, bottom } = control.getBoundingClientRect();
@@ -113,12 +116,13 @@ export function attachFocusKeeper(pointer: PointerFocusTracker): () => void {
     const isSpent = control.matches('[data-focus-waits]') || (wasAsked && !control.matches(ASKED));
     if (!isGone && !isSpent) return;
     const isPressed = isByPointer || document.documentElement.hasAttribute(CLICKER_ATTRIBUTE);
-    // After a pointer press or a presentation remote's key, move the focus only to a button. A map
-    // or a radio group would swallow the arrow keys that the remote sends.
+    // If the last input was a pointer press or a key on a presentation remote, move the focus only
+    // to a button. A focused map or radio group would consume the arrow keys that the remote sends.
     const wanted = all(isPressed ? `button${ASKED}` : ASKED).filter(canHoldFocus);
     const hasResult = !isPressed && control.matches('[data-leads-to-result]');
-    // Do not move from a guided step's control to its neighbour. That neighbour is the Pause
-    // button, which a second Enter would press.
+    // If the control that disappeared belonged to a guided step (`wasAsked`), never move the focus
+    // to its neighbour. The neighbour is the Pause button, which a second Enter would press by
+    // accident.
     const next =
       (wasAsked ? wanted[0] : wanted.find((candidate) => !asked.includes(candidate))) ??
       (isGone && !wasAsked && !isPressed && !hasResult ? neighbourOf(place) : undefined) ??

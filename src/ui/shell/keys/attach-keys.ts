@@ -40,8 +40,8 @@ export function attachKeys(
   const handle = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     const target = event.target instanceof Element ? event.target : null;
-    // True if the target should handle Enter and Space itself: it matches `kinds` and was not focused by a click or
-    // tap.
+    // Returns true if the focused element should handle Enter or Space itself. That requires it to
+    // match the selector `kinds`, and not to have been focused by a click or tap.
     const own = (kinds: string): boolean =>
       !pointed.wasFocusedByPointer(target) && target?.closest(kinds) != null;
     if (handleKey(app, screen, event, target, own)) event.preventDefault();

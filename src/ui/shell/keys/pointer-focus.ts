@@ -16,8 +16,9 @@ export interface PointerFocusTracker {
 
 /** Sets `data-pointed` on each clicked or tapped control in `root`, so that CSS can hide its focus ring. */
 export function watchPointerFocus(root: Document): PointerFocusTracker {
-  // Holds every control clicked since the keyboard last moved the focus. The latest one is not enough, because closing
-  // a panel may return the focus to a control that was clicked earlier.
+  // Every control that was clicked since the keyboard last moved the focus. Remembering only the
+  // last clicked control is not enough, because closing a panel may return the focus to one that
+  // was clicked earlier.
   const pointed = new Set<Element>();
   const forget = (): void => {
     for (const control of pointed) control.removeAttribute('data-pointed');

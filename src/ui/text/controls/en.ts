@@ -34,8 +34,8 @@ export const en = {
     seek: 'Go to this moment',
     show: (p: { key: string }) => `Show ${p.key} on the map`,
     /**
-     * The button that reveals `moreCount` more items, out of the `hiddenCount` items that are still
-     * hidden.
+     * The label of a button that reveals `moreCount` more items. `hiddenCount` is the total number
+     * of items that are still hidden.
      */
     more: (p: { moreCount: number; hiddenCount: number }) =>
       p.moreCount === p.hiddenCount

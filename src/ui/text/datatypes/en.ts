@@ -12,7 +12,10 @@ export interface ValueNounsEn extends ValueNouns {
   readonly nouns: ByWriteKind<string> & { readonly check: string };
   /** The noun for one change to the value, with its indefinite article, e.g. "a payment". */
   readonly nounWithArticle: string;
-  /** Names a change, e.g. "payment of ₹400", or just "like" where the amount is always one. */
+  /**
+   * Names a change, e.g. "payment of ₹400". If the amount is always 1, as for a social media
+   * "like", the name has no amount.
+   */
   readonly changeName: ChangePhrase;
   /** The text on a client's phone screen after a successful change. */
   readonly successText: string;
@@ -102,8 +105,8 @@ const other =
   };
 
 /**
- * Builds the nouns for a display board, such as a departure board, where every kind of change is an
- * announcement of a new value.
+ * Builds the nouns for a display board, such as a departure board. On such a board, every kind of
+ * change is called an announcement.
  */
 const announced = (sum: ValueNouns['formatAmount']) =>
   other(sum, ['announcement', 'announcements', 'board', 'Announce'], {

@@ -1,6 +1,6 @@
 /**
- * Hinglish words for each kind of stored value. The nouns for changes, such as "payment", are all masculine, so the
- * same sentences fit them all.
+ * Hinglish words for each kind of stored value. All nouns for a change, such as "payment", are
+ * masculine. One sentence template therefore works with any of them.
  */
 import { count, rupees, plural } from '../format.ts';
 import type { ValueNounsHi } from './hi.ts';

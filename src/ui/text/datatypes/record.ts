@@ -15,9 +15,11 @@ export type ValueKind =
   | 'text';
 
 /**
- * A system's own words for one kind of data, as templates. In a template, `#` is replaced by the
- * number, and `|` separates forms. Two forms are the singular and the plural. Three or more forms
- * are names for the values 0, 1, 2 and so on, and the last form is also used for any other value.
+ * Templates with a system's own words for one kind of data. In a template, `#` is replaced by the
+ * number, and `|` separates alternative forms:
+ * - With two forms, they are the singular and the plural, as in "# seat|# seats".
+ * - With three or more forms, they are the names of the values 0, 1, 2 and so on. The last form is
+ *   also used for any other value.
  */
 export type TermTemplates = Readonly<
   Partial<Record<'value' | 'write' | 'read' | 'noun', string | undefined>> & {

@@ -77,8 +77,8 @@ export const en = {
       `${areWallets ? plural(n, 'wallet', 'wallets') : count(n)} below zero`,
     lacks: (amount: string) => `${amount} missing`,
     /**
-     * The number of refused attempts. A retried request can be refused several times, so this can
-     * exceed the number of refused requests in a table.
+     * The number of refused attempts. A request that is retried can be refused several times, so
+     * this number can be higher than the count of refused requests that the tables show.
      */
     refused: (n: number) => `${plural(n, 'try', 'tries')} refused`,
     notDebited: (amount: number) => `${rupees(amount)} not debited`,

@@ -12,8 +12,8 @@ export interface ExplainedOperationLike {
   /** Indexes of the invoke and completion events (`end` is Infinity if unknown). Null if the history is untimed. */
   readonly at: { readonly call: number; readonly end: number } | null;
   /**
-   * The invoke and completion events with the numbers and times that the imported file gives them,
-   * if it has any.
+   * The numbers and times that the imported file gives to the operation's invocation and completion
+   * events. Undefined if the file gives none.
    */
   readonly inFile?: Readonly<
     Record<'call' | 'end', { readonly event: number | null; readonly time: string | number | null }>
@@ -26,11 +26,15 @@ interface OrderingEdge {
   readonly to: number;
   readonly why: keyof HistoryIoMessages['explanation']['because'];
   /**
-   * Set when `why` is `overwrite`: the read that proves the order. It came after the write `from`, yet returned the
-   * value written by `to`.
+   * The index of the read that proves this order. It is set if `why` is `overwrite`. The read came
+   * after the write `from`, yet returned the value that `to` wrote. So `to` must have overwritten
+   * `from`.
    */
   readonly reader?: number;
-  /** The index of the older write that a stale read returned. Set if `from` is a read that missed the write `to`. */
+  /**
+   * Set if `from` is a stale read that missed the write `to`. It is the index of the older write
+   * whose value the read returned.
+   */
   readonly replaced?: number;
 }
 
@@ -108,7 +112,7 @@ const MOST_RESULTS = 4;
 
 /**
  * Lists a few of the results that would have been valid, and says how many more there are. Values
- * that the proof's other operations wrote come first.
+ * that were written by other operations in the proof are listed first.
  */
 function resultsText({ explanation: say }: HistoryIoMessages, result: ExplanationLike): string {
   const all = result.validResults.map(formatHistoryValue);

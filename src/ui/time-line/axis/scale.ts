@@ -22,8 +22,8 @@ export interface TimelineScale {
 }
 
 /**
- * Returns the timeline's duration: the shortest of `SPANS` that leaves room after `playedUntil`,
- * the furthest time played.
+ * Returns the duration that the timeline covers. `playedUntil` is the furthest time that has been
+ * played. The result is the shortest of `SPANS` that leaves some room after that time.
  */
 export const timelineSpan = (playedUntil: Micros): Micros =>
   SPANS.find((span) => playedUntil <= span * MAX_DRAG_SHARE) ??
@@ -53,8 +53,8 @@ const COLLAPSED_GAP: Micros = 600_000;
 const LABEL_WIDTH = 14;
 
 /**
- * A time interval on the axis. `width` is the space that it takes, in µs, which is less than its
- * duration if it is collapsed.
+ * A time interval on the axis. `width` is the space that the interval takes, expressed in µs. For a
+ * collapsed interval, `width` is less than the real duration.
  */
 interface AxisStretch {
   readonly from: Micros;

@@ -34,9 +34,9 @@ function seekTarget(key: string, at: Micros, playedUntil: Micros): Micros | unde
 const THUMB_UPDATE_MS = 125;
 
 /**
- * Keeps the slider's thumb at the playhead. During playback the thumb is updated only a few times a
- * second. Without a GPU, every frame in which it moves repaints the whole area between the thumb
- * and the map.
+ * Keeps the slider's thumb at the playhead. During playback, the thumb is moved only a few times a
+ * second, because moving it is expensive. Without a GPU, each move repaints the whole area between
+ * the thumb and the map.
  */
 function useThumb(
   line: RefObject<HTMLElement | null>,

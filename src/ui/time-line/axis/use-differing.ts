@@ -7,8 +7,9 @@ const load: ChunkLoader<HighlightLayers> = async (language) =>
   (await import('./map-differences.tsx')).loadBranchDifferenceLayers(language);
 
 /**
- * Returns the map layers that show how the replicas' values differ in the compared branch of the
- * run, or undefined if no branch is being compared.
+ * The user can compare the run with another branch (an alternative version of the run). Returns the
+ * map layers that show where the replicas' values differ in that branch. Returns undefined if no
+ * branch is being compared.
  */
 export function useBranchDifferenceLayers(): HighlightLayers | undefined {
   const compared = useApp((state) => state.timelineResults?.comparison != null);

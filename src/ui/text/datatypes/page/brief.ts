@@ -2,7 +2,10 @@ import type { Messages } from '../../en.ts';
 
 const FITS = 14;
 
-/** Shortens a long text to its last words, and a long list to its last item and a count of the rest. */
+/**
+ * Creates a function that shortens a value for display. A long text is reduced to its last words. A
+ * long list is reduced to its last item and a count of the other items.
+ */
 export const createValueShortener =
   (differ: string): Messages['map']['brief'] =>
   ({ as, items }) => {

@@ -172,7 +172,10 @@ export function forValueKind(subject: ValueSubject): DeepPartialMessages<Message
   };
 }
 
-/** Text overrides for AP mode with bounded staleness. It may refuse reads, so it cannot be named "Always answer". */
+/**
+ * Text overrides for AP mode with bounded staleness. In that configuration a replica may refuse
+ * reads, so the mode's usual name, "Always answer", would be false.
+ */
 export const boundedStalenessOverrides: DeepPartialMessages<Messages> = {
   rules: { ap: { plainName: 'Bounded staleness' } },
   free: {

@@ -167,7 +167,10 @@ export function forValueKind(subject: ValueSubject): DeepPartialMessages<Message
   };
 }
 
-/** Text overrides for AP with bounded staleness, which may refuse and so cannot be named "Always answer". */
+/**
+ * Text overrides for AP mode with bounded staleness. In that configuration a replica may refuse
+ * reads, so the mode's usual name, "Always answer", would be false.
+ */
 export const boundedStalenessOverrides: DeepPartialMessages<Messages> = {
   rules: { ap: { plainName: 'Bounded staleness' } },
   free: {

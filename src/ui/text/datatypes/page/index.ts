@@ -10,8 +10,9 @@ const FILES = {
 };
 
 /**
- * Loads the function that rewords the page's messages for a subject, such as seats instead of rupees. Set `boundsStaleness` if
- * replicas refuse to serve overly stale reads.
+ * Loads a function that rewords the page's messages for a kind of value, such as seats instead of
+ * rupees. That function takes a flag `boundsStaleness`, which must be true if replicas refuse reads
+ * when their data is too stale.
  */
 export async function loadRewording(language: Language) {
   const { forValueKind, boundedStalenessOverrides } = await FILES[language]();

@@ -15,8 +15,8 @@ export const realDefaultsText = {
   ours: 'Ours',
   shipped: 'As shipped',
   /**
-   * The heading of the column that holds the run's current settings, in the table that compares our defaults with those
-   * of real systems.
+   * A column heading in the table that compares our default settings with those of real systems.
+   * The column shows the run's current settings.
    */
   now: (p: { presetName: string }) => `${p.presetName}, now`,
   whose: { etcd: 'etcd', cassandra: 'Cassandra', dynamo: 'Dynamo' },

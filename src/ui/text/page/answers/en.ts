@@ -59,14 +59,15 @@ export const en = {
     refusedBy: (p: { place: string }) => `refused by ${p.place}`,
     declined: 'Not enough money',
     /**
-     * Explains why a request for `requestedAmount` was declined. `balanceLeft` can exceed that
-     * amount under escrow, where each replica may sell only its own share of the stock.
+     * Explains why a request for `requestedAmount` was declined. Under escrow, a request can be
+     * declined even though `balanceLeft` is larger, because each replica may sell only its own
+     * share of the stock.
      */
     onlyLeft: (p: { balanceLeft: number; requestedAmount: number }) =>
       `only ${rupees(p.balanceLeft)} left`,
     /**
-     * The status of a lost payment. It says "Record lost" because the payer has lost no money: the
-     * wallet was never debited.
+     * The status of a lost payment. The text says that the record was lost, not the payment,
+     * because the payer has lost no money: the wallet was never debited.
      */
     lost: 'Record lost',
     undone: 'Undone',

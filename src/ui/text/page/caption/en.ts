@@ -176,7 +176,8 @@ export const en = {
     },
   },
   /**
-   * The lines shown below a headline. The `free` section of the page's messages has more of them.
+   * The lines shown below a headline. More such lines are in the `free` section of the app's main
+   * messages.
    */
   caption: {
     contendedReads:

@@ -4,8 +4,8 @@ export interface CaptionQuorumSizes {
 }
 
 /**
- * The sides of a partition that are too small for the same quorum. `sideName` is set only if there
- * is exactly one such side.
+ * A group of partition sides that all lack the same quorum, because they have too few replicas.
+ * `sideName` is set only if the group has exactly one side.
  */
 export interface SidesWithoutQuorum extends CaptionQuorumSizes {
   readonly sideName: string | null;

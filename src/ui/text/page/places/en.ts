@@ -192,7 +192,10 @@ export const en = {
     },
     ofReplicas: (p: { replicaCount: number; totalReplicas: number }) =>
       `${p.replicaCount} of ${p.totalReplicas} replicas`,
-    /** Shown instead of "n of m replicas" when only some of the replicas are Raft voters. */
+    /**
+     * Alternatives to "n of m replicas". `ofUp` is used when a replica is down, and `ofVotes` when
+     * only some of the replicas are Raft voters.
+     */
     ofUp: (p: { have: number; total: number }) => `${p.have} of ${p.total} up`,
     ofVotes: (p: { have: number; total: number }) => `${p.have} of ${p.total} votes`,
     gathered: (p: { replyCount: number; totalReplicas: number }) =>
@@ -239,7 +242,10 @@ export const en = {
       `${p.replicaCount} ${p.replicaCount === 1 ? 'replica' : 'replicas'} silent`,
     differ: 'differ',
     brief: (p: { as: string; items: readonly string[] }) => p.items.join(' '),
-    /** Shown on the map instead of a train departure board's value while the board's replica refuses reads. */
+    /**
+     * Shown on the map in place of a value while the replica refuses reads, for example on a train
+     * departure board.
+     */
     wait: 'Wait',
     noCopy: 'no replica',
     city: (p: { place: string; replicaCount: number; replicaValues: string }) =>
