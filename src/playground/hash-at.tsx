@@ -1,4 +1,7 @@
-/** Shows the run's trace hash with its time, since hashes are comparable only at the same time. */
+/**
+ * Shows the hash of the run's trace, and the simulated time at which it was taken. Two hashes can
+ * be compared only if they were taken at the same time.
+ */
 import { useShallow } from 'zustand/shallow';
 import { useApp } from '../ui/kit/context.ts';
 import { usePanelWords } from '../ui/panel-words.tsx';

@@ -13,8 +13,8 @@ import './map-switch.css';
  * Shows a button with the map's name and its number of replicas. The button opens a menu for
  * choosing the map and the replicas, and for showing the legend.
  *
- * The name is cut at its first comma, because the number of replicas is enough to tell the two maps
- * of India apart.
+ * The button shows the name only up to its first comma. The two maps of India then have the same
+ * name, but their numbers of replicas tell them apart.
  */
 export function MapSwitch() {
   const { words, screen } = useShell();

@@ -29,8 +29,8 @@ interface BranchNameProps {
 }
 
 /**
- * Shows the name that the user gave to a compared run's branch. For an unnamed branch, describes
- * how its interventions differ from those of the main run.
+ * Shows the name of a compared run's branch, which is an alternative sequence of interventions. If
+ * the user has not named the branch, describes how it differs from the main run.
  */
 export function BranchName(props: BranchNameProps) {
   const { text, run, onScreen, branches } = props;
@@ -53,7 +53,8 @@ function NameByInterventions(
   const { run, onScreen, catalogues } = props;
   const context = useCreateTimelineText(catalogues);
   const { interventions } = run;
-  // Name the branch by its interventions alone, because its mode or preset is already shown next to the name.
+  // Describe only the branch's interventions. The run's mode or preset is already shown next to
+  // this name.
   return branchDisplayName(context, onScreen, {
     name: null,
     run: { ...onScreen, interventions },

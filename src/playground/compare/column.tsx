@@ -43,8 +43,8 @@ interface ColumnProps {
   /** The name of this run's branch, if the compared runs differ in their interventions. Otherwise null. */
   readonly branchName: ReactNode;
   /**
-   * The selected tab, where the map (0) and the list of writes (1) are shown as tabs. All columns
-   * share the selection.
+   * The selected tab: 0 for the map, 1 for the list of writes. It applies only when the column has
+   * these tabs. All columns share the selection.
    */
   readonly tab: number;
   readonly onTab: (tab: number) => void;
@@ -195,8 +195,8 @@ function PhoneLine({ phone }: { readonly phone: PhoneState }) {
     useApp(({ scenario }) => !(scenario.crowd?.size && hasPlainWallets(scenario))) ||
     answer?.mark === 'checked' ||
     answer?.mark === 'stale';
-  // Omit the success mark for a payment that was confirmed on the basis of a stale balance, and for
-  // a balance that the consistency meter counts as wrong.
+  // Omit the success mark in two cases: the payment was confirmed on the basis of a stale balance,
+  // or the consistency meter counts the returned balance as wrong.
   const isDoubtful = !loss && (judged?.tone === 'stale' || judged?.tone === 'agreed');
   return (
     <li>

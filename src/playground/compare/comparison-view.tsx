@@ -49,8 +49,8 @@ export function ComparisonView({ text }: { readonly text: CompareMessages }) {
   );
   const [tab, setTab] = useState(0);
   const section = useRef<HTMLElement>(null);
-  // The button that opened this view has moved into a menu and lost the focus, so focus the view
-  // instead.
+  // Focus this view if nothing has the focus. The focus is lost on opening, because the button that
+  // opens the view then moves into a menu.
   useEffect(() => {
     if (isFocusLost() && !app.store.getState().embedded)
       section.current?.focus({ preventScroll: true });

@@ -27,8 +27,8 @@ type Unserved = (typeof UNANSWERED_RESULTS)[number] | 'waiting';
 export type PaymentsResult =
   | { readonly kind: Unserved | 'paid' | 'declined'; readonly clients: readonly number[] }
   /**
-   * Confirmed payments were lost. `amount` is their sum, and `byOthers` is the sum of the
-   * background traffic's lost payments.
+   * Confirmed payments were lost. `amount` is the total that the user lost. `byOthers` is the total
+   * that the background clients lost.
    */
   | {
       readonly kind: 'lost';
@@ -84,8 +84,8 @@ export function paymentsResult(run: MeasuredRun): PaymentsResult | null {
   const [a, b] = latest;
   const haveRaced = latest.length === 2 && latest.every(isPaid) && overlap(a!, b!);
   const losses = new Map(summary.lostWrites.map((write) => [write.version, write]));
-  // Report nothing if a payment was rolled back. Such a payment has not been made, but it is not
-  // lost either while a live replica still holds it.
+  // Report nothing if a payment was rolled back, because no result describes that case. The payment
+  // is no longer in effect, but it is not lost while a live replica still holds it.
   if (payments.some(({ id }) => losses.get(id)?.cause === 'rollback')) return null;
   const lost = payments.filter(({ id }) => losses.has(id));
   const isLostInRace =
@@ -152,20 +152,21 @@ export function requestsResult(run: MeasuredRun): RequestsResult | null {
   const outcomes = selectedOutcomes(summary, showWholeRun);
   const { requests, overdue, down, sides, anomalies, latency, availability } = outcomes;
   if (requests + overdue === 0) return null;
-  // Count a request that was never sent as waiting, because it was queued behind another request.
+  // A request in `notSent` was still queued behind another request, so count it as waiting.
   const isWaiting = overdue + outcomes.notSent > 0 || outcomes.hasWaitingSide === true;
   const sidesWithFailures = sides.filter(({ answered, closed }) => answered < closed);
   const isOutage = availability.answered === 0;
   // With background traffic, wait for more requests before reporting an outage. The first requests
-  // to finish are quick refusals or those made during an election, so they are not representative.
+  // to finish are not representative: they were refused quickly, or were made during an election.
   const hasTraffic = scenario.clients.some(({ workload }) => workload);
   if (isOutage && hasTraffic && requests + overdue < MIN_REQUESTS_FOR_OUTAGE) return null;
   const side =
     sidesWithFailures.length === 1 && !isOutage && !outcomes.hasWaitingSide && overdue + down === 0
       ? sidesWithFailures[0]
       : undefined;
-  // The counts of refusals and timeouts include requests to a replica that was down. Check the
-  // availability, which excludes them, before reporting those counts.
+  // Report refusals and timeouts only if `availability` shows unanswered requests too. The counts
+  // in `outcomes` include requests to a replica that was down, whereas `availability` excludes
+  // them.
   const hasUnanswered = availability.answered < availability.closed || isOutage;
   return {
     unserved: [

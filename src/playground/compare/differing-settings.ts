@@ -5,8 +5,8 @@ import { duration } from '../../ui/text/format.ts';
 import { mainService } from '../../worker/shared/groups.ts';
 
 /**
- * Returns the settings that can differ between compared runs and that a column's heading does not
- * already show. The keys are labels, which stay in English in every language.
+ * Returns the settings to compare between runs, keyed by their labels. Settings that a column's
+ * heading already shows are left out. The labels stay in English in every language.
  */
 function settingsOf(state: State): Readonly<Record<string, string>> {
   const { raft, quorum = 'strict' } = mainService(state.scenario);
@@ -17,8 +17,8 @@ function settingsOf(state: State): Readonly<Record<string, string>> {
 }
 
 /**
- * Returns a text such as ", heartbeat 50 ms" that lists the settings in which the run `own` differs
- * from another compared run of the same mode.
+ * Compares the run `own` with the other runs that have the same mode. Returns the settings that
+ * differ, as a text such as ", heartbeat 50 ms".
  */
 export const differingSettings = (own: State, all: readonly State[]): string =>
   Object.entries(settingsOf(own))

@@ -30,10 +30,10 @@ export function ComparisonHeader(props: {
   const choices = useComparedChoices();
   const comparedRuns = useApp((state) => state.comparedRuns);
   const stepCaption = useScreen((state) => state.captionOverride);
-  // Captions describe the first compared run only, so they are prefixed with its name.
+  // A caption describes only the first run, so it is prefixed with that run's name.
   const first = useAcrossRuns((apps) => stepCaption && comparedRunNames(shell, statesOf(apps))[0]);
-  // The headline attributes differences in outcome to the modes, which is valid only if the runs
-  // have the same interventions and seed.
+  // The headline says that the modes caused the different outcomes. That claim holds only if the
+  // runs have the same interventions and seed.
   const comparable = differences.systems && !differences.interventions && !differences.seeds;
   const headline = useAcrossRuns(
     useMemo(

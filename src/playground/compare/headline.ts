@@ -69,14 +69,15 @@ function requestsClause(
 }
 
 /**
- * The difference between two runs' shares of answered requests up to which the difference is put
- * down to chance.
+ * The largest gap in availability between two runs that is treated as chance. Availability is the
+ * fraction of requests that were answered.
  */
 const SIGNIFICANT_SHARE_GAP = 0.15;
 
 /**
- * Returns one clause per run with its count of answered requests, for runs that fail in the same
- * way but not equally often. Returns null if the shares of answered requests are too close.
+ * Returns one clause per run, which says how many requests the run answered. The headline uses
+ * these clauses when the runs fail in the same way, but not equally often. Returns null if the runs
+ * answered about the same fraction of their requests.
  */
 function countClauses(
   { requests }: CompareMessages,
@@ -153,8 +154,8 @@ export function comparisonHeadline(
   const clauses: (string | null)[] =
     [own, all].find(differ) ?? (all.includes(null) ? null : countClauses(text, runs)) ?? all;
   const names = comparedRunNames(shell, runs);
-  // Mention first any fault that missed its target in a run, because the runs then differ in more
-  // than their mode.
+  // A fault can miss its target in one of the runs. Start the headline with any such miss, because
+  // the mode is then not the only difference between the runs.
   const misses = runs.flatMap((run, index) => {
     const miss = latestMissedTargetText(words, run);
     return miss === null ? [] : `${names[index]}: ${miss}`;
@@ -165,8 +166,9 @@ export function comparisonHeadline(
       names.filter((_, index) => clauses[index] === clause),
       words.and,
     );
-    // The name of a strategy, or of a mode with its layout, is a whole phrase. `isPhrase` selects a
-    // wording that does not embed the name in a sentence.
+    // Some run names are whole phrases, and would read badly inside a sentence. This applies to a
+    // strategy's name, and to a mode's name followed by its layout. For such names, `isPhrase`
+    // selects a wording that sets the name apart.
     return text.under({
       names: runNames,
       clause: clause!,

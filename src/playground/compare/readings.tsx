@@ -9,8 +9,8 @@ import { ColumnValue, useSystemColumns } from '../../ui/systems/columns.tsx';
 import './readings.css';
 
 /**
- * Lists the metrics ("readings") that a modelled system defines for its results table, as measured
- * in one compared run. `runName` is that run's name.
+ * Lists the metrics ("readings") measured in one compared run, which is named `runName`. The system
+ * being modelled defines these metrics for its results table.
  */
 export function RunReadings({ runName }: { readonly runName: string }) {
   const { app, screen } = useShell();

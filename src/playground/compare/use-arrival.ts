@@ -5,8 +5,9 @@ import { useAcrossRuns } from '../../ui/compare/compared-apps.ts';
  * Spreads the mounting of the compared runs over several renders, so that no single task blocks the
  * page for long.
  *
- * `turn` increases by one with each React commit, and each step mounts one run's metrics or map.
- * `hasArrived` becomes true once all runs are mounted and loaded, and then stays true.
+ * `turn` increases by one with each React commit. On each turn, the caller mounts one more part: a
+ * run's metrics or its map. `hasArrived` becomes true once all runs are mounted and loaded, and
+ * then stays true.
  */
 export function useStaggeredMount(runCount: number) {
   const last = 2 * runCount;

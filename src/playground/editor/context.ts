@@ -15,7 +15,10 @@ export interface EditorContextValue {
   readonly problems: readonly Problem[];
   /** Warnings about a draft that can run, but probably not as the user intended. */
   readonly warnings: readonly ScenarioWarning[];
-  /** Shows why a file could not be opened, until the draft changes. Null clears the message. */
+  /**
+   * Shows a message that says why a file could not be opened. The message stays until the draft
+   * changes, or until this function is called with null.
+   */
   readonly setOpenError: (reason: string | null) => void;
 }
 

@@ -1,7 +1,7 @@
 /**
- * The page on which the user builds a scenario: a map of the sites, a form with one section for
- * each list of the scenario, and a footer with the validation problems. The scenario being edited
- * is called the draft.
+ * The page on which the user builds a scenario, which is called the draft. The page has a map of
+ * the sites, a form, and a footer with the validation problems. The form has a section for each of
+ * the scenario's lists, such as sites and hosts.
  */
 
 import { useEffect, useMemo, useRef, useState } from 'react';
@@ -142,8 +142,8 @@ function Footer({ openError }: { readonly openError: string | null }) {
     ...wrong.map((problem) => [problem, draftProblemText(textContext, draft, problem)] as const),
     ...warnings.map((warning) => [warning, scenarioWarningText(textContext, warning)] as const),
   ];
-  // The Run button is unmounted with this page, so move the focus to the run's controls after it
-  // has been pressed.
+  // Pressing Run closes this page, so the Run button loses the focus. Move the focus to the
+  // playback controls in that case.
   const hasRun = useRef(false);
   useEffect(
     () => () => {
@@ -212,7 +212,10 @@ function Footer({ openError }: { readonly openError: string | null }) {
   );
 }
 
-/** Focuses the requested field, or its nearest rendered ancestor, once its section is expanded. */
+/**
+ * Focuses the requested field once its section is expanded. If the field is not rendered, focuses
+ * its nearest ancestor that is.
+ */
 function FocusRequestedField() {
   const { editor } = useEditor();
   const pathToFocus = useEditorState((editing) => editing.pathToFocus);

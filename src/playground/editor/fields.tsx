@@ -160,7 +160,10 @@ export function EditorTextField({ path, label, optional }: FieldProps) {
   );
 }
 
-/** Input for an id that other items refer to. On blur or Enter it renames the item and all references. */
+/**
+ * An input for an item's id, which other items may refer to. Pressing Enter or leaving the input
+ * renames the item and updates all references.
+ */
 export function NameField({
   entity,
   label,
@@ -208,6 +211,7 @@ export function NameField({
   );
 }
 
+/** Returns select options whose labels are the same as their values. */
 export const plainOptions = (names: readonly string[]): SelectOption[] =>
   names.map((name) => [name, name]);
 

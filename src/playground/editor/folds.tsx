@@ -108,7 +108,7 @@ export function CollapsibleItem(props: {
 export function AddButton(props: {
   readonly label: string;
   /**
-   * The kind of thing that the draft needs before an item can be added. If set, the button is
+   * What the draft still lacks before an item can be added. If this prop is set, the button is
    * disabled and a note explains why.
    */
   readonly lacks?: keyof EditorMessages['lacks'] | false;

@@ -25,7 +25,8 @@ export function LatencyField({ path, label }: { readonly path: string; readonly 
   const set = useSetDraftValue();
   const latency = (useDraftValue(path) as LatencySpec | undefined) ?? DEFAULT_LATENCY;
   const isMixturePart = path.includes('.parts.');
-  // Do not offer a mixture distribution as a part of another mixture, since a single flat mixture is equivalent.
+  // Do not offer the `mixture` distribution inside another mixture. A nested mixture can always be
+  // written as a flat one.
   const kinds = LATENCY_KINDS.filter(
     (kind) => !isMixturePart || kind !== 'mixture' || kind === latency.kind,
   );

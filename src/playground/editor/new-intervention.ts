@@ -42,8 +42,8 @@ function linksCutAtEnd({ timeline }: Scenario): string[] {
 }
 
 /**
- * Returns the hosts that run `service` whichever strategy is chosen, so that they are safe targets for an intervention.
- * Falls back to all of the service's hosts if there are none.
+ * Returns the hosts that run `service` under every strategy, which makes them safe targets for an
+ * intervention. If there is no such host, returns all of the service's hosts.
  */
 function hostsInEveryStrategy(draft: Scenario, service: string): string[] {
   const { hosts } = draft.services[service]!;
@@ -56,7 +56,10 @@ function hostsInEveryStrategy(draft: Scenario, service: string): string[] {
   return common.length > 0 ? common : [...hosts];
 }
 
-/** Suggests the next intervention: a heal if links are cut, else a cut, or a crash if there are no links. */
+/**
+ * Suggests the next intervention: a heal if any links are cut, and otherwise a cut. If the draft
+ * has no links at all, suggests a crash.
+ */
 export function suggestIntervention(draft: Scenario, at: number): Intervention | null {
   if (draft.fibres.length === 0) return defaultIntervention(draft, 'crash', at);
   return defaultIntervention(draft, linksCutAtEnd(draft).length > 0 ? 'heal' : 'cut', at);
@@ -114,7 +117,8 @@ export function defaultIntervention(
       return service && last ? { kind, at, service, host: last } : null;
     }
     case 'switch': {
-      // Find a service that can switch mode mid-run, i.e. one whose data and policy do not depend on Raft.
+      // Find a service that can switch mode during a run. A service cannot switch if its data or
+      // its policy depends on Raft.
       const service = Object.entries(draft.services).find(
         ([, settings]) =>
           !needsReplicatedLog(settings) &&

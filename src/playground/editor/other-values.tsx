@@ -7,8 +7,8 @@ import { useEditor } from './context.ts';
 import { CollapsibleSection } from './folds.tsx';
 
 /**
- * The fields to leave out of the list, for each part of the scenario. They have an input or a
- * section in the form, or they only describe the scenario.
+ * The fields that this list omits, for each part of the scenario. A field is omitted if the form
+ * already shows it, or if it is purely descriptive.
  */
 const SHOWN = {
   scenario:

@@ -5,8 +5,8 @@ import type { ShareablePageContent } from '../../ui/kit/feature.ts';
 import { editorOf, editorProblems } from './state/editing.ts';
 
 /**
- * Returns what Share offers while the editor is open: the draft as a file and, if the draft is
- * valid and small enough, as a link.
+ * Returns what the Share panel offers while the editor is open. The draft is always offered as a
+ * file. If it is valid and small enough, it is also offered as a link.
  */
 export function shareContent(app: App): ShareablePageContent {
   const editing = editorOf(app).store.getState();

@@ -197,7 +197,8 @@ function SiteHandle(props: {
   const hosts = draft.hosts.filter((host) => host.site === site.id).length;
   const moveTo = (x: number, y: number) => {
     const { lon, lat } = coordinatesAt(frame, x, y);
-    // A whole drag, or all arrow key presses until blur, is undone as one edit.
+    // Group the moves into undo steps. One step covers a whole drag, or all arrow key presses until
+    // the site loses the focus.
     editor.edit(`sites.${index}`, (now) =>
       withValue(withValue(now, ['sites', index, 'lon'], lon), ['sites', index, 'lat'], lat),
     );

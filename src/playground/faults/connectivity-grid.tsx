@@ -20,8 +20,8 @@ const STEPS: Readonly<Record<string, GridPosition>> = {
 };
 
 /**
- * Returns the cell to which an arrow key moves the focus, or null at the grid's edge and for other
- * keys. Row 0 and column 0 are the header buttons.
+ * Returns the cell to which an arrow key moves the focus. Returns null if the move would leave the
+ * grid, or if `key` is not an arrow key. Row 0 and column 0 are the header buttons.
  */
 function cellAfterKey(key: string, [row, column]: GridPosition, size: number): GridPosition | null {
   const step = STEPS[key];
@@ -38,8 +38,9 @@ const shortName = ({ words, scenario, hostName }: FaultTextContext, id: string):
 };
 
 /**
- * Builds an intervention that toggles a fault (`press`: block or hold) on the given host pairs. If they all have the
- * fault already (they are in `on`), it is removed. Otherwise it is applied.
+ * Builds an intervention that toggles a fault on the host pairs in `pairs`. `press` is the kind of
+ * fault, and `on` lists the pairs that currently have that fault. If all of `pairs` have the fault,
+ * the intervention ends it. Otherwise the intervention applies it.
  */
 function togglePairs(
   pairs: readonly DirectedHostPair[],

@@ -7,8 +7,12 @@ import {
 import type { DirectedHostPair } from '../../ui/wording/host-pairs.ts';
 
 /**
- * Groups (sender, receiver) host pairs so that they can be described briefly. In order of preference, a group is:
- * everything from one host, everything to one host, both directions between two hosts, or a single pair.
+ * Groups (sender, receiver) host pairs so that they can be described briefly. These are the kinds
+ * of group, in order of preference:
+ * - all traffic from one host
+ * - all traffic to one host
+ * - both directions between two hosts
+ * - a single pair
  */
 export function groupHostPairs(
   pairs: readonly DirectedHostPair[],

@@ -95,8 +95,8 @@ function CrashLeader({ label }: { readonly label: string }) {
 }
 
 /**
- * Shows a button that makes a payment one message at a time, from the first client on screen that
- * is not read-only.
+ * Shows a button that starts a payment, which the user then follows one message at a time. The
+ * payer is the first client on screen that is not read-only.
  */
 function StepThroughPayment() {
   const { app } = useShell();

@@ -21,7 +21,8 @@ export function ReplicaFaultsSection({ faultPanel }: { readonly faultPanel: Faul
   const { screen } = useShell();
   const actions = useActions();
   const faultSelection = useScreen((state) => state.faultSelection);
-  // Default to the leader at the time the panel opened, so that an election does not change the selection.
+  // Select the leader by default. Use the leader from when the panel opened, so that a later
+  // election does not change the selection.
   const leader = useApp((state) => state.summary.leader);
   const [first] = useState(leader);
   const now = hosts.find(({ host }) => host === (faultSelection.host ?? first)) ?? hosts[0];
@@ -96,8 +97,8 @@ export function ReplicaFaultsSection({ faultPanel }: { readonly faultPanel: Faul
 }
 
 /**
- * Shows the buttons that make this host the leader of a service. If the host is in several services
- * that have a leader, the service on screen is preferred.
+ * Shows the buttons that make this host the leader of a service. The host may belong to several
+ * leader-based services. In that case the buttons apply to the service on screen, if possible.
  */
 function Leadership({
   faultPanel,

@@ -22,8 +22,8 @@ export function InspectDrawer() {
   const { store } = useShell().app;
   const offer = useInspectViews();
   const [first] = useState({ view: offer.view, isSeeWhy: store.getState().panel === 'why' });
-  // Load the first view before rendering the drawer, so that both mount together and the worker
-  // computes the view's data while the page is laid out.
+  // Load the first view before rendering the drawer, so that both mount together. The worker can
+  // then compute the view's data while the browser lays out the page.
   const firstView = usePanelChunk(first.view.load);
   return text && firstView && <Drawer text={text} offer={offer} isSeeWhy={first.isSeeWhy} />;
 }
@@ -38,8 +38,8 @@ function Drawer({ text, offer, isSeeWhy }: DrawerProps) {
   const id = useId();
   const { tabs, tab, views, view, viewKey, chooseTab, chooseView } = offer;
   const at = tabs.indexOf(tab);
-  // If the drawer was opened with "See why", it starts expanded to the whole of a phone's screen.
-  // Null means that the current view decides.
+  // Whether the drawer is expanded to fill a phone's screen. It starts expanded if the user opened
+  // it with "See why". While `choice` is null, expansion depends on the current view.
   const [choice, setExpanded] = useState<boolean | null>(isSeeWhy || null);
   const isExplaining = useStore(inspectStoreOf(app), (state) => state.explainedRequest !== null);
   const isExpanded = choice ?? (isExplaining || view.panels?.[0] === 'space-time');

@@ -1,4 +1,7 @@
-/** Notes that say which of a scenario's services or kinds of data a panel's figures cover. */
+/**
+ * A scenario can have several services or kinds of data. These notes say which of them a panel's
+ * metrics cover.
+ */
 import { displayedDataOf, focusOptions } from '../../app/run/focus.ts';
 import { FOCUS_LABELS } from '../../ui/text/datatypes/focus-labels.ts';
 import { useApp, useShell } from '../../ui/kit/context.ts';

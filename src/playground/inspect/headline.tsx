@@ -14,16 +14,16 @@ import { inOpening, inLesson } from '../../app/player/guided.ts';
 
 export function InspectHeader() {
   const words = useMessages();
-  // A modelled system's own metrics cover the whole run so far. The standard metrics cover only the
-  // time window of the latest fault.
+  // Some modelled systems define their own metrics, which cover the whole run so far. The standard
+  // metrics cover only the time window of the latest fault.
   const hasOwnMeters = useMeteredColumns().length > 0;
   const title = useApp(({ summary, showWholeRun }) =>
     hasOwnMeters
       ? words.outcomes.window.soFar
       : windowLabel(words, selectedOutcomes(summary, showWholeRun).window, showWholeRun),
   );
-  // Omit the metrics during the guided opening, which has none yet, and in the side-by-side view,
-  // where each run shows its own.
+  // Omit the metrics in two cases. The guided opening has no metrics yet, and in the side-by-side
+  // view each run already shows its own.
   const hasFigures = useApp((state) => !inOpening(state) && state.comparedRuns.length === 0);
   // Offer no choice of mode in a lesson or beside the code editor, where the protocol is fixed.
   const hasModes = useApp((state) => !inLesson(state) && !state.codeEditor);

@@ -17,8 +17,8 @@ function describeWrite(words: Messages, scenario: Scenario, write: OperationReco
 }
 
 /**
- * Returns the answer that a request got and what was wrong with it, each short enough for a table
- * row.
+ * Returns two texts that are short enough for a table row: the answer that a request got, and what
+ * was wrong with the answer.
  */
 export function briefRequestText(
   words: Messages,

@@ -7,8 +7,8 @@ interface InspectState {
   /** The view that was shown last. The drawer reopens with this view. */
   readonly view: InspectView | null;
   /**
-   * The request that the user asked to have explained. If null, the Why tab explains the example
-   * from the caption.
+   * The request that the user wants explained. If null, the Why tab explains the request that the
+   * run's caption quotes as an example.
    */
   readonly explainedRequest: { readonly run: Run; readonly request: JudgedRequest } | null;
 }

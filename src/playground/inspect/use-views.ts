@@ -34,8 +34,8 @@ export function useInspectViews() {
     : (views.find((candidate) => candidate.standsIn) ?? views[0]!);
   useLayoutEffect(() => {
     store.setState({ view });
-    // Switch from the generic `inspect` id to the view's own panel id, because the worker sends the
-    // log and the replicas' state only while that panel is open.
+    // Replace the generic panel id `inspect` with the view's own panel id. The worker sends a
+    // view's data, such as the log or the replicas' state, only while the view's own panel is open.
     if (panel === 'inspect' && view.panels) openPanel(view.panels[0]!);
   }, [store, view, panel, openPanel]);
   const chooseView = (next: InspectView): void => {

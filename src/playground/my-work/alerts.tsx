@@ -19,8 +19,8 @@ import type { WorkMessages } from './text/en.ts';
 const askBeforeLeaving = (event: Event): void => event.preventDefault();
 
 /**
- * Returns the key under which an item's "not saved" warning is dismissed. All runs share one key,
- * so that the user is warned only once about runs.
+ * Returns the key that records the dismissal of an item's "not saved" warning. All runs share one
+ * key, so dismissing the warning for one run dismisses it for every run.
  */
 const warningKeyOf = ({ kind, id }: WorkItem): string => (kind === 'run' ? kind : id);
 
@@ -28,8 +28,8 @@ export function WorkAlerts() {
   const text = useLazy(loadWork);
   const { unsavedItems, alerts } = useStore(useShell().app.work.status);
   const nameOf = useItemNamer(text, [...unsavedItems, ...alerts.map(({ item }) => item)]);
-  // The unsaved items that the user has downloaded. They are compared by identity, so a further
-  // edit, which creates a new object, brings the warning back.
+  // The unsaved items that the user has downloaded, which no longer need a warning. Items are
+  // compared by identity. A further edit creates a new object, so the warning then returns.
   const [downloaded, setDownloaded] = useState<readonly WorkItem[]>([]);
   const [dismissed, setDismissed] = useState<readonly string[]>([]);
   const onlyHere = unsavedItems.filter((item) => !downloaded.includes(item));
@@ -86,7 +86,8 @@ function AlertBanner(props: {
     return <Banner message={text.foundDamaged(named)} action={download} onClose={close} />;
   }
   const limit = kind === 'oldestRun' ? EARLIER_RUNS_MAX : LISTED_BRANCHES_MAX;
-  // Restore the run with a name, because named runs are never deleted at the limit.
+  // Give the restored run a name, so that it is not deleted again. Only unnamed runs are deleted
+  // when the limit is reached.
   const keep = forEach(text.keep, (item) => work.restore([{ ...item, name: nameOf(item) }]));
   return <Banner message={text[kind]({ ...named, limit })} action={keep} onClose={close} />;
 }

@@ -1,6 +1,6 @@
 /**
- * Writes and restores a backup file, which holds every item of My work and the user's progress in
- * the course and in Practice.
+ * Writes and restores a backup file. The file holds every item of My work, and also the user's
+ * progress in the course and in Practice.
  */
 import { newWorkItemId, tryOrNull, validWorkItem } from '../../app/my-work/library.ts';
 import type { App } from '../../app/state/app.ts';

@@ -6,8 +6,8 @@ import { saveFile } from '../../ui/kit/save-file.ts';
 import { serializeWorkItems } from './backup.ts';
 
 /**
- * Serializes a saved run. Uses the run file format, which the command line can read too, if that
- * format can hold everything in the item. Otherwise writes a backup file with just this item.
+ * Serializes a saved run. Prefers the run file format, because the command line can read it too. If
+ * that format cannot hold everything in the item, returns a backup that contains just this item.
  */
 function runText(item: WorkItem): string {
   const link = decodeStoredRun(storedRunOfItem(item));

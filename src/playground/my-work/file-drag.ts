@@ -4,7 +4,7 @@ import { openFile } from './open-file.ts';
 const { dataset } = document.documentElement;
 
 /**
- * Hides the drop hint when the drag leaves the window or is cancelled, which is when
+ * Hides the drop hint when the drag leaves the window or is cancelled. In both cases
  * `relatedTarget` is null.
  */
 function hideHintOnLeave({ relatedTarget }: DragEvent): void {

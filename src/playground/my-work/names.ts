@@ -16,8 +16,8 @@ import type { SystemTextsByName } from '../../ui/systems/load-system.ts';
 import type { WorkMessages } from './text/en.ts';
 
 /**
- * A cache of decoded runs, keyed by their stored text. The list of items is read again after every
- * change, and decoding a run takes milliseconds.
+ * A cache of decoded runs, keyed by their stored text. Decoding a run takes milliseconds, and
+ * without the cache every run would be decoded again after each change to My work.
  */
 const decoded = new Map<string, LinkContent | null>();
 const DECODED_MAX = 64;

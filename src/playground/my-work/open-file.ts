@@ -1,9 +1,11 @@
 /**
  * Opens a file of any kind, whether it was dropped on the page or chosen with _Open a file_.
  *
- * A history may have hundreds of megabytes, so it is recognized by its name or its first bytes, and
- * only a worker reads all of it. Any other file is read in full, and is passed to the first reader
- * that accepts it. If no reader does, the most likely reader reports the error.
+ * A file with a history of operations can be hundreds of megabytes long. Such a file is recognized
+ * by its name or its first bytes, and only a worker reads all of it.
+ *
+ * Any other file is read in full, and is passed to the first reader that accepts it. If no reader
+ * accepts the file, the error comes from the reader for its most likely format.
  */
 import { createStore } from 'zustand/vanilla';
 import { parseRunFileText, readFileText } from '../../app/persistence/documents.ts';
@@ -17,14 +19,14 @@ import type { RestoreResult } from './backup.ts';
 import { loadItemOpeners } from './open.ts';
 
 /**
- * The result that the My work page reports for a file that did not open on another page: an error,
- * or the counts of a restored backup.
+ * What the My work page reports after opening a file: an error, or the item counts of a restored
+ * backup. A file that opens on another page has no such outcome.
  */
 type FileOutcome = OpenWorkError | 'unknownFile' | RestoreResult;
 
 /**
- * Returns the app's store with the name and the outcome of the last file that My work has to report
- * on.
+ * Returns the app's store for the last opened file. The store holds the file's name and its
+ * outcome, which the My work page reports.
  */
 export const lastFileStoreOf = perApp(() =>
   createStore<{ readonly name: string; readonly outcome: FileOutcome | null }>(() => ({
@@ -40,8 +42,8 @@ const HISTORY_TEXT =
 const JSON_NAME = /\.json[c5]?$/i;
 const SCENARIO_TEXT = /(?:^|[{,])\s*["“']?(?:scenario|sites|scoreboard|readings)["”']?\s*:/m;
 /**
- * Matches the names of files that this app exports for other programs, and does not open as runs:
- * tables, reports, images and traces.
+ * Matches the names of exported tables, reports, images and traces. The app writes these files for
+ * other programs, and does not open them as runs.
  */
 const RESULT_NAME = /\.(?:csv|html?|svg|png|pdf|pptx|trace(?: \(\d+\))?\.\w+)$/i;
 

@@ -38,8 +38,8 @@ export function MyWork() {
   const [deleted, setDeleted] = useState<readonly WorkItem[]>([]);
   const status = useRef<HTMLOutputElement>(null);
   const nameOf = useItemNamer(text, [...items, ...deleted]);
-  // The openers are a large download. An empty list does not need them, so delay the download until
-  // that list has been shown.
+  // The code that opens items is a large download. If there are no items, the page can be shown
+  // without that code, so start the download only afterwards.
   const isLoading = items.length === 0 && !(text && nameOf);
   const forms = useLazy(isLoading ? null : loadItemOpeners, app.actions.reportPanelLoadFailure);
   if (!text || !nameOf || (!forms && items.length > 0)) return null;

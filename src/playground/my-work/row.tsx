@@ -19,8 +19,8 @@ export function WorkRow(props: {
   readonly item: WorkItem;
   readonly name: string;
   /**
-   * True if this is the run that the user is working on. It has no Delete button, because it would
-   * be saved again at once.
+   * True if this is the run that the user is working on. Its row has no Delete button, because the
+   * run would be saved again immediately after deletion.
    */
   readonly isCurrent: boolean;
   /** The opener for this kind of item, or undefined if no installed feature edits it. */

@@ -24,8 +24,8 @@ export function openingCaption(
   const { opening } = words;
   switch (caption) {
     case 'agree':
-      // Keep the first sentence on screen while the first payment is described below it, because no
-      // other caption explains the wallet.
+      // Keep the first sentence (`opening.hello`) on screen, because no other caption explains the
+      // wallet. The description of the first payment appears below that sentence.
       return plainCaption(opening.hello, agreeText(words, readings));
     case 'parted':
       return partedText(words, readings, run.summary);

@@ -17,8 +17,8 @@ import { currentPrompt } from '../../app/player/guided.ts';
 const SKIP_DELAY_MS = 250;
 
 /**
- * Returns the latest log event about one of the user's own operations since the last intervention.
- * Ignores lost messages.
+ * Returns the latest log event that concerns one of the user's own operations. Ignores lost
+ * messages, and events from before the last intervention.
  */
 function latestUserEvent({ eventLog, run, playhead }: State): EventLogLine | null {
   const since = run.interventions.findLast(({ at }) => at <= playhead)?.at ?? 0;
@@ -67,8 +67,8 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       state.summary.time === state.playhead,
     ]),
   );
-  // This code is loaded lazily, so a quick user may have advanced by a hop before it mounts. In
-  // that case the first caption has already been shown, and the current sentence has not.
+  // This code is loaded lazily, so a quick user may advance by one hop before the hook mounts. In
+  // that case, treat the first caption as already seen, and `sentence` as new.
   const isLate = useApp(
     ({ guided }) =>
       !!guided && guided.index > 0 && guided.caption === guided.script.steps[0]!.caption,

@@ -44,7 +44,8 @@ export function OpeningBar() {
   const actions = useActions();
   const [prompt, canUndo] = useApp(useShallow((state) => [currentPrompt(state), state.canUndo]));
   const label = promptLabel(words, prompt);
-  // These prompts point to a control outside this bar, so the bar shows a button for them only on phones.
+  // The `pay` and `mode` prompts ask the user to press a control outside this bar. The bar shows
+  // its own button for these prompts only on phones.
   const elsewhere = prompt === 'pay' || prompt === 'mode';
   const over = prompt === 'exit';
   const isPresenterView = useScreen((state) => state.isPresenterView);
@@ -74,7 +75,8 @@ export function OpeningBar() {
       />
       {!isPresenterView && bet && createElement(bet)}
       {label !== null && (
-        // `key` remounts the button, so that a press begun under one prompt cannot trigger the next prompt's action.
+        // `key` remounts the button whenever the prompt changes. Otherwise a press that began just
+        // before the change could trigger the new prompt's action.
         <button
           key={prompt}
           {...TAKES_FOCUS}

@@ -20,8 +20,8 @@ interface Bet {
 }
 
 function betAt({ step, phase, readings }: GuidedState): Bet | null {
-  // Accept answers only in a step that waits for the user, so that the question never disappears
-  // before the user presses a button.
+  // Accept answers only in a step that waits for the user. In any other step, the question could
+  // disappear before the user has answered.
   const isOpen = phase === 'waiting' || step.id === 'verdict';
   if (step.question === 'paid') {
     // A payment that timed out may have happened, so neither answer is right.
@@ -69,7 +69,8 @@ export function OpeningPrediction() {
               key={String(option)}
               type="button"
               aria-pressed={option === chosen}
-              // Ignore the second click of a double click: it was aimed at the button previously in this spot.
+              // Ignore the second click of a double click. The user aimed it at the button that was
+              // in this position before.
               onClick={({ detail }) => detail < 2 && player.choose(index)}
             >
               {optionText(words, option)}

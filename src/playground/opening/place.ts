@@ -1,7 +1,7 @@
 /**
  * Saves the user's position in the guided opening, so that a reload resumes there. The opening has
- * no URL, so the position is kept in the tab's storage. It consists of a checkpoint for the latest
- * prompt, and the earlier checkpoints for Undo.
+ * no URL, so the position is kept in the tab's storage. A position is a list of checkpoints: one
+ * for the latest prompt, and earlier ones for Undo.
  */
 import { tryOrNull } from '../../app/my-work/library.ts';
 import { readStoredText, writeStoredText } from '../../app/persistence/saved.ts';
@@ -33,8 +33,8 @@ function toStored({ guided, ...moment }: PlayerCheckpoint): StoredCheckpoint {
 }
 
 /**
- * Returns the stored position. Returns null if none is stored, if it is damaged, or if it was saved
- * by a release with different steps or a different engine.
+ * Returns the stored position, or null if it is missing or damaged. Also returns null if an app
+ * release with different steps or a different engine saved the position.
  */
 const storedPlace = ({ tabStorage }: App): Place | null =>
   tryOrNull(() => {
@@ -63,9 +63,10 @@ function resume({ store, actions, player }: App, place: Place): void {
 }
 
 /**
- * Resumes the opening at its stored position, if appropriate, and from then on saves the position
- * at every prompt. `hasBegun` is true if the page started with the opening, as it does on a first
- * visit.
+ * Resumes the opening at its stored position, and from then on saves the position at every prompt.
+ *
+ * `hasBegun` is true if the page started with the opening, as it does on a first visit. If
+ * `hasBegun` is false, the opening resumes only after a reload.
  */
 export function persistOpeningPosition(app: App, hasBegun: boolean): void {
   const { store, player, tabStorage } = app;

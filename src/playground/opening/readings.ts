@@ -1,7 +1,9 @@
 /**
- * Computes the opening's "readings": named values of the run that its captions and conditions use.
- * The names are the same as in lessons. The values are taken from the run's summary, because the
- * worker's code for evaluating readings is not part of the first load.
+ * Computes the "readings" of the guided opening. A reading is a named value measured in the run,
+ * for use in captions and step conditions. Lessons use readings with the same names.
+ *
+ * The worker has code that evaluates readings, but that code is not part of the first page load.
+ * This module therefore takes the values from the run's summary.
  */
 import type { OperationRecord, ReadingValues } from '../../engine/internal.ts';
 import type { Frame } from '../../app/state/app.ts';

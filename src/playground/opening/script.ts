@@ -26,8 +26,8 @@ const RAVI_ANSWERED: ReadingCondition = [
 ];
 
 /**
- * Returns true if the cut leaves the client Asha with a minority of two replicas and the client
- * Ravi with the majority, as the captions assume.
+ * Returns true if the cut splits the network as the captions assume. The client Asha must be on the
+ * minority side, which has two replicas, and the client Ravi on the majority side.
  */
 function makesTwoSides(scenario: Scenario, cutFibres: readonly string[]): boolean {
   const host = (client: string): string =>
@@ -163,8 +163,8 @@ const LATER_STEPS: readonly ScriptStep[] = [
     caption: 'repairing',
     question: 'left',
   },
-  // Wait for a press before showing the closing card, because it covers the map while a presenter
-  // may still be talking about it.
+  // Wait for the user before showing the closing card. The card covers the map, and a presenter may
+  // still be talking about the map.
   { id: 'settled', pauseMs: Infinity, question: 'left', ...REPAIRED },
   { id: 'end', prompt: 'exit', ...REPAIRED },
 ];

@@ -5,8 +5,8 @@ import type { App } from '../../app/state/app.ts';
 export const OPENING_POSITION_KEY = 'cap-local-opening';
 
 /**
- * Lazy-loads the code that saves and resumes the user's position in the opening, as soon as there
- * is a stored position or the opening reaches its first prompt.
+ * Lazy-loads the code that saves and resumes the user's position in the opening. The code loads at
+ * once if a position is stored, and otherwise when the opening reaches its first prompt.
  */
 export function watchOpeningPosition(app: App): void {
   const hasBegun = inOpening(app.store.getState());

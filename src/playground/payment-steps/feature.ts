@@ -5,8 +5,9 @@ const id = 'payment';
 export const feature: Feature = {
   sheets: [{ id, modeless: true, load: async () => (await import('./panel.tsx')).PaymentPanel }],
   /**
-   * Keeps the panel open while the user steps through a payment. Another panel, such as Faults, may
-   * replace it, and it reopens when that panel closes. Closing the panel itself ends the stepping.
+   * Keeps the payment panel open while the user steps through a payment. If another panel such as
+   * Faults replaces the payment panel, the payment panel reopens when the other one closes. Closing
+   * the payment panel ends the stepping.
    */
   onStart({ app: { store, actions } }) {
     store.subscribe(({ steppedPaymentAt, panel }, before) => {

@@ -11,7 +11,10 @@ const haveSameMembers = (a: readonly string[], b: readonly string[]): boolean =>
 /** One side of a network partition. */
 export interface CutSide {
   readonly hosts: readonly string[];
-  /** Index of this side in the partition's named `groups`, or null if it is not one of them. */
+  /**
+   * The index of this side in the partition's `groups`, which hold the sides' names. Null if this
+   * side has no entry there.
+   */
   readonly groupIndex: number | null;
 }
 
@@ -46,7 +49,10 @@ export function withSideName(
 const isSide = (group: Group, sides: readonly CutSide[]): boolean =>
   sides.some(({ hosts }) => haveSameMembers(hosts, group.hosts));
 
-/** When a partition's sides change, gives each new side the name of the old side that shares the most hosts with it. */
+/**
+ * Carries the names of a partition's old sides (`groups`) over to its new `sides`. Each new side is
+ * named after the old side with which it shares the most hosts.
+ */
 function carryOverNames(groups: readonly Group[], sides: readonly CutSide[]): Group[] {
   const pairs = groups
     .flatMap((group) => sides.map((side) => ({ group, side })))
@@ -66,8 +72,9 @@ function carryOverNames(groups: readonly Group[], sides: readonly CutSide[]): Gr
 const TOPOLOGY_FIELDS = ['sites', 'fibres', 'hosts', 'cuts'] as const;
 
 /**
- * Updates the sides of each predefined partition after a topology edit. Skips a partition that no longer splits the
- * network, or whose sides did not match the topology before the edit.
+ * Updates the sides of each predefined partition after a topology edit. A partition is left
+ * unchanged if it no longer splits the network. It is also left unchanged if its sides were already
+ * wrong before the edit.
  */
 export function syncCutSides(before: Scenario, after: Scenario): Scenario {
   if (TOPOLOGY_FIELDS.every((list) => before[list] === after[list])) return after;
@@ -88,8 +95,8 @@ export function syncCutSides(before: Scenario, after: Scenario): Scenario {
 }
 
 /**
- * Creates a predefined partition that isolates the first site that has hosts and no such partition yet. Returns null if
- * the draft has no links.
+ * Creates a predefined partition that isolates one site. Chooses the first site that has hosts and
+ * does not have its own partition yet. Returns null if the draft has no links.
  */
 export function newCut(draft: Scenario): NamedCut | null {
   const taken = new Set(draft.cuts.map(({ id }) => id));

@@ -1,7 +1,9 @@
 /**
- * The defaults that turn a bare topology into a scenario that the user can play with: a service
- * whose mode can be switched, background traffic, two user-driven clients (phones) and a predefined
- * partition (a cut).
+ * The defaults that turn a bare topology into a scenario that the user can play with:
+ * - a service whose mode can be switched
+ * - background traffic
+ * - two user-driven clients ("phones")
+ * - a predefined partition (a "cut")
  */
 import { mumbai, partitionSidesOf, TRAFFIC_CROWDS } from '../../../engine/internal.ts';
 import type {
@@ -41,8 +43,8 @@ const replicaAt = ({ hosts, services }: Scenario, place: Site) =>
   hosts.find(({ id, site }) => site === place.id && services['main']?.hosts.includes(id));
 
 /**
- * Returns the sites that have a replica, ordered along the line between the two that are farthest
- * apart.
+ * Returns the sites that have a replica, sorted from one end of the topology to the other. The ends
+ * are the two sites that are farthest apart.
  */
 function replicaSitesInLine(draft: Scenario): Site[] {
   const places = sitesWithCoordinates(draft).filter((place) => replicaAt(draft, place));
@@ -55,8 +57,8 @@ function replicaSitesInLine(draft: Scenario): Site[] {
 }
 
 /**
- * The ids of the default clients. Asha and Ravi are not used, because their labels name their home
- * locations, which may not be where these clients are placed.
+ * The ids of the default clients. The usual clients, Asha and Ravi, are not used here: their labels
+ * mention where they live, but a default client can be placed at any site.
  */
 const PEOPLE = ['meera', 'kabir'];
 
@@ -78,8 +80,9 @@ function defaultPhones(draft: Scenario): ClientSettings[] {
 const DEFAULT_CUT_ID = 'half-map';
 
 /**
- * Returns a partition that separates the two default clients. One side starts at the first client's
- * site and grows to half of the sites, as long as each side stays connected.
+ * Returns a partition that separates the two default clients. One side starts with the first
+ * client's site. Sites are added to that side until it has half of them, skipping any site that
+ * would split the network into more than two parts.
  */
 function defaultCuts(draft: Scenario): NamedCut[] {
   const places = replicaSitesInLine(draft).map(({ id }) => id);
@@ -102,8 +105,8 @@ function defaultCuts(draft: Scenario): NamedCut[] {
 const isSameJson = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 /**
- * Regenerates the default clients and the default partition after an edit of the topology, unless
- * the user has changed them.
+ * Regenerates the default clients and the default partition after a topology edit. Defaults that
+ * the user has changed are left alone.
  */
 export function syncDefaults(before: Scenario, after: Scenario): Scenario {
   if ((['sites', 'hosts', 'fibres'] as const).every((list) => before[list] === after[list]))

@@ -27,8 +27,8 @@ import { freshId } from './edits.ts';
 import { draftOfRun } from './of-run.ts';
 
 /**
- * Returns the names of the system's fields from which entries were removed, because the user
- * deleted something that those entries referred to.
+ * Returns the names of the fields that have lost entries in the draft's system definition. An entry
+ * is removed when the user deletes the item that it refers to.
  */
 export const prunedSystemFields = (draft: Scenario): readonly string[] =>
   systemOf(draft)?.reduced ?? [];
@@ -46,8 +46,8 @@ export const draftWarnings = (
   problems.length === 0 ? scenarioWarnings(draft).map(withoutUnitHint) : [];
 
 /**
- * Returns the size limit that the draft exceeds, or null. A draft over a limit could not be loaded
- * again after saving. A draft with other errors can be saved and loaded.
+ * Returns the size limit that the draft exceeds, or null. Size is checked separately from other
+ * errors, because only an oversized draft cannot be loaded again after saving.
  */
 export function exceededLimit(draft: Scenario): Problem | null {
   if (JSON.stringify(draft).length > LIMITS.text) return FILE_TOO_LONG_PROBLEM;
@@ -89,8 +89,8 @@ export async function readDraft(file: TextFile): Promise<ReadDraftResult> {
  */
 export function knownPlaces(): readonly Site[] {
   const places = new Map<string, Site>();
-  // A built-in scenario's site may represent a service or a generic location. Keep only real
-  // places, which are those with a name in the catalogue of places.
+  // Keep only real places, which have a name in the catalogue of places. Other sites of the
+  // built-in scenarios represent a service or a generic location.
   for (const { sites } of BUILT_IN.filter(({ services }) => Object.keys(services).length === 1))
     for (const site of sites)
       if (!/-\d$/.test(site.id) && Object.hasOwn(placeText.places, site.id))
@@ -144,7 +144,10 @@ export const smallDraft = (): Scenario => joinedDraft('my-system', 'mumbai', ['w
 export const citiesDraft = (): Scenario =>
   joinedDraft('three-cities', 'india', ['mumbai', 'delhi', 'bengaluru']);
 
-/** Names for the clients that a new draft adds at sites where the built-in scenario has none. */
+/**
+ * Names for the clients that `joinedDraft` creates. It creates one at each site that has no client
+ * in the built-in scenario.
+ */
 const PEOPLE = ['asha', 'ravi', 'meera'];
 
 /**

@@ -235,7 +235,8 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
       ...entry,
       ...('client' in entry && { client: who }),
       ...('host' in entry && { host: where }),
-      // `hosts` lists Raft voters. Replace a deleted voter with the entry's own `host`, so the list is never empty.
+      // `hosts` lists the Raft voters. Replace a deleted voter with `entry.host`, so that the list
+      // never becomes empty.
       ...('hosts' in entry && { hosts: [...new Set(entry.hosts.map((id) => host(id) ?? where))] }),
     },
   ];

@@ -7,9 +7,11 @@ import {
 import type { Run, Scenario } from '../../../engine/internal.ts';
 
 /**
- * Converts a run to a draft. A fault that picks its target at run time, such as "the leader", gets
- * the target that it had in the run. Finding that target needs a simulation, so this step is
- * skipped for a user's own protocol, which cannot run on the page's thread.
+ * Converts a run to a draft.
+ *
+ * Some faults pick their target at run time, such as "the leader". The draft names the actual
+ * target instead, which is found by simulating the run. The simulation is skipped if the user wrote
+ * the protocol, because user code cannot run on the page's thread.
  */
 export function draftOfRun(run: Run): Scenario | null {
   const scenario = run.interventions.some(({ meant }) => meant) && resolveScenario(run);

@@ -18,7 +18,10 @@ import { areConfusableIds } from './same-name.ts';
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ'.split('');
 const GRID = [0.5, 0.35, 0.65, 0.2, 0.8];
 
-/** Returns the point of a grid over the map that is farthest from any existing site. */
+/**
+ * Returns a free position for a new site. Tries a grid of points over the map, and picks the point
+ * that is farthest from the existing sites.
+ */
 function freeSpot(draft: Scenario): Coordinates {
   const places = sitesWithCoordinates(draft);
   const frame = boundsAround(places);
@@ -38,8 +41,8 @@ export function newCustomSite(draft: Scenario, at = freeSpot(draft)): Site {
 }
 
 /**
- * Returns the first of the playground's (Mumbai's) sites that the draft lacks. Returns undefined if
- * the draft has any site from elsewhere.
+ * Suggests the next site to add: the first site of the playground's Mumbai scenario that the draft
+ * lacks. Returns undefined if the draft has a site that is not in that scenario.
  */
 export const suggestedPlace = ({ sites }: Scenario): string | undefined =>
   sites.every(({ id }) => mumbai.sites.some((site) => site.id === id))
@@ -47,8 +50,8 @@ export const suggestedPlace = ({ sites }: Scenario): string | undefined =>
     : undefined;
 
 /**
- * Adds a host at `site`, and a replica of the first service on that host, since a host without a
- * replica does nothing.
+ * Adds a host at `site`, and puts a replica of the first service on the host. A host without a
+ * replica would do nothing.
  */
 export function withReplica(draft: Scenario, site: string): Scenario {
   const id = draft.hosts.some((host) => host.id === site) ? freshId(draft.hosts, 'machine') : site;
@@ -71,8 +74,9 @@ function isConnected(fibres: readonly Fibre[], ends: Fibre): boolean {
 }
 
 /**
- * Adds a link. If the link would reconnect the sides of a partition, it is also added to that
- * partition and to the intervention that heals the partition.
+ * Adds a link to the draft. If the link would reconnect the sides of a partition, the partition is
+ * extended to cut the link too. The intervention that heals the partition is extended in the same
+ * way.
  */
 function withCable(draft: Scenario, cable: Fibre): Scenario {
   const fibres = [...draft.fibres, cable];
@@ -101,9 +105,9 @@ const isRack = ({ sites }: Scenario, { id }: Site): boolean =>
   sites.some((city) => city.id === /^(.+)-\d$/.exec(id)?.[1]);
 
 /**
- * Resets the first service's replica counts to their defaults if `site` is in a new region and the
- * service wants several replicas per region. The new region has only one host, which cannot hold
- * several replicas.
+ * Resets the first service's replica counts to their defaults if adding `site` would make them
+ * impossible to meet. That happens when `site` is in a new region and the service needs several
+ * replicas per region. A new region has only one host, so it can hold only one replica.
  */
 function withCopiesFitting(draft: Scenario, site: Site): Scenario {
   const [name = '', service] = Object.entries(draft.services)[0] ?? [];
@@ -115,6 +119,7 @@ function withCopiesFitting(draft: Scenario, site: Site): Scenario {
   );
 }
 
+/** Adds `site` to the draft, together with a replica and links to the two nearest sites. */
 export function withPlace(draft: Scenario, site: Site): Scenario {
   const nearest = sitesWithCoordinates(draft)
     .filter((other) => !isRack(draft, other))

@@ -11,7 +11,10 @@ const HOST_LISTS = ['raft.members', 'tendermint.byzantine'];
 const renameAll = (ids: readonly string[], rename: Rename): string[] =>
   ids.flatMap((id) => rename(id) ?? []);
 
-/** Renames the hosts in a policy rule. Returns [] to drop the rule if a list in it has no host left. */
+/**
+ * Renames the hosts in a policy rule. If one of the rule's host lists becomes empty, returns [] so
+ * that the rule is dropped.
+ */
 function renameInRule(rule: Rule, rename: Rename): Rule[] {
   const hosts = rule.hosts && renameAll(rule.hosts, rename);
   const members = rule.members && renameAll(rule.members, rename);

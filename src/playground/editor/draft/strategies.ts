@@ -1,10 +1,11 @@
 /**
  * Keeps a draft's strategies valid when an entity such as a host is renamed or removed.
  *
- * A strategy is a named list of settings. Each setting overrides one value of the scenario, which
- * it addresses with a dotted path such as `clients.asha.host`. Ids can occur in both the path and
- * the value, and a path segment can also be a list index or a wildcard such as `fan-*`. After an
- * edit, every setting must apply to the same items as before, and a setting whose target was
+ * A strategy is a named list of settings. Each setting overrides one value of the scenario, and
+ * locates that value with a dotted path such as `clients.asha.host`. Ids can occur in both the path
+ * and the value. A path segment can also be a list index, or a wildcard such as `fan-*`.
+ *
+ * After an edit, every setting must apply to the same items as before. A setting whose target was
  * removed must be dropped.
  */
 import { MODES } from '../../../engine/internal.ts';
@@ -38,8 +39,8 @@ const fieldOf = (steps: readonly string[]): string =>
   steps.findLast((step) => !/^\d+$/.test(step)) ?? '';
 
 /**
- * Rewrites the strategies (named lists of settings), replacing each setting with what `now` returns. Removes any
- * strategy left empty, and the references to it.
+ * Replaces each setting of each strategy with the settings that the callback `now` returns. If a
+ * strategy becomes empty, removes it and all references to it.
  */
 export function mapStrategySettings(
   draft: Scenario,
@@ -97,8 +98,9 @@ export const matchesId = (step: string, id: string): boolean =>
   step.endsWith('*') ? id.startsWith(step.slice(0, -1)) : step === id;
 
 /**
- * Rewrites wildcard settings such as `clients.fan-*`, so that they still match the same items after
- * the item `from` is renamed to `to` (or removed, if `to` is null). Call this before the rename.
+ * Rewrites wildcard settings such as `clients.fan-*`, so that they match the same items after a
+ * rename as before. `from` is the item's old id. `to` is its new id, or null if the item is being
+ * removed. Call this function before the rename.
  */
 export function keepWildcardTargets(
   draft: Scenario,
@@ -119,8 +121,9 @@ export function keepWildcardTargets(
       .map(({ id }) => id)
       .filter((id) => id !== from && matchesId(step, id));
     if (was) return [...(others.length > 0 ? [setting] : []), only(from)];
-    // The renamed item would start to match this wildcard. Prevent that by expanding the wildcard
-    // into its current matches, unless the item already has the same setting explicitly (`own`).
+    // The item's new id matches this wildcard, but its old id did not. To keep the setting from
+    // applying to the item, replace the wildcard with the ids that it matches now. The wildcard can
+    // stay if the item already has an identical setting (`own`).
     const own = all
       .slice(all.indexOf(setting))
       .find(({ path, value }) => path === only(from).path && value === setting.value);
@@ -130,12 +133,13 @@ export function keepWildcardTargets(
   });
 }
 
+/** Returns the longest of `prefixes` that `key` starts with. */
 export const longestPrefix = (prefixes: readonly string[], key: string): string | undefined =>
   prefixes.filter((prefix) => key.startsWith(prefix)).toSorted((a, b) => b.length - a.length)[0];
 
 /**
- * Updates the scenario's setting presets (`strategies`) when a key is renamed, or removed if `to` is null. `draft`
- * still has the old key.
+ * Updates the strategies when a service's key is renamed from `from` to `to`. A null `to` means
+ * that the key is removed. `draft` must still have the old key.
  */
 export function renameKeyInStrategies(
   draft: Scenario,
@@ -149,8 +153,9 @@ export function renameKeyInStrategies(
     ...(to === null ? [] : [to]),
   ];
   /**
-   * Returns the key prefixes that the setting `own` should apply to after a key is renamed. Its current prefix,
-   * `group`, stays if any key still matches. The new key name is added if that key would otherwise lose the setting.
+   * Returns the key prefixes that the setting `own` should apply to after the rename. `group` is
+   * the setting's current prefix, and is kept if any key still matches it. The key's new name is
+   * added as a prefix if the key would otherwise lose the setting.
    */
   const groupsNow = (group: string, all: readonly Setting[], own: Setting): string[] => {
     const strategyPrefixes = all.flatMap(({ path }) => {
@@ -159,7 +164,8 @@ export function renameKeyInStrategies(
     });
     const prefixes = [...Object.keys(keys), ...strategyPrefixes];
     const joins = to === null ? undefined : longestPrefix(prefixes, to);
-    // Check whether the renamed key would inherit this same setting from its new prefix (`joins`).
+    // `joins` is the longest prefix that matches the key's new name. Check whether that prefix
+    // already has the same setting.
     const there = own.path.replace(`.keys.${group}.`, `.keys.${joins}.`);
     const isSet = all.some(({ path, value }) => path === there && value === own.value);
     const leaves = to !== null && longestPrefix(prefixes, from) === group && !isSet;
@@ -182,7 +188,10 @@ export function renameKeyInStrategies(
   });
 }
 
-/** If the setting at `path` chooses a key (e.g. `clients.asha.key`), returns the id of that key's service. */
+/**
+ * Some settings select a key, e.g. `clients.asha.key`. If the setting at `path` does, returns the
+ * id of the service that holds the key.
+ */
 function serviceOfKeyAt(
   { clients, shown }: Scenario,
   path: string,

@@ -22,8 +22,9 @@ function isInLostRule(before: Scenario, after: Scenario, path: string): boolean 
 }
 
 /**
- * Returns a strategy's settings (`all`), adding any that are needed to keep each client on a host
- * of its own service. A client on any other host is moved to the service's first host.
+ * Completes a strategy's settings (`all`) so that every client uses a host of its own service. If a
+ * client would use any other host, adds a setting that moves the client to the service's first
+ * host.
  */
 function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] {
   const newHosts = new Map<string, string>();
@@ -42,8 +43,8 @@ function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] 
   }
   const moves = new Map<string, string>();
   for (const [id, host] of newHosts) {
-    // Use one wildcard setting for numbered clients that all move to the same host, because a
-    // strategy can hold only a limited number of settings.
+    // If numbered clients such as `fan-1` and `fan-2` all move to the same host, use one wildcard
+    // setting for them. A strategy can hold only a limited number of settings.
     const wildcard = id.replace(/-\d+$/, '-*');
     const group = draft.clients.filter((client) => matchesId(wildcard, client.id));
     const isShared = group.length > 1 && group.every((client) => newHosts.get(client.id) === host);
@@ -58,7 +59,8 @@ function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] 
 export function fitStrategiesToHosts(before: Scenario, after: Scenario): Scenario {
   const draft = mapStrategySettings(after, (setting, all) => {
     const [list, id = '', field] = setting.path.split('.');
-    // Remove references to missing hosts from service settings. Skip `hosts` itself, since a strategy may add hosts.
+    // Remove references to missing hosts from the service's settings. Leave a setting of the
+    // service's `hosts` list unchanged, because a strategy may add hosts through that list.
     if (list !== 'services' || field === 'hosts') return [setting];
     if (isInLostRule(before, after, setting.path)) return [];
     const hosts = hostsUnder(after, all, id);

@@ -5,8 +5,9 @@
 import type { Intervention, KeySettings, Scenario, FlowTable } from '../../../engine/internal.ts';
 
 /**
- * Lists the services that share `key` with service `id`, including `id` itself. A key is shared only if it is a payment
- * address (`bank:customer`), or if the services pass it to each other in calls.
+ * Returns the service `id` and the other services that share `key` with it. Having a key of the
+ * same name is not enough. The key must be a payment address (`bank:customer`), or the services
+ * must pass it to each other in calls.
  */
 export function servicesSharingKey(
   { services }: Scenario,
@@ -44,7 +45,7 @@ export function mapPayees(draft: Scenario, now: (payee: string) => string): Scen
   return { ...draft, clients, timeline };
 }
 
-/** Returns the services with the key `from` of each one's `raft.limits` renamed to `to`. */
+/** Renames the key `from` to `to` in every service's `raft.limits`. */
 export function renameInRaftLimits(
   services: Scenario['services'],
   from: string,

@@ -39,11 +39,11 @@ export interface EditorState extends DraftRevision, ExpansionState {
   /** The field being typed in or the site being dragged. Consecutive changes to it are one undo step. */
   readonly activeField: string | null;
   /**
-   * The numbers of dependent items that were deleted along with the item that the user last
-   * removed.
+   * How many other items the user's last removal also deleted, because they depended on the removed
+   * item.
    */
   readonly removedDependents: RemovedCounts;
-  /** The size limit because of which the last edit was refused, or null if the edit was applied. */
+  /** The size limit that the last edit would have exceeded. Null if the edit was applied. */
   readonly refusedEdit: Problem | null;
   /** The draft that was last run. If it is the current draft, there are no unsaved edits. */
   readonly lastRunDraft: Scenario | null;
@@ -57,7 +57,10 @@ export interface Editor extends Omit<SectionExpansion, 'collapseItems'> {
   readonly remove: (item: string, change: (draft: Scenario) => Scenario) => void;
   /** Ends the current undo step, on blur or at the end of a drag. */
   readonly endUndoStep: () => void;
-  /** Replaces the whole draft, as an undoable edit. Later edits are saved to `document`, or else to a new item. */
+  /**
+   * Replaces the whole draft, as an undoable edit. Later edits are saved to `document`. If
+   * `document` is omitted, they are saved to a new item in My work.
+   */
   readonly replace: (draft: Scenario, document?: WorkDocument) => void;
   /** Returns the My work document to which the current draft is saved. */
   readonly document: () => WorkDocument;
@@ -125,8 +128,9 @@ function withTypedName(now: DraftRevision, typed: InvalidName): DraftRevision {
  * Saves the draft after every edit, undo and redo. A template that the user has not changed is not
  * saved.
  *
- * Returns a map from each draft to the document in which it is saved. Because of this map, undoing
- * a replacement of the draft returns to the earlier document instead of overwriting the later one.
+ * Returns a map from each draft to the document in which it is saved. The map is needed when the
+ * user replaces draft A with draft B and then undoes the replacement. Saving then continues in A's
+ * document, and does not overwrite B's.
  */
 function saveEdits(app: App, store: StoreApi<EditorState>): WeakMap<Scenario, WorkDocument> {
   const documents = new WeakMap([[store.getState().draft, app.work.open()]]);
@@ -237,9 +241,10 @@ export function openItemInEditor(app: App, item: WorkItem, editor = editorOf(app
 /**
  * Returns the app's scenario editor, creating it on first use.
  *
- * Also replaces the draft with the scenario of the run on screen, as an undoable change. The draft
- * is kept if it has edits that have not been run yet, or if it is a saved topology and the run only
- * has the playground's default layout.
+ * As a side effect, replaces the draft with the scenario of the run on screen. The user can undo
+ * the replacement. The draft is not replaced in these cases:
+ * - The draft has edits that have not been run yet.
+ * - The draft is a saved topology, and the run on screen just uses the playground's default layout.
  */
 export function editorOf(app: App): Editor {
   const { run } = app.store.getState();

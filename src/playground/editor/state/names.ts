@@ -7,8 +7,8 @@ import type { ShownNames } from '../draft/same-name.ts';
 import { withServiceName, withWalletName } from './services.ts';
 
 /**
- * A named item of the draft that other items can refer to. A wallet's name is scoped to its
- * service.
+ * A named item of the draft that other items can refer to. A wallet's name is unique only within
+ * its service.
  */
 export type DraftEntity =
   | { readonly kind: EntityKind | 'service'; readonly id: string }
@@ -20,6 +20,7 @@ function namesOf(draft: Scenario, entity: DraftEntity): readonly string[] {
   return draft[ENTITY_LIST_FIELDS[entity.kind]].map(({ id }) => id);
 }
 
+/** Returns the path of the form field that holds the entity's name, such as `hosts.0.id`. */
 export function namePath(draft: Scenario, entity: DraftEntity): string {
   if (entity.kind === 'service') return `services.${entity.id}.id`;
   if (entity.kind === 'wallet') return `services.${entity.serviceId}.initial.${entity.id}.id`;
@@ -72,8 +73,8 @@ export interface InvalidName {
   readonly entity: DraftEntity;
   readonly text: string;
   /**
-   * The display names of the ids that the page knows. A new name must not be confusable with one of
-   * them.
+   * Maps ids to their display names. A new name is rejected if it could be confused with one of
+   * these display names.
    */
   readonly shownAs?: ShownNames;
 }

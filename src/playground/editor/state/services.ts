@@ -90,6 +90,7 @@ export const supportedRequests = (
   ),
 ];
 
+/** Returns the actions that are specific to the data type of `key`. */
 export const datatypeActions = (
   service: ServiceSettings,
   key: string,
@@ -251,7 +252,10 @@ export function withoutWallet(draft: Scenario, id: string, gone: string): Scenar
   return repairServiceReferences({ ...left, services: { ...draft.services, [id]: service } }, id);
 }
 
-/** Returns a copy with one key renamed in place. Order matters: the UI shows the first of a scenario's services. */
+/**
+ * Returns a copy of `record` in which one key is renamed and keeps its position. The position
+ * matters because the UI shows a scenario's first service.
+ */
 function renamedKey<T>(record: Readonly<Record<string, T>>, from: string, to: string) {
   return Object.fromEntries(
     Object.entries(record).map(([key, value]) => [key === from ? to : key, value]),
@@ -289,7 +293,8 @@ export function withServiceName(before: Scenario, from: string, to: string): Sce
 export function withClientService(draft: Scenario, client: string, service: string): Scenario {
   const moved = draft.clients.map((other) => (other.id === client ? { ...other, service } : other));
   const serviceOf = new Map(moved.map((other) => [other.id, other.service]));
-  // A client that reads back another client's writes (`follows`) must use the same service as that client.
+  // A client with `follows` reads back the writes of another client. Both must use the same
+  // service, so drop `follows` if they no longer do.
   const clients = moved.map((other) =>
     renameFollowedClient(other, (id) => (serviceOf.get(id) === other.service ? id : null)),
   );

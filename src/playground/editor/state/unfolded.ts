@@ -8,7 +8,10 @@ export interface ExpansionState {
   readonly pathToFocus: string | null;
 }
 
-/** Maps each top-level scenario field that has no editor section of its own to the section that shows it. */
+/**
+ * Maps top-level scenario fields to the editor sections that show them. A field is listed only if
+ * it has no section of its own.
+ */
 const SECTIONS: Readonly<Record<string, string>> = {
   name: 'whole',
   duration: 'whole',
@@ -19,6 +22,7 @@ const SECTIONS: Readonly<Record<string, string>> = {
   crowd: 'clients',
 };
 
+/** Returns the name of the editor section that shows the field at `path`. */
 export function sectionOf(path: string): string {
   const [first = ''] = path.split('.');
   return Object.hasOwn(SECTIONS, first) ? SECTIONS[first]! : first;

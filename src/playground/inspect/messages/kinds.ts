@@ -80,7 +80,10 @@ const KIND_OF: Readonly<Record<RunEvent['kind'], FeedKind>> = {
   'write-lost': 'verdicts',
 };
 
-/** Event kinds that are merged across replicas into one log line, whose `all` field lists those replicas' indices. */
+/**
+ * For these kinds of event, the log merges the events of several replicas into one line. The line's
+ * `all` field lists the indices of those replicas.
+ */
 const MULTI_REPLICA_KINDS: ReadonlySet<RunEvent['kind']> = new Set([
   'became-pre-candidate',
   'lost-leader',

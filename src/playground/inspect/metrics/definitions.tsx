@@ -84,8 +84,8 @@ function recentReads({ operations, time }: RunSummary): readonly OperationRecord
 }
 
 /**
- * Returns the ids of the operations that revealed a violation since the replicas last converged or
- * the mode changed.
+ * Returns the ids of the operations that revealed a violation in the current epoch. A new epoch
+ * begins when the replicas converge or the mode changes.
  */
 function blamedSince({ violations, epoch }: RunSummary): readonly number[] {
   const own = violations.filter(({ inherited }) => !inherited);

@@ -39,8 +39,8 @@ function Replicas({ inspectorText }: { readonly inspectorText: InspectorMessages
   );
   const [chosen, choose] = useState('');
   const services = Object.keys(scenario.services);
-  // A host may run several services. Prefer the service that the user chose, then the one on
-  // screen, then any other that the host runs.
+  // A host may run several services. Prefer the service that the user chose, then the service shown
+  // on the map, then any other service of this host.
   const service =
     [chosen, displayedDataOf(scenario).service, ...services].find((id) =>
       scenario.services[id]?.hosts.includes(inspected ?? ''),

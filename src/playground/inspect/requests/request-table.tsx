@@ -19,8 +19,9 @@ interface RequestTableProps extends InspectViewProps {
 }
 
 /**
- * Renders the virtualized table of requests. Rows are unmounted as it scrolls, so the focus stays
- * on the table, which identifies the selected row with `aria-activedescendant`.
+ * Renders the virtualized table of requests. Rows are unmounted during scrolling, so they cannot
+ * keep the focus. Instead the table has the focus, and identifies the selected row with
+ * `aria-activedescendant`.
  */
 export function RequestTable({
   ref,

@@ -93,8 +93,9 @@ function Counts({
 }
 
 /**
- * Returns the row to select at first, or -1 for none. If the user clicked a metric to see its
- * requests, this is the user's own latest request, or else the latest of all.
+ * Returns the row to select initially, or -1 for none. If the user opened the list by clicking a
+ * metric, selects the latest request that the user sent. If the list has no such request, selects
+ * its latest request.
  */
 function initialRowOf(
   { filter, ids }: FilterProps,

@@ -2,8 +2,8 @@ import { useShallow } from 'zustand/shallow';
 import { useApp } from '../../../ui/kit/context.ts';
 
 /**
- * Returns the map colour of each side of the partition in the current time window, keyed by the
- * side's id.
+ * Returns the colour that the map uses for each side of the partition, keyed by side id. The sides
+ * are those of the current time window.
  */
 export const useSideColours = (): Readonly<Record<number, string>> =>
   useApp(

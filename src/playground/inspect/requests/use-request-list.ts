@@ -28,8 +28,9 @@ export function useRequestList(
     ids.length > 0
       ? { ...filter, ids: ids.slice(firstId, firstId + LIMIT) }
       : { ...filter, from: wanted, limit: LIMIT };
-  // During playback the store repeats the query by itself. While paused it does not, so include the
-  // current frame in the query's key to fetch again when the frame changes.
+  // Include the current frame in the query's key while playback is paused, so that a change of
+  // frame fetches the list again. During playback this is unnecessary, because the store repeats
+  // the query by itself.
   const frame = useApp(
     useShallow(({ playing, summary, scenario }) =>
       playing ? [] : [summary.time, summary.traceHash, scenario.shown],

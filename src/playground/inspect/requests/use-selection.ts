@@ -5,8 +5,8 @@ const keyOf = ({ record, client, dueAt }: JudgedRequest): string =>
   `${record?.id} ${client} ${dueAt}`;
 
 /**
- * Tracks the selected row of a request list. The selection follows its request when rows above it
- * are inserted or removed, as happens when other requests finish or are lost.
+ * Tracks the selected row of a request list. Rows are inserted and removed as other requests finish
+ * or are lost. The selection then stays on the same request, even though its row index changes.
  */
 export function useSelectedRequest(list: RequestList, initial: number) {
   const [state, setState] = useState<{ row: number; key?: string }>({ row: initial });

@@ -3,8 +3,9 @@ import type { RefObject, UIEvent } from 'react';
 import { useMeasured } from '../../../ui/kit/use-measured.ts';
 
 /**
- * The maximum height of the table's body. Browsers limit an element's height, Firefox to about 17
- * million pixels. A longer list keeps this height, and scrolls more rows per pixel.
+ * The maximum height of the table's body. Browsers limit the height of an element: Firefox allows
+ * about 17 million pixels. A list that would be taller is capped at `MAX_HEIGHT_PX`, and scrolls
+ * more rows per pixel.
  */
 const MAX_HEIGHT_PX = 8_000_000;
 /**
@@ -30,15 +31,15 @@ export interface ScrollPosition {
    */
   readonly row: number | null;
   /**
-   * Set if the user scrolled to this position, so that the element does not need to be scrolled
-   * again.
+   * Set if the user scrolled to this position. The table is then already there, so the hook need
+   * not scroll it.
    */
   readonly isScrolled?: true;
 }
 
 /**
- * Virtualizes a long table whose body scrolls below its header: returns the few rows to render and
- * their offsets, and keeps the element's scroll offset in step with `position`.
+ * Virtualizes a long table whose body scrolls below a fixed header. Returns the few rows to render,
+ * with their offsets. Also scrolls the table to `position`.
  */
 export function useVirtualRows(
   table: RefObject<HTMLElement | null>,

@@ -22,8 +22,10 @@ interface Props {
 }
 
 /**
- * Explains why a write was lost, for cases that have no diagram. An overwriting payment that timed
- * out gets its own sentence, because there is no reply to show which balance it started from.
+ * Explains why a write was lost, for cases that have no diagram.
+ *
+ * One case has its own sentence: the write was overwritten by a payment that timed out. That
+ * payment got no reply, so the explanation cannot show which balance it started from.
  */
 function lossCauseText(strings: ProofMessages, evidence: EvidenceContext, lost: LostWrite): string {
   const winner = evidence.operations.get(lost.replacedBy);
@@ -39,8 +41,9 @@ function lossCauseText(strings: ProofMessages, evidence: EvidenceContext, lost: 
 function AllLosses({ strings }: Pick<Props, 'strings'>) {
   const { openPanel } = useActions();
   const lostWrites = useApp(({ summary }) => summary.lostWrites);
-  // Omit the link if any write is only at risk, because the linked list would label such writes as
-  // lost. The buttons for the other anomalies distinguish the two.
+  // Omit the link to the list of lost writes if any write is only at risk, because the list would
+  // label that write as lost too. The buttons for the other anomalies do distinguish lost writes
+  // from writes at risk.
   const isAnyAtRisk = useApp(({ summary }) => summary.wholeRun.atRisk !== undefined);
   if (lostWrites.length < 2 || isAnyAtRisk) return null;
   const ids = lostWrites.map(({ version }) => version);

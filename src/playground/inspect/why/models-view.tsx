@@ -33,7 +33,8 @@ function CheckedRun() {
     );
   }
   if (checked === null) return <ModelCheckProgress />;
-  // If there are no new operations since the check ran, its result still holds, so show the current time.
+  // Show the current time if no operations were added since the check ran, because the check's
+  // result is then still valid.
   const at = summary.operations === checked.operations ? summary.time : checked.at;
   const { modelReport, invariants } = checked.report;
   return (

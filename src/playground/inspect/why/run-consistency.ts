@@ -2,8 +2,9 @@
  * Checks the current run against every consistency model, in a worker, and checks again whenever
  * the history changes.
  *
- * At most one check is in progress. After each check comes a pause in proportion to its duration,
- * so that a long history does not keep a core busy. A worker that dies is replaced once.
+ * Only one check runs at a time. Each check is followed by a pause, which is longer after a slow
+ * check. This stops a long history from keeping a CPU core busy. If the worker dies, it is replaced
+ * once.
  */
 import { convergenceStatusOf } from '../../../engine/internal.ts';
 import type {

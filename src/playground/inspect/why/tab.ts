@@ -4,8 +4,8 @@ import type { State } from '../../../app/state/state.ts';
 import type { InspectTab } from '../../../ui/kit/feature.ts';
 
 /**
- * Returns true if the data on screen has a checker that can produce a proof, which only registers
- * and CRDTs have. For other data, the Cases view lists the evidence instead.
+ * Returns true if a proof can be produced for the data on screen. Only the checkers for registers
+ * and CRDTs produce proofs. For other data, the Cases view lists the evidence instead.
  */
 function hasProof({ scenario }: State): boolean {
   const { merges, isRegister } = displayedDataOf(scenario);

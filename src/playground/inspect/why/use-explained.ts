@@ -9,9 +9,10 @@ import { chooseExplanationSubject } from '../../../ui/proof/explained.ts';
 import { runAsPlayed } from '../../../app/run/played.ts';
 
 /**
- * Returns the anomaly that the Why tab should explain, with the history that its proof needs. This
- * is the request that the user chose if it has already happened in the run on screen, and otherwise
- * the caption's example.
+ * Returns the anomaly that the Why tab should explain, and the history needed for its proof.
+ *
+ * Uses the request that the user chose, provided that the run on screen has already reached that
+ * request. Otherwise uses the example that the run's caption quotes.
  */
 export function useExplainedAnomaly() {
   const { app } = useShell();
@@ -26,8 +27,8 @@ export function useExplainedAnomaly() {
     (lostWrite?.at ?? record?.finishedAt ?? 0) <= summary.time;
   const request = chosen?.run === run && hasHappened(chosen.request) ? chosen.request : undefined;
   const explained = chooseExplanationSubject(state, request);
-  // Keep the earlier history for as long as the same anomaly is explained. Indexing a long history
-  // is slow, and the operations in a proof never change.
+  // Do not update the history while the same anomaly is being explained. Indexing a long history is
+  // slow, and the operations in a proof never change.
   const name = JSON.stringify(explained);
   const { operations, periods, lostWrites } = summary;
   const latest = { ...explained, name, scenario, run, operations, periods, lostWrites };

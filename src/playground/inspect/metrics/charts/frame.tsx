@@ -90,7 +90,8 @@ export function ChartFrame(props: ChartFrameProps) {
       title={title}
       action={
         <LinkButton
-          // Each chart has this button, so its accessible name appends the chart's title.
+          // Every chart has a button with the same label, so add the chart's title to the
+          // accessible name.
           aria-label={`${asTable ? charts.chart : charts.table}: ${title}`}
           onClick={() => setAsTable(!asTable)}
         >
@@ -237,7 +238,10 @@ interface ViolationLayout {
   /** X positions of the violations, merged to at most one per 6 px. */
   readonly at: readonly number[];
   readonly label: { readonly x: number; readonly anchor: 'start' | 'end' };
-  /** Rows for the violation markers: 0 if there are none, 2 if their label needs its own row, else 1. */
+  /**
+   * The number of rows reserved for the violation markers. It is 0 if there are no markers, 2 if
+   * their label needs a separate row, and otherwise 1.
+   */
   readonly laneCount: 0 | 1 | 2;
 }
 

@@ -101,7 +101,7 @@ function CaseLines({ text, format, item }: CaseFormatting & { readonly item: Met
   const words = useMessages();
   const { seekAndPause, setFocus, play } = useActions();
   const { key, operations, balanceBefore, postedAt } = item;
-  // The service that stores this key, skipping those that only forward payments (`isFlow`).
+  // Find the service that stores this key. Skip services that only forward payments (`isFlow`).
   const service = useApp(
     ({ scenario }) =>
       focusOptions(scenario).find(

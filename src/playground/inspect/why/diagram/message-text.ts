@@ -109,8 +109,8 @@ class PayloadDescriber {
   request({ id, op }: Request): string {
     const { payloads: text } = this.textContext.text;
     const { serves } = this.message;
-    // A client's follow-up request about a payment (a status check or a cancellation) has an id of
-    // its own, which differs from the payment's id.
+    // `serves` is the id of the operation that this message belongs to. A request with a different
+    // id is a follow-up to that payment: a status check or a cancellation.
     const followUp = op.f === 'read' ? text.statusCheck : text.callOff;
     return (id === serves ? text.request : followUp)(this.operationParams(serves));
   }
@@ -127,8 +127,8 @@ class PayloadDescriber {
       const ticket = status && messagesForRequest(words, record).flowReply?.(record, status);
       return ticket ? answer(ticket) : unknown;
     }
-    // Describe the reply itself. The client may have timed out before the reply arrived, in which
-    // case the outcome and reason in its record are not those of the reply.
+    // Take the outcome and the reason from the reply, not from the operation's record. The two
+    // differ if the client timed out before the reply arrived.
     const { why: _, ...asked } = record;
     const answered: OperationRecord = { ...asked, ...reply, reply };
     const sentence = answer(operationResultText(words, answered, places.hostOfSlot(from) ?? ''));

@@ -38,8 +38,8 @@ function leadText(context: DiagramTextContext, details: DiagramPartDetails): str
 }
 
 /**
- * Returns a sentence that says why the diagram's last failed request failed, because the arrows
- * alone may not show the reason.
+ * Finds the last failed request in the diagram, and returns a sentence that says why it failed. The
+ * arrows alone may not show the reason.
  */
 function useReason({ words, scenario }: DiagramTextContext, { requests }: Diagram) {
   const proofText = useLazy(loadProofMessages);

@@ -24,8 +24,8 @@ export const indexOperationsById = (operations: readonly OperationRecord[]): Ope
   new Map(operations.map((record) => [record.id, record]));
 
 /**
- * Returns the display name of an operation, which also names the version that it wrote. An unknown
- * id gets a generic name.
+ * Returns the display name of an operation. The same name is used for the version that the
+ * operation wrote. An unknown id gets a generic name.
  */
 export function operationNameById(
   context: DiagramTextContext,

@@ -1,10 +1,10 @@
 /**
  * Finds a valid sequential order for a history that is known to be linearizable.
  *
- * Every operation records the version that it read, so no search is needed. Each chain starts at
- * the initial value or at a blind write. It continues with the reads of that version, the update
- * that replaced the version, the reads of the new version, and so on. The chains are then sorted by
- * time and concatenated.
+ * No search is needed, because every operation records the version that it read. These records link
+ * the operations into chains. A chain starts at the initial value or at a blind write (a write that
+ * reads nothing). Next come the reads of that version, the update that replaced the version, the
+ * reads of the new version, and so on. The chains are sorted by time and concatenated.
  */
 import type { OperationRecord } from '../../../../engine/internal.ts';
 import { operationsWithReplies } from '../../../../ui/wording/evidence.ts';
@@ -12,8 +12,8 @@ import { operationsWithReplies } from '../../../../ui/wording/evidence.ts';
 interface OperationChain {
   readonly operations: readonly OperationRecord[];
   /**
-   * The sort key, as an index into the history: the earlier of this chain's first completion and
-   * its last invocation.
+   * The key by which chains are sorted. It is the history index of the chain's first completion or
+   * of its last invocation, whichever comes first.
    */
   readonly sortIndex: number;
 }
@@ -31,8 +31,9 @@ const versionReadBy = (operation: OperationRecord): number | null =>
   operation.seen?.id ?? (changesValue(operation) ? null : INITIAL);
 
 /**
- * Returns a linearization of a wallet's operations, omitting unanswered ones whose effect nobody saw. `operations` must
- * be linearizable and sorted by invocation time.
+ * Returns a linearization of a wallet's operations. An unanswered operation is omitted unless
+ * another operation saw its effect. `operations` must be linearizable and sorted by invocation
+ * time.
  */
 export function linearizationOf(
   operations: readonly OperationRecord[],

@@ -2,10 +2,12 @@
  * Turns a linearizability violation that the checker found into a proof that a learner can follow.
  *
  * The proof is a cycle of ordering constraints: one operation must come after another, and yet also
- * before it. This module reduces the cycle to the operations that it needs, names the anomaly as
- * specifically as possible (a stale read, a double spend, a read that goes backwards), and builds
- * the sentences and the diagram. The sentences must refer only to operations that the diagram
- * shows.
+ * before it. This module does three things:
+ * - It drops the operations that the cycle does not need.
+ * - It names the anomaly as specifically as possible: a stale read, a double spend, or a read that
+ *   goes backwards.
+ * - It builds the sentences and the diagram. The sentences must refer only to operations that the
+ *   diagram shows.
  */
 
 import {
@@ -95,7 +97,10 @@ function headlineOf(
 }
 
 interface SimplifiedViolation {
-  /** The violation to show. A generic `kind` is replaced by a specific one, such as a stale read, if the proof allows. */
+  /**
+   * The violation to show. If the proof identifies a specific anomaly, such as a stale read, that
+   * anomaly replaces the generic `kind`.
+   */
   readonly violation: FoundViolation;
   readonly operations: readonly OperationRecord[];
   readonly cycle: OrderCycle | null;
@@ -118,10 +123,11 @@ function simplify(evidence: EvidenceContext, violation: FoundViolation): Simplif
 }
 
 /**
- * Returns the indices of the operations that the proof needs, which are those on the cycle. If a
- * step leads to a blind write, the writer of the replaced value is needed too. A later value
- * reveals whether it includes an update, but a blind write leaves no such trace, so that writer is
- * needed to show which write came first.
+ * Returns the indices of the operations that the proof needs, which are those on the cycle.
+ *
+ * If a step of the cycle leads to a blind write, also includes the write that it replaced. A blind
+ * write, unlike an update, keeps no trace of the previous value. The proof therefore needs the
+ * replaced write to show which of the two came first.
  */
 function neededIndices(
   operations: readonly OperationRecord[],
@@ -139,8 +145,8 @@ function neededIndices(
 }
 
 /**
- * Builds the proof of a violation. Prefers a short proof from just the stale read, the write that it missed and the
- * write that it saw.
+ * Builds the proof of a violation. Prefers a short proof with just three operations: the stale
+ * read, the write that the read missed, and the write that the read saw.
  */
 function shortestExplanation(
   { operations }: EvidenceContext,

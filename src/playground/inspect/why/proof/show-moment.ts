@@ -13,7 +13,8 @@ export function seekToViolationCause(
   const { playing, summary, violationMoment } = store.getState();
   const { missed, reader, at = violation.time } = violation.cause;
   actions.seekAndPause(at);
-  // Zoom out to the whole map, so that the message whose loss caused the violation is in view.
+  // A lost message caused the violation. Zoom out to the whole map, so that this message is in
+  // view.
   screen.setState({ mapView: WHOLE_MAP_VIEW });
   store.setState({
     panel: null,

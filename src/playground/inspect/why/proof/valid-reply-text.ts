@@ -19,8 +19,8 @@ export function validReplyText(
 }
 
 /**
- * Finds the update that a stale read should have seen, which is the newest one that completed
- * before the read began. Returns null if that update cannot be determined.
+ * Finds the update that a stale read should have seen: the newest update that completed before the
+ * read began. Returns null if that update cannot be determined.
  */
 export function validVersion(
   operations: EvidenceContext['operations'],
