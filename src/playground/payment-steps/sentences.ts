@@ -19,8 +19,8 @@ export interface PaymentStepsView {
   readonly headline: string;
   readonly line: string;
   /**
-   * The milestones already reached, in the order in which they were reached, followed by those that
-   * may still come.
+   * The payment's milestones. Those already reached come first, in chronological order. Those that
+   * the payment may still reach follow.
    */
   readonly stops: readonly { readonly label: string; readonly isReached: boolean }[];
 }

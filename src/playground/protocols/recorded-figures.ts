@@ -1,6 +1,6 @@
 /**
- * Durations, in seconds, that were measured in recordings of real databases and that the _Model and
- * limits_ panel quotes. A test recomputes them from the files in public/recordings.
+ * Durations in seconds, measured in recordings of real databases. The _Model and limits_ panel
+ * quotes them. A test recomputes them from the files in public/recordings.
  */
 export const RECORDED_DURATIONS_S = {
   etcdFailover: [1, 2],

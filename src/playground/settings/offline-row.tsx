@@ -8,7 +8,8 @@ const megabytes = (bytes: number): string => `${Math.max(0.1, bytes / 1e6).toFix
 
 /**
  * Shows how much of the app is available offline, and lets the user download the rest. The row is
- * the same button in every state, so that it keeps the focus.
+ * always rendered as the same button element, so that it keeps the focus when the download's state
+ * changes.
  */
 export function OfflineRow() {
   const { language } = useShell();

@@ -7,9 +7,11 @@ export const loadStoryOffer = () => import('./story/offer.tsx');
 
 /**
  * Returns true if the run can be retold as a "story", which is a short captioned replay of its main
- * events. Modelled systems and lessons are excluded because they have their own narration. Data
- * other than wallets and user-written protocols are excluded because the captions cannot describe
- * them.
+ * events.
+ *
+ * Modelled systems and lessons have no story, because they have their own narration. A run also has
+ * no story if its data is not a wallet or if the user wrote its protocol. The captions cannot
+ * describe such runs.
  */
 export function hasStory(state: State): boolean {
   const { run, scenario, mode, playhead, guided, comparedRuns, codeEditor } = state;

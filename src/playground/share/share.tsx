@@ -54,12 +54,14 @@ function Share({ text }: { readonly text: ShareMessages }) {
     startsPlaying: false,
     lock,
     language: false,
-    // Other timeline branches make the QR code denser, so include them by default only when comparing runs.
+    // By default, include the run's other timeline branches only when runs are being compared. They
+    // lengthen the link, which makes its QR code denser.
     includesBranches: comparing,
   });
   const [chosen, choose] = useState(usual);
-  // If the run answers a question, share the question's short address, which opens the answer too.
-  // That address cannot hold any options, so use it only while the options are unchanged.
+  // If the run is the guided answer to a question, share the question's short URL, which opens the
+  // same run. That URL cannot hold share options, so use it only while the options have their
+  // defaults.
   const question = chosen === usual ? questionIdInUrl() : null;
   const { fragment, omittedBranchCount } = actions.link(chosen);
   const isComparing = useApp(({ comparedRuns }) => comparedRuns.length > 0);
@@ -93,8 +95,8 @@ function Share({ text }: { readonly text: ShareMessages }) {
             title={title}
             lesson={lesson}
             isComparing={isComparing}
-            // An embedded figure is part of the author's own page, so its link fixes the language
-            // to the author's.
+            // An embedded figure should match the page that embeds it, so its link specifies the
+            // author's current language.
             figureFragment={
               actions.link({ ...chosen, language: true, includesBranches: false }).fragment
             }

@@ -17,8 +17,9 @@ const SHIFT_STEP: Micros = 200_000;
 const MAX_LISTED = 8;
 
 /**
- * Returns the interventions that the user abandoned by rewinding: those in another timeline branch but not in `run`.
- * Only the newest such branch is used.
+ * Returns the interventions that the user abandoned by rewinding. They are still in another
+ * timeline branch, but are not in `run`. If several branches have such interventions, only the
+ * newest branch is used.
  */
 function abandonedInterventions(run: Run, branches: State['branches']): readonly Intervention[] {
   for (const { run: left } of branches.toReversed()) {

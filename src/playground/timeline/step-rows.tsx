@@ -11,8 +11,8 @@ import { useTimelineEventCounts } from './use-marks.ts';
 const KINDS: readonly TimelineEventKind[] = ['contradiction', 'fault', 'decision', 'event'];
 
 /**
- * Shows a row for each kind of event, with marks along the time axis and buttons that jump to the
- * previous and the next event of that kind.
+ * Shows a row for each kind of event. A row marks its events along the time axis, and has buttons
+ * that jump to the previous and the next one.
  */
 export function EventStepRows({ scale }: { readonly scale: TimelineScale }) {
   const { text } = useTimelineText();

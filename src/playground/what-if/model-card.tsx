@@ -119,8 +119,8 @@ function medianLatency(operations: readonly OperationRecord[]): number | null {
 }
 
 /**
- * Returns a table row for each modelled delay and its source, followed by rows for the run's median
- * write and read latencies.
+ * Returns the rows of the table of delays. Each modelled delay has a row that includes its source.
+ * The last rows give the run's median write and read latencies.
  */
 function delayRows(
   { modelCard: words }: InspectorMessages,

@@ -22,8 +22,8 @@ import { TunableTextContext } from './words.ts';
 import './sheet.css';
 
 /**
- * The view of each tab, keyed by panel id. `more` is not a panel id: that tab has sub-tabs with
- * their own ids.
+ * The view of each tab, keyed by panel id. The key `more` is an exception: the More tab has no
+ * panel id, because each of its sub-tabs has one.
  */
 const TABS = {
   'r-and-w': QuorumGridTab,
@@ -62,8 +62,8 @@ export function WhatIfPanel() {
     <TunableTextContext value={text}>
       <Panel title={words.mode.settings}>
         {/*
-         * Show the steppers for R and W here, because a compared run or a modelled system may have
-         * no mode selector to show them.
+         * The steppers for R and W normally appear with the mode selector. Show them here for a
+         * compared run or a modelled system, which may have no mode selector.
          */}
         {(isCompared || system) && isTunableMode(mode) && (
           <div className="mode settings-steppers">

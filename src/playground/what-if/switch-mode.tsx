@@ -1,4 +1,7 @@
-/** Switches the consistency mode mid-run, whereas the main mode selector replays the whole run. */
+/**
+ * Switches the consistency mode in the middle of a run. This differs from the main mode selector,
+ * which replays the whole run in the new mode.
+ */
 import {
   MODES,
   canSwitchMidRun,

@@ -19,7 +19,10 @@ import { useTunableWords } from './words.ts';
 import { linkGlossaryTerms } from '../../ui/kit/terms.tsx';
 import './quorums/quorums.css';
 
-/** The minimum election timeouts on offer. The maximum is twice the minimum. */
+/**
+ * The lower bounds that the user can choose for the election timeout. The upper bound is always
+ * twice the lower bound.
+ */
 const TIMEOUTS: readonly Micros[] = [150_000, 400_000, 1_000_000, 2_000_000];
 const HEARTBEATS: readonly Micros[] = [25_000, 50_000, 100_000, 250_000, 500_000];
 const DEADLINES: readonly Micros[] = [
@@ -105,7 +108,8 @@ function RaftTimeouts() {
 }
 
 /**
- * Shows, for each election timeout, how long the run's latest period without a leader would last.
+ * Shows a table with a row for each election timeout. The row says how long the run's most recent
+ * leaderless period would last with that timeout.
  */
 function Outages(props: { readonly ranges: readonly string[]; readonly runs: readonly Run[] }) {
   const text = useTunableWords().elections;

@@ -56,7 +56,10 @@ interface DefaultsRow {
   readonly upstreamDefault: string | undefined;
 }
 
-/** Lists the settings whose simulator default differs from the real system's. Omits those that the scenario sets. */
+/**
+ * Lists the settings for which the simulator and the real system have different defaults. Omits any
+ * setting to which the scenario gives an explicit value.
+ */
 function rowsOf(
   inspectorText: InspectorMessages,
   { ours, shipped, originals }: DefaultsComparison,

@@ -21,8 +21,8 @@ export interface ReplayResults<Row> {
 const NOT_STARTED: ReplayResults<never> = { rows: [], progress: 0, hasFailed: false };
 
 /**
- * The pause between updates during playback. Faster updates could not be read, and would take CPU
- * time from the map.
+ * The pause between updates during playback. The user could not read faster updates, and they would
+ * take CPU time from the map.
  */
 const UPDATE_PAUSE_MS = 700;
 /**
@@ -32,12 +32,12 @@ const UPDATE_PAUSE_MS = 700;
 const MAX_FOLLOWED_JUMP = 30_000_000;
 
 /**
- * Runs the worker task `name`, which replays variants of the run up to the playhead, and returns
- * one result row per variant.
+ * Runs the worker task `name`, and returns its result rows. The task replays several variants of
+ * the run up to the playhead, and produces one row per variant.
  *
- * While the caller is mounted, the task is repeated whenever the playhead has moved, one task at a
- * time. The first results appear row by row. Later results replace all rows at once. A change of
- * `input` starts afresh.
+ * While the calling component is mounted, the task is repeated whenever the playhead has moved.
+ * Only one task runs at a time. The first results appear row by row, but later results replace all
+ * rows at once. Changing `input` restarts the measurement.
  */
 export function useReplays<Name extends keyof ReplayTasks>(
   name: Name,
@@ -79,8 +79,9 @@ export function useReplays<Name extends keyof ReplayTasks>(
         show(NOT_STARTED);
       isBusy = true;
       measuredAt = until;
-      // Collect the new rows separately. After the first measurement they are shown only when
-      // complete, so that all rows cover the same requests.
+      // Collect the new rows separately from the rows on screen. Except in the first measurement,
+      // they are shown only once all have arrived, so that all visible rows cover the same
+      // requests.
       const rows: RowOf<Name>[] = [];
       runner.start(name, [{ ...JSON.parse(request), until }], {
         onResult(result) {

@@ -21,8 +21,8 @@ function Warnings({ warnings }: Pick<CustomInspection, 'warnings'>) {
 }
 
 /**
- * Shows the state of a replica that runs the user's own protocol. Each row is labelled with the
- * expression that reads its value in the user's code.
+ * Shows the state of a replica that runs the user's own protocol. Each row shows one value,
+ * labelled with the expression that the user's code would use to read it.
  */
 export function CustomProtocolInspector({ inspectorContext, inspection }: ProtocolInspectorProps) {
   if (inspection?.protocol !== 'custom') return null;

@@ -50,7 +50,10 @@ export function ExportOptions({ text, open }: ExportOptionsProps) {
   const time = useApp((state) => state.summary.time);
   const { save, failed } = useSaving();
   const states = () => [app, ...app.comparedApps()].map(({ store }) => store.getState());
-  /** Builds a CSV. With several compared runs, adds a column titled `heading` that names each row's run. */
+  /**
+   * Builds a CSV file. If several runs are being compared, adds a column with the name of each
+   * row's run. `heading` is that column's title.
+   */
   const table = async (
     heading: string,
     tableOf: (source: MetricsExportSource) => Table,

@@ -99,8 +99,8 @@ function citiesOf({ words, state: { scenario, summary } }: MetricsExportSource) 
 }
 
 /**
- * Returns the availability in the same way as the Inspect drawer shows it: for each side during a
- * partition, and otherwise for each city over the whole run.
+ * Returns the availability rows, grouped as in the Inspect drawer. With a partition, the rows are
+ * per side and cover the partition. Otherwise they are per city and cover the whole run.
  */
 function availabilityRows(source: MetricsExportSource): readonly Row[] {
   const { words, metricsText, state } = source;

@@ -23,8 +23,8 @@ export async function loadSharedLinkBanner(language: Language): Promise<Componen
 }
 
 /**
- * Shows a button that plays the shared run's story (a short captioned replay), so that it stays
- * available after the banner has closed.
+ * Shows a button that plays the shared run's story (a short captioned replay). With this button,
+ * the story can still be played after the banner has closed.
  */
 export function SharedRunStoryButton() {
   const story = useLazy(useApp((now) => hasStory(now) && !now.embedded) ? loadStoryOffer : null);

@@ -18,8 +18,8 @@ interface Props {
 }
 
 /**
- * Summarizes a shared run in one sentence, with a Play button. It is used if the run has no
- * captioned story, or if its link starts playback at once.
+ * Summarizes a shared run in one sentence, with a Play button. This intro is shown if the run has
+ * no story (a captioned replay), or if the link starts playback at once.
  */
 function PlainIntro({ run, text, warning }: Props & { readonly warning: string }) {
   const { dismissSharedBanner } = useActions();

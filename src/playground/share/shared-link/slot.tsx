@@ -10,8 +10,9 @@ const loadSharedLink: ChunkLoader<ComponentType> = async (language) =>
   (await loadCode()).loadSharedLinkBanner(language);
 
 /**
- * Shows, in the bottom bar's menu, the button that plays a captioned replay (the "story") of a run
- * that is not the user's own. For the user's own run, that button is in the Share panel.
+ * Adds a button to the bottom bar's menu that plays the run's story (a captioned replay). The
+ * button appears only for someone else's run. For the user's own run, it is in the Share panel
+ * instead.
  */
 export function StoryToolSlot() {
   const code = useLazy(useApp(({ ownRunId }) => ownRunId === null) ? loadCode : null);

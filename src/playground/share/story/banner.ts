@@ -10,8 +10,9 @@ import type { StoryMessages } from './text/en.ts';
 
 function faultPhraseKey(faults: readonly FaultSpan[]): keyof StoryMessages['settings'] {
   const isPartitioned = faults.some(({ kind }) => kind === 'partition');
-  // Count each fault once. Skip the individual cut links if there is a partition, and skip a fault
-  // that directly continues another of its kind, as when a partition's sides change.
+  // Count each fault once. If there is a partition, skip the individual cut links. Also skip a
+  // fault that begins just as another of the same kind ends, which happens when a partition's sides
+  // change.
   const kinds = faults
     .filter(({ kind }) => kind !== 'cut' || !isPartitioned)
     .filter(
@@ -43,8 +44,8 @@ export function storyBannerText({ banner, settings, results, blame }: StoryMessa
     ({ kind, at, faults }) =>
       kinds.includes(kind) &&
       at >= since &&
-      // Also include the anomalies that a fault caused after it was repaired, as the time window's
-      // counts do.
+      // A fault can still cause anomalies after its repair. Include those, because the counts in
+      // `counted` include them too.
       (at < (until ?? Infinity) || (kind !== 'failed' && faults.length > 0)),
   );
   const blamed = [...new Set(harms.flatMap(({ faults }) => faults))];

@@ -1,14 +1,19 @@
 /**
  * Decides which requests are counted in a run's story (the captioned replay that a shared link
- * offers): those during the run's only fault, or all of them.
+ * offers). A story counts either the requests sent during the run's only fault, or all requests.
  */
 import type { ShownOutcomes } from '../../../worker/shared/metrics.ts';
 import type { RunSummary } from '../../../worker/shared/summary-types.ts';
 
 /**
- * Returns true if the story counts the requests of the whole run. It counts only those during the
- * run's single fault, unless that would omit something that the meters show: another fault, all of
- * the anomalies, or lost writes, which the consistency meter adds up over the whole run.
+ * Returns true if the story counts the requests of the whole run. By default it counts only the
+ * requests sent during the fault. It counts the whole run if the default would omit something that
+ * the meters show:
+ * - The run has more than one period with faults.
+ * - No request was sent during the fault.
+ * - The run has anomalies, but none of them belongs to the fault.
+ * - The fault lost some writes, but the whole run lost more. The consistency meter shows the whole
+ *   run's total.
  */
 export const countsWholeRun = (summary: RunSummary): boolean => {
   const { faultyStretches, wholeRun } = summary;
@@ -33,8 +38,9 @@ export function storyOutcomes(
 }
 
 /**
- * Returns the numbers of failed requests and of all requests. Unlike the availability metric, both
- * include requests to a replica that was down, because those clients were affected too.
+ * Returns the number of failed requests and the total number of requests. Unlike the availability
+ * metric, both numbers include requests to a replica that was down, because the clients that sent
+ * them were affected too.
  */
 export const countFailures = ({ availability: { answered, closed }, down }: ShownOutcomes) => ({
   failed: closed + down - answered,
@@ -48,5 +54,6 @@ export const countFailures = ({ availability: { answered, closed }, down }: Show
 export const countLostWrites = ({ lostWrite, atRisk = 0 }: ShownOutcomes): number =>
   lostWrite - atRisk;
 
+/** Returns the number of anomalies that are neither stale reads nor lost writes. */
 export const countOtherViolations = (all: ShownOutcomes): number =>
   all.anomalies - all.staleRead - countLostWrites(all);

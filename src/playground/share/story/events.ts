@@ -22,8 +22,8 @@ export interface StoryEvent {
 }
 
 /**
- * Faults that are less than this far apart, such as cuts of several cables in a row, form one
- * event. The same holds for repairs.
+ * Faults that are less than this far apart form one event, for example several links that are cut
+ * in quick succession. Repairs are grouped in the same way.
  */
 const GROUPING_GAP: Micros = SECOND;
 
@@ -31,9 +31,9 @@ const isRepair = ({ kind }: Intervention): boolean =>
   /heal|restart|resume|unblock|release/.test(kind);
 
 /**
- * Returns true if two consecutive interventions belong to the same event. Simultaneous ones always
- * do, because one press of Repair can end faults of every kind, including faults that are ended by
- * a `set` intervention.
+ * Returns true if two consecutive interventions belong to the same event. Simultaneous
+ * interventions always do, whatever their kinds. The reason is that one press of Repair can produce
+ * interventions of several kinds, including `set`.
  */
 const belongTogether = (previous: Intervention, next: Intervention): boolean =>
   next.at === previous.at ||
@@ -106,8 +106,8 @@ export function mostHarmfulEvents(
       (now, at) => now - before[at]!,
     );
     const own = Math.max(...event.actions.map(({ kind }) => BASE_SCORES[kind] ?? 0));
-    // A change for the worse counts four times as much as an improvement, because it explains the
-    // outcome.
+    // A change for the worse counts four times as much as an improvement, because such a change
+    // explains the run's outcome.
     const change = changes.reduce((sum, delta) => sum + Math.max(delta, -delta / 4), own);
     // Give a high score to a final repair, because it explains the state of the map at the end of
     // the story.
@@ -119,8 +119,8 @@ export function mostHarmfulEvents(
     weighed.findLast(({ event }) => event.at <= time && event.actions.some(fits)) ?? [];
   for (const { kind, count: requests, at, lostAt, faults } of harms) {
     const causes = faults.flatMap(({ since }) => latest(since, (action) => !isRepair(action)));
-    // If a write was lost only after its fault had ended, attribute the loss to the repair. A write
-    // made during a partition is overwritten when the sides reconnect.
+    // If a write was lost only after its fault had ended, attribute the loss to the repair. For
+    // example, a write made during a partition is not overwritten until the sides reconnect.
     const repair = faults.some(({ until }) => until <= (lostAt ?? -1)) && latest(lostAt!, isRepair);
     const cause = faults.length > 0 ? causes : latest(at, (action) => action.kind === 'switch');
     const blamed = new Set([repair || cause].flat());

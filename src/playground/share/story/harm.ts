@@ -2,8 +2,9 @@
  * Lists the harm in a run (failed requests, wrong answers and lost writes), and attributes each
  * item to the faults that may have caused it.
  *
- * The attribution is a heuristic. It takes the faults of a fitting kind that were active at the
- * time. If there are none, it takes those that had just ended or were about to begin.
+ * The attribution is a heuristic, and considers only the kinds of fault that can cause the harm in
+ * question. It blames the faults that were active at the time. If none was active, it blames those
+ * that had just ended or were about to begin.
  */
 import { SECOND, playedInterventions, faultSpansOf } from '../../../engine/internal.ts';
 import type {
@@ -37,8 +38,8 @@ export interface Harm {
 }
 
 /**
- * The time within which the replicas are assumed to have detected a fault or a repair, and to have
- * finished any election.
+ * How long the replicas are assumed to need to detect a fault or a repair, and to finish any
+ * resulting election.
  */
 export const SETTLING_MICROS: Micros = 3 * SECOND;
 
@@ -47,8 +48,8 @@ const SEPARATING: readonly WindowFaultKind[] = [...DELAYING, 'partition', 'block
 const FAILING: readonly WindowFaultKind[] = [...SEPARATING, 'crash'];
 
 /**
- * Maps each cause that the engine can report for an anomaly to the kinds of fault that can produce
- * it. A cause that is not listed can come from any kind in `FAILING`.
+ * The engine reports a cause for each anomaly. This table maps each cause to the kinds of fault
+ * that can produce it. For a cause that is not listed, the kinds in `FAILING` apply.
  */
 const FAULTS_BY_CAUSE: Partial<
   Record<FoundViolation['cause']['kind'] | LostWrite['cause'], readonly WindowFaultKind[]>

@@ -1,6 +1,6 @@
 /**
  * Builds the text of each step of a run's story (the short captioned replay that a shared link
- * offers). The step for an event reuses the caption that the playground would show at that moment.
+ * offers). A step that presents an event reuses the playground's caption for that moment.
  */
 import type { Intervention, Mode } from '../../../engine/internal.ts';
 import { displayedDataOf } from '../../../app/run/focus.ts';
@@ -174,8 +174,9 @@ function situationOf(
 ): StepText {
   const { unansweredPayment: _, outcomes, expectedBalance: right, ...rest } = summary;
   const isRepaired = outcomes.window.until !== null;
-  // The clients' replies are shown below the caption anyway. So let the caption quote an example
-  // request only if this step's repair changed its result.
+  // The caption can quote a request as an example. That is usually redundant, because the clients'
+  // replies are shown below the caption. Keep the example only in the step with the repair, which
+  // can change the request's result.
   const isOwnRepair = !!event && isRepaired && outcomes.window.until >= event.at;
   const general = isOwnRepair ? outcomes : { ...outcomes, example: null };
   const [headline, line] = runCaption(words, {
@@ -303,8 +304,8 @@ export function toCaptionedStory(
       return {
         until,
         sentences: [...lead, narrated.headline, ...stepLines(narrated)],
-        // Omit the replay in the other mode if the run switches its mode, because that switch would
-        // override the replay's mode.
+        // Omit the replay in the other mode if the run contains a mode switch. The switch would be
+        // replayed too, and would override the mode chosen for the replay.
         replay:
           other && !end.summary.switchedMode
             ? { ...other, interventions: run.interventions }

@@ -25,8 +25,8 @@ const loadStage = () => Promise.resolve({ Column: StoryColumn, Bar: StoryBar });
 
 const playStory = (app: App): void =>
   whenSummaryIsCurrent(app, () =>
-    // Check again whether the run has a story, because its scenario was unknown until the link's
-    // run had loaded.
+    // Check again whether the run has a story. The earlier check may have happened before the
+    // shared run had loaded, when its scenario was still unknown.
     hasStory(app.store.getState())
       ? storyTellerOf(app).play(loadStage)
       : app.actions.dismissSharedBanner(true),
@@ -78,8 +78,8 @@ export function StoryButtons({ title }: { readonly title: string }) {
   const catalogues = useLazy(loadStoryCatalogues);
   const telling = useStore(teller.store);
   const [isTooLong, setTooLong] = useState(false);
-  // When the Share panel closes, cancel the measurements for a demo. Keep them if the story has
-  // started playing, because it needs them.
+  // When the Share panel closes, cancel any measurements that were started to record a demo. If the
+  // story is playing, let them continue, because the story needs them too.
   useEffect(
     () => () => {
       if (!app.store.getState().guided) teller.stopMeasuring();

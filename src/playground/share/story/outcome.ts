@@ -24,8 +24,8 @@ import type { StepText, StoryWording } from './step-text.ts';
 const MAX_ROWS = 5;
 
 /**
- * Returns the sites from which requests were sent, starting with the lowest share of answered
- * requests.
+ * Returns the sites from which requests were sent, sorted by the fraction of requests that were
+ * answered, lowest first.
  */
 const placesOf = ({ sites }: Scenario, { byPlace }: ShownOutcomes) =>
   byPlace
@@ -59,8 +59,8 @@ function victimsText({ words, text }: StoryWording, places: ReturnType<typeof pl
 }
 
 /**
- * Returns true if requests to working replicas failed only while there was no leader, or were
- * pending when the leader was lost.
+ * Returns true if an election explains every failed request to a working replica. Each such request
+ * must have been sent while there was no leader, or have been pending when the leader was lost.
  */
 function failedOnlyInElection(
   { leaderless, series }: RunSummary,
@@ -77,8 +77,9 @@ function failedOnlyInElection(
 }
 
 /**
- * Returns a sentence that explains the few failures at sites that mostly stayed available, provided
- * that all of those failures happened just after the partition began. Otherwise returns false.
+ * A site that stays available during a partition may still have a few failed requests just after
+ * the partition begins. Returns a sentence that explains these early failures. Returns false if
+ * such sites had no failures, or also had later ones.
  */
 function earlyFailuresText(
   { words, text }: StoryWording,

@@ -39,8 +39,8 @@ export interface StoryStep {
   /** True if the event crashes or pauses the leader. */
   readonly hitsLeader?: boolean;
   /**
-   * The preceding event, if that event has no step of its own. The step mentions it, because the
-   * map would otherwise change without explanation.
+   * The event before `event`, if that earlier event has no step of its own. This step mentions the
+   * skipped event, because the map would otherwise change without explanation.
    */
   readonly skipped?: StoryEvent | undefined;
 }
@@ -54,8 +54,8 @@ export interface Story {
   readonly skippedCount: number;
   readonly others: readonly RunInOtherMode[];
   /**
-   * The lost write that the outcome step illustrates with two balances, or null. `split` is the
-   * same for a wrong balance during a partition.
+   * A lost write that the outcome step illustrates with a picture of two balances, or null. `split`
+   * has the same role, for a balance that was wrong during a partition.
    */
   readonly overwrite: PaymentOverwrite | null;
   readonly split: DivergedBalances | null;
@@ -69,13 +69,13 @@ const MAX_EVENTS = 3;
 /** How long before its event a step starts to play, so that the user sees the event happen. */
 const LEAD_IN: Micros = SECOND / 2;
 /**
- * How long after the leader's failure the step stops. This is shorter than an election timeout, so
- * there is no new leader yet.
+ * The step that shows the leader's failure ends this long after the failure. The delay is shorter
+ * than an election timeout, so there is no new leader yet.
  */
 const AFTER_LEADER_LOSS: Micros = 20_000;
 /**
- * How long after an election its step stops. This is long enough for the new leader's first
- * heartbeats.
+ * The step that shows an election ends this long after the election. The delay is long enough for
+ * the new leader's first heartbeats.
  */
 const AFTER_ELECTION: Micros = 200_000;
 
@@ -95,8 +95,9 @@ function electionIn({ summary, run }: State, { at, until, actions }: StoryEvent)
 }
 
 /**
- * Returns the time at which an event's step ends. If the final repair lost writes, the step ends as
- * soon as the replicas converge, to show the balance that won.
+ * Returns the time at which an event's step ends. If the event is the final repair and it caused
+ * writes to be lost, the step ends as soon as the replicas converge. The map then shows the balance
+ * that survived.
  */
 function endOf({ summary }: State, { at, until, repairsAll }: StoryEvent): Micros {
   const { convergedAt, time } = summary;
@@ -119,8 +120,8 @@ function balancesOf(state: State): Pick<Story, 'overwrite' | 'split'> {
 }
 
 /**
- * Returns the runs in other modes with which this run is compared. The tunable mode lies between
- * the other two modes, so it is compared with both.
+ * Returns the runs in other modes that the story compares with this run. A run in the tunable mode
+ * is compared with both of the other two modes, because it lies between them.
  */
 function othersOf(state: State): RunInOtherMode[] {
   const { scenario, summary } = state;
@@ -130,8 +131,8 @@ function othersOf(state: State): RunInOtherMode[] {
     switchedMode: summary.switchedMode,
   });
   const counted = storyOutcomes(summary);
-  // The story offers to replay the first alternative, so put first the mode that avoids this run's
-  // main problem (failures or anomalies).
+  // The story offers to replay only the first mode in the list. So start with the mode that avoids
+  // this run's main problem, which is either failed requests or anomalies.
   const both = countFailures(counted).failed > counted.anomalies ? [1, 0] : [0, 1];
   return (isTunableMode(currentMode(state)) ? both : [0]).flatMap(
     (rank) => all.runForModeAt(rank) ?? [],
@@ -141,8 +142,8 @@ function othersOf(state: State): RunInOtherMode[] {
 export function planStory(end: State, original?: Story): Story {
   const { scenario, summary } = end;
   const { time, resolution } = summary;
-  // Leave out the leadership transfers that a replay inserts so that a fault hits the leader. The
-  // user did not make them.
+  // Leave out leadership transfers that the user did not make. A replay inserts such a transfer so
+  // that a fault aimed at the leader still hits the leader.
   const interventions = playedInterventions(scenario, runAsPlayed(end)).filter(
     (intervention) =>
       intervention.kind !== 'transfer' ||
@@ -187,8 +188,8 @@ export function planStory(end: State, original?: Story): Story {
 }
 
 /**
- * Returns the moments that a worker must summarize: the end of each event's step, and then the end
- * of the story in each other mode.
+ * Returns the moments that a worker must summarize. First comes the end of each step that presents
+ * an event. Then comes the end of the run in each of the other modes.
  */
 export const momentsToSummarize = ({ end, stretches, others }: Story): StoryMomentsInput => ({
   shown: end.scenario.shown,

@@ -37,15 +37,15 @@ function useStep(): Props | null {
   const index = useApp(({ guided }) => guided?.index) ?? 0;
   const story = telling?.story;
   const shown = useHeldDuringSeek(useMemo(() => ({ story, index }), [story, index]));
-  // When a replay in another mode replaces the story, use the new story's step at once instead of
-  // waiting for the map.
+  // `shown` keeps the previous step while the map is seeking. If the story itself has been replaced
+  // by a replay in another mode, do not wait for the map: use the new story's step at once.
   const at = shown && shown.story === story ? shown.index : index;
   return wording && telling && story?.stretches[at] ? { ...telling, wording, index: at } : null;
 }
 
 /**
- * Switches a city's map to the simplified look of a story. A map of several cities is left alone,
- * because the simplified look would hide each side's replica count.
+ * Gives the map a simplified look while a story plays, if the map shows a single city. On a map of
+ * several cities, the simplified look would hide each side's replica count.
  */
 function useStoryMap(story: Story | undefined): void {
   const { screen, words } = useShell();
@@ -87,8 +87,8 @@ function Step(props: Props) {
   );
   const phones = useApp(({ summary }) => summary.phones);
   const since = event?.at ?? from;
-  // Show a client's request in the step in which it is sent, and in a later step only if its result
-  // changes during that step.
+  // Show a client's request in the step that sends it. Show it again in a later step only if its
+  // result changes during that step.
   const isRelevant = ({ lastOperation: last }: PhoneState): boolean =>
     !!last &&
     (last.invokedAt >= since ||
@@ -104,8 +104,8 @@ function Step(props: Props) {
           linkGlossaryTerms(
             <>
               {/*
-               * The sentences state the time that they describe, so they can be shown before
-               * playback reaches that time.
+               * Show the sentences even before playback reaches the time that they describe. They
+               * state that time, so they cannot mislead.
                */}
               <p className="told-headline">
                 {isLater && (

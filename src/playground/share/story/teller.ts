@@ -44,10 +44,11 @@ type LoadStage = NonNullable<Script['loadStage']>;
 
 /**
  * Pauses playback, and calls `then` once the run's summary has caught up with the playhead. A story
- * ends at the moment on screen, so it cannot be planned before then.
+ * ends at the playhead, so it can be planned only from an up-to-date summary.
  *
  * `then` is never called if the run or the player's step changes first. If a run has just been
- * replaced, pass its summary as `outdated`, so that it is not mistaken for the new run's summary.
+ * replaced, pass the old run's summary as `outdated`, so that it is not mistaken for the new run's
+ * summary.
  */
 export function whenSummaryIsCurrent(
   { store }: App,
@@ -84,8 +85,8 @@ class Teller {
   }
 
   /**
-   * Plans the story of the run on screen and measures it without playing it. Calls `onDone` once
-   * the text of every step can be built.
+   * Plans the story of the run on screen and computes the summaries that its steps need, but does
+   * not play the story. Calls `onDone` once the text of every step can be built.
    */
   measure(onDone: (telling: StoryPlayback) => void): void {
     const story = planStory(this.app.store.getState());
@@ -159,8 +160,9 @@ class Teller {
       loadStage,
       linkedMoment: end,
       onStateChange: (now, before) => {
-        // Delay the measurements until the first step has been reached. That step needs none, and
-        // they would slow its seek, which runs in the same worker.
+        // Start measuring only after playback has reached the first step. The first step needs no
+        // measurements. They would also slow down the seek to that step, because both use the same
+        // worker.
         if (!isMeasuring && (now.guided!.index > 0 || now.summary.time === stretches[0]!.until)) {
           isMeasuring = true;
           this.measureMoments(story);
@@ -208,8 +210,8 @@ class Teller {
   }
 
   /**
-   * Ends the story, and returns to the original run at the time at which the story ends. If that
-   * was the user's own run, it is reopened in the playground.
+   * Ends the story and returns to the original run, at the story's end time. If the original run is
+   * the user's own, reopens it in the playground.
    */
   leave(): void {
     const { store, actions, player } = this.app;

@@ -80,8 +80,8 @@ function QuorumLevelField({
   const { quorum } = useMessages().tunable;
   const { values, levels } = tuner.tunable;
   const value = values[field];
-  // If the menu is too long, leave out TWO and THREE to make room for the regional levels. The
-  // numbers 2 and 3 mean the same.
+  // If the menu is too long, leave out the levels TWO and THREE to make room for the regional
+  // levels. The user can get the same effect by setting R or W to 2 or 3.
   const offered =
     levels.length > MAX_MENU_ENTRIES
       ? levels.filter((level) => level !== 'TWO' && level !== 'THREE')

@@ -1,4 +1,7 @@
-/** If a setting overrides the mode's default, shows the override's source and the default value. */
+/**
+ * Shows a note for a setting that overrides the mode's default. The note says where the override
+ * comes from, and what the default is.
+ */
 import type { TunableService } from '../../../app/run/tunable.ts';
 import type { QuorumField } from './tunable-text.ts';
 import { quorumSettingText } from './tunable-text.ts';

@@ -21,7 +21,8 @@ export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalys
   if (standIns) return text.standInsMiss({ writeQuorum, readQuorum });
   if (overlapSize === 0)
     return text.sharesAtHome({ writeQuorum, readQuorum, overlapSize: sharedAtHome });
-  // The overlap cannot exceed the smaller quorum. If it equals that size, the text drops the words "at least".
+  // The read and write quorums cannot share more replicas than the smaller quorum has. If the
+  // guaranteed overlap is already that large, it is exact, so the text omits "at least".
   const all = Math.min(agreement.write.need, agreement.read.need);
   const overlapQualifier =
     overlapSize === replicas.length ? 'every' : overlapSize === all ? 'just' : 'atLeast';
@@ -32,13 +33,16 @@ const canOf = ({ powers: { read, write } }: HostGroupAbility): PossibleOperation
   read ? (write ? 'both' : 'read') : write ? 'write' : 'neither';
 
 /**
- * Returns true for a side that has a single host and that the engine names after a compass
- * direction. Such a side is shown under its host's name, as it is on the map.
+ * Returns true if a side has only one host, and the engine named the side after a compass
+ * direction. The text then uses the host's name for the side, as the map does.
  */
 const isLone = ({ name, parts }: PartitionSideAbility): boolean =>
   COMPASS_DIRECTIONS.includes(name) && parts.flatMap(({ hosts }) => hosts).length === 1;
 
-/** Names a side of a partition. If its hosts differ in whether they can read or write, names the hosts in `part`. */
+/**
+ * Names a side of a partition. A side has several parts if only some of its hosts can read or
+ * write. In that case, lists the hosts in `part` instead.
+ */
 function sideName(
   words: Messages,
   text: TunableMessages,
@@ -111,7 +115,10 @@ export function partitionAbilitiesText(
   return text.cutLine({ conditionText: opening, sideAbilitiesText: clauses.join('; ') });
 }
 
-/** True if any of the scenario's predefined partitions leaves two or more sides each able to both read and write. */
+/**
+ * Returns true if one of the scenario's predefined partitions lets more than one side both read and
+ * write.
+ */
 export function allowsSplitBrain({ cuts }: QuorumAnalysis): boolean {
   const pays = ({ parts }: PartitionSideAbility): boolean =>
     parts.some(({ powers }) => powers.read && powers.write);

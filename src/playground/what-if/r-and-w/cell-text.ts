@@ -1,7 +1,6 @@
 /**
- * The text of the R and W grid, in which each cell is the user's run replayed with one pair of read
- * and write quorum sizes. This file words each cell's result, and the conclusion for the whole
- * grid.
+ * The text of the R and W grid: the result of each cell, and the conclusion for the whole grid. A
+ * cell is the user's run, replayed with one read quorum size (R) and one write quorum size (W).
  */
 import type { Scenario } from '../../../engine/internal.ts';
 import type { Messages } from '../../../ui/text/en.ts';
@@ -19,8 +18,8 @@ const answeredIn = ({ reads, payments }: QuorumCell): number => reads.answered +
 const closedIn = ({ reads, payments }: QuorumCell): number => reads.closed + payments.closed;
 
 /**
- * Returns true if any request went unanswered. Also returns true if a host lacks the quorum for a
- * payment, even if no client has tried to pay there yet.
+ * Returns true if any request went unanswered. Also returns true if a host cannot reach the quorum
+ * that a payment needs, even if no client has tried to pay through that host yet.
  */
 function leavesUnanswered(cell: QuorumCell): boolean {
   const { served, overdue } = cell;
@@ -46,10 +45,11 @@ interface CellVerdict {
 }
 
 /**
- * Grades a cell and words its verdict. A cell is `good` only if every request was answered
- * correctly and its read and write quorums overlap. Without overlap, a run that has no anomalies
- * was only lucky. As elsewhere in the app, wrong answers are amber (`partial`) and refusals are red
- * (`bad`).
+ * Returns a cell's grade and the text of its verdict.
+ *
+ * A cell is `good` only if every request was answered correctly and the read and write quorums
+ * overlap. If they do not overlap, a run without anomalies was only lucky. As elsewhere in the app,
+ * wrong answers are amber (`partial`) and refusals are red (`bad`).
  */
 export function cellVerdict(
   { outcomes: { count, verdict: said } }: Messages,
@@ -108,8 +108,9 @@ export const medianText = (median: number | null): string =>
   median === null ? '–' : shortDuration(median);
 
 /**
- * Returns the caveats for the cells' median latencies: that unanswered requests are left out, or
- * that the map's links are artificially slowed. Returns '' if neither applies.
+ * Returns a note with up to two caveats about the cells' median latencies. One says that unanswered
+ * requests are left out. The other says that the map's links are artificially slowed. Returns '' if
+ * neither applies.
  */
 export function mediansNote(
   words: Messages,

@@ -19,7 +19,7 @@ function Share({ kind, of }: { readonly kind: Kind; readonly of: Availability | 
 }
 
 /**
- * Draws the tick that marks the cells in which every request was answered correctly, and the
+ * Draws a tick. It appears in each cell where every request was answered correctly, and beside the
  * sentence that counts those cells.
  */
 export const SuccessTick = () => (
@@ -36,9 +36,9 @@ interface CellProps extends ComponentProps<'button'> {
 }
 
 /**
- * Renders one cell of the R and W grid. All of its elements are rendered even before the results
- * arrive, because inserting an element into a panel makes the browser restyle the page, which costs
- * a frame.
+ * Renders one cell of the R and W grid. All of the cell's elements are rendered even before the
+ * results arrive. Inserting them later would make the browser restyle the page, which would cost a
+ * frame.
  */
 export function QuorumCellButton({ cell, verdict, showsLatency, ...button }: CellProps) {
   return (

@@ -53,8 +53,9 @@ function moveFocus(event: KeyboardEvent<HTMLTableElement>): void {
 }
 
 /**
- * Prefixes `lead` with the label of the time window if only some of the faults are counted. The
- * dashboard shows the same label, but this panel covers it.
+ * Prefixes `lead` with the label of the time window, if the window includes only some of the run's
+ * faults. The label is repeated here because this panel hides the dashboard, which normally shows
+ * it.
  */
 const withWindow = (words: Messages, { window }: QuorumCell, lead: string): string =>
   window.partial ? `${windowLabel(words, window)}: ${lead}` : lead;
@@ -63,8 +64,9 @@ function useCells(tunable: TunableService, sizes: readonly number[]) {
   const run = useApp((state) => state.run);
   const isWholeRun = useApp((state) => state.showWholeRun);
   const { read, write } = tunable.quorumAnalysis;
-  // Fix the order of the replays at the first render. Otherwise choosing a cell would reorder them,
-  // and every cell would be measured again.
+  // The cells are replayed in order of their distance from `origin`, so keep the origin from the
+  // first render. If it followed the selected cell, each selection would change the order, and
+  // every cell would be measured again.
   const [origin] = useState({ read: read.need, write: write.need });
   const order = useMemo(() => cellsNearestFirst(sizes, origin), [sizes, origin]);
   const runs = useMemo(
@@ -93,7 +95,7 @@ function Legend({
 }
 
 function Conclusion(props: {
-  /** False until every cell has been measured. */
+  /** The text of the conclusion, or false until every cell has been measured. */
   readonly conclusion: readonly [headline: string, line: string] | false;
   readonly hasTick: boolean;
 }) {
@@ -122,8 +124,8 @@ function Grid({ text, tunable }: { readonly text: GridText; readonly tunable: Tu
   const { cellAt, nearest, measured, status } = useCells(tunable, sizes);
   const [focused, setFocused] = useState<QuorumSizes | null>(null);
   const [hovered, setHovered] = useState<QuorumSizes | null>(null);
-  // If the run switches its mode midway, no cell is the current one, because each cell's run uses
-  // one mode throughout.
+  // Mark no cell as current if the run on screen switches mode midway. No cell matches such a run,
+  // because each cell uses one mode throughout.
   const hasSwitch = useApp(({ run }) => run.interventions.some(({ kind }) => kind === 'switch'));
   const current = hasSwitch ? null : currentQuorumSizes(tunable);
   const isOffered = (at: QuorumSizes | null): at is QuorumSizes =>

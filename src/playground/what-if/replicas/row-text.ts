@@ -9,8 +9,9 @@ import type { LayoutOption } from './use-layouts.ts';
 import { availabilityText } from '../../../ui/wording/figures.ts';
 
 /**
- * Describes a replica layout's availability as the dashboard measures it, and names the side of the
- * partition if only one side was answered. If the layout has no score, says why.
+ * Describes a replica layout's availability, measured as on the dashboard. If only one side of the
+ * partition got answers, names that side. If there is no availability score for the layout, says
+ * why.
  */
 export function layoutOutcomeText(
   words: Messages,
@@ -33,8 +34,8 @@ export function layoutOutcomeText(
 }
 
 /**
- * Returns notes on other ways in which this layout's run differs, and which may explain its
- * outcome: an even split, lowered quorums, or another leader.
+ * Returns notes on side effects of this layout that may explain its outcome. The possible side
+ * effects are an even split, lowered quorums, and a different leader.
  */
 export function layoutNotes(
   words: Messages,

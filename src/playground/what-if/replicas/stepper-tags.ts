@@ -1,8 +1,8 @@
 import type { TagShape } from '../../../ui/map/render/map-model.ts';
 
 /**
- * Returns empty map tags that reserve space at each site for its stepper, the control that changes
- * the site's number of replicas.
+ * Returns an empty map tag for each site. The tag reserves space for the site's stepper, which is
+ * the control that changes the number of replicas there.
  */
 export const stepperTags = (places: readonly string[]): TagShape[] =>
   places.map((place) => ({ id: `stepper ${place}`, on: 'place', subject: place, text: '' }));

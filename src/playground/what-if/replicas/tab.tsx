@@ -16,8 +16,8 @@ import { placeName } from '../../../ui/text/names.ts';
 import './replicas.css';
 
 /**
- * Repeats the run's caption, which this panel covers. The caption explains the result of the
- * current layout.
+ * Repeats the run's caption, because this panel hides the original. The caption explains the result
+ * of the current layout.
  */
 function Headline() {
   const { words } = useShell();
@@ -47,9 +47,9 @@ export function ReplicasTab() {
   const hasPairFault = current?.run.interventions.some((intervention) => 'pairs' in intervention);
   const { rows, ...status } = useReplays('layoutRows', {
     runs: runnable.map(({ run }) => run),
-    // Pass the current hosts only if the run has a fault between two hosts, which needs them.
-    // Otherwise the input stays the same when the user picks another layout, so the rows are not
-    // measured again.
+    // The current hosts are needed only to replay a fault between two hosts, so pass them only if
+    // the run has such a fault. The hosts change whenever the user picks another layout, and any
+    // change of input makes all rows be measured again.
     seenHosts: (hasPairFault && current?.scenario?.hosts.map(({ id }) => id)) || [],
   });
   if (!text || !current) return null;

@@ -40,9 +40,10 @@ export function useLayoutOptions(): readonly LayoutOption[] {
 }
 
 /**
- * Returns a function that applies a replica layout to the run. In the side-by-side view, a run with
- * the same layout as the main run changes the main run instead, so that all runs that share the
- * layout change together.
+ * Returns a function that applies a replica layout to the run.
+ *
+ * In the side-by-side view, this run may currently have the same layout as the main run. The
+ * function then changes the main run instead, so that all runs with that layout change together.
  */
 export function useAdoptLayout(): (layout: ReplicaLayout) => void {
   const { app, mainApp = app } = useShell();

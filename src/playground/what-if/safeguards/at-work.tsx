@@ -5,7 +5,7 @@ import { loadSafeguards } from './text/load.ts';
 import './at-work.css';
 
 /**
- * Appends a sentence to the caption that says what a safeguard has just done. Clicking the sentence
+ * Extends the caption with a sentence about what a safeguard has just done. Clicking the sentence
  * opens the Safeguards tab.
  */
 export function SafeguardActivityNote() {

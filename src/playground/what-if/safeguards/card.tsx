@@ -38,8 +38,9 @@ export function SafeguardCard(props: {
   };
   const compare = ({ alsoOff }: SafeguardRow): void => {
     const { run, savedTunableSettings } = store.getState();
-    // If the run on screen already shows the harm, compare it with a run that has the safeguard on.
-    // Otherwise compare it with a run that has the safeguard off.
+    // Compare the run on screen with a run that shows the opposite result. If the harm that this
+    // safeguard prevents is already on screen, the other run has the safeguard on. Otherwise the
+    // other run has it off.
     const other = withSafeguards(run, scope, [...alsoOff, id], !isOn && alsoOff.length === 0);
     const isBeside = (shell.runIndex ?? 1) > 1;
     actions.openPanel(null);

@@ -22,8 +22,9 @@ export function currentOutcomeText(
 const MAX_LISTED_HARMS = 2;
 
 /**
- * Describes the outcome of the run without a safeguard (`result`). The `note` gives the outcome
- * with the safeguard for comparison, unless that is evident from the run on screen.
+ * Returns two sentences about a safeguard. `result` describes the run's outcome with the safeguard
+ * off. `note` describes the outcome with the safeguard on, unless the run on screen already makes
+ * that outcome evident.
  */
 export function safeguardResultText(
   words: Messages,

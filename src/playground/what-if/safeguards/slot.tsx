@@ -6,8 +6,8 @@ import { lazyComponent } from '../../../ui/kit/slot.tsx';
 const AtWork = lazyComponent(async () => (await import('./at-work.tsx')).SafeguardActivityNote);
 
 /**
- * The apps whose user has opened the Safeguards tab. Captions mention safeguards only in these
- * apps, because other users have not seen the safeguards' names.
+ * The `App` instances in which the user has opened the Safeguards tab. Captions mention safeguards
+ * only after that, because the tab is what introduces their names.
  */
 export const hasSeenSafeguards = new WeakSet<App>();
 

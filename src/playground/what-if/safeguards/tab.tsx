@@ -1,6 +1,6 @@
 /**
- * The Safeguards tab. It lists the current mode's safeguards, and shows for each what the run's
- * outcome would be without it.
+ * The Safeguards tab. It lists the current mode's safeguards, and shows how the run would turn out
+ * if each one were switched off.
  */
 import { useEffect, useMemo, useState } from 'react';
 import { safeguardsOfRun, compareByHarmPrevented } from '../../../engine/internal.ts';
