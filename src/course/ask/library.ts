@@ -51,8 +51,8 @@ class Library {
   }
 
   /**
-   * Loads all languages, and ignores those that fail. When the user is offline, only one language
-   * is cached, so words of the other languages match only through the synonyms in
+   * Loads all languages, and ignores those that fail to download. An offline user has only one
+   * language cached. A query in another language then matches only through the synonyms in
    * match/concepts.ts.
    */
   async loadAll(): Promise<void> {

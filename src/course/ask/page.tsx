@@ -86,8 +86,8 @@ function Ask({ text }: { readonly text: AskMessages }) {
     const stops = [field.current!, ...(list.current?.querySelectorAll('button') ?? [])];
     const at = stops.findIndex((stop) => stop === event.target);
     const stride = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    // Leave the keys to an input method editor (IME) while it is composing, since it uses them to
-    // choose among its candidates.
+    // Ignore key presses while an input method editor (IME) is composing text, because the IME
+    // needs those keys to choose among its suggestions.
     if (event.nativeEvent.isComposing) return;
     if (stride) stops[at + stride]?.focus();
     else if (event.key === 'Escape' && query === '') app.actions.openPanel(null);

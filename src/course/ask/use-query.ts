@@ -10,8 +10,9 @@ import { MAX_QUERY_LENGTH } from './match/search-index.ts';
 const ADDRESS_DELAY_MS = 300;
 
 /**
- * Holds the search query, and mirrors it in the URL after a short delay. Call `keepQuery` before
- * navigating away to update the URL at once, so that the Back button restores the query.
+ * Holds the search query, and copies it to the URL after a short delay. The returned `keepQuery`
+ * updates the URL at once. Call it before navigating away, so that the Back button restores the
+ * query.
  */
 export function useSearchQuery() {
   const { store } = useShell().app;

@@ -10,8 +10,8 @@ export interface CourseItem {
 }
 
 /**
- * An item that a chapter lists. Puzzles are only ever optional, so that the learner can finish the
- * course by pressing just the main button.
+ * An item in a chapter: a course item or a puzzle. Puzzles are always optional, so that the learner
+ * can finish the course by pressing only the main button.
  */
 export type ChapterItem = CourseItem | { readonly kind: 'puzzle'; readonly id: string };
 
@@ -24,7 +24,7 @@ export const puzzleItem = (id: string): ChapterItem => ({ kind: 'puzzle', id });
 export const REAL_DATABASES_ITEM: CourseItem = { kind: 'databases', id: 'settings' };
 export const INTERVIEW_ITEM: CourseItem = { kind: 'interview', id: 'questions' };
 
-/** The ids of the interview questions, in the order of their page. */
+/** The ids of the interview questions, in the order in which the interview page shows them. */
 export const INTERVIEW_QUESTIONS = [
   'example',
   'shop',
@@ -43,9 +43,9 @@ export const INTERVIEW_QUESTIONS = [
 /**
  * The chapters in order. Links identify a chapter by its number.
  *
- * Each entry of `questions` is a pair of a practice question's kind and its topic. The topic is a
- * lesson id, optionally followed by a consistency mode, or '' for any topic. `interview` is the id
- * of the chapter's interview question.
+ * `questions` lists the chapter's practice questions as [kind, topic] pairs. A topic is a lesson
+ * id, optionally followed by a consistency mode. The topic '' stands for any topic. `interview` is
+ * the id of the chapter's interview question.
  */
 export const CHAPTERS = [
   {
@@ -156,8 +156,9 @@ export type CourseChapter = (typeof CHAPTERS)[number];
 export const COURSE_PATH: readonly CourseItem[] = CHAPTERS.flatMap(({ items }) => items);
 
 /**
- * Returns the key under which progress on the item is stored. Lessons and scenes use their id
- * without a prefix, because users' browsers already store them that way.
+ * Returns the storage key for the learner's progress on an item. Lessons and scenes use their bare
+ * id, because users' browsers already hold progress under those keys. Other items get their kind as
+ * a prefix.
  */
 export const courseItemKey = ({ kind, id }: ChapterItem): string =>
   kind === 'lesson' || kind === 'scene' ? id : `${kind}-${id}`;

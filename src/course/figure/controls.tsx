@@ -1,6 +1,7 @@
 /**
- * The buttons below an embedded figure. To preserve the keyboard focus, a button is never removed
- * while it may be focused, and it uses `aria-disabled` instead of `disabled`.
+ * The buttons below an embedded figure. A button that may have the keyboard focus is never removed,
+ * because the focus would be lost. For the same reason, the buttons use `aria-disabled` instead of
+ * `disabled`.
  */
 import type { ReactNode } from 'react';
 import type { Mode } from '../../engine/internal.ts';
@@ -114,8 +115,8 @@ function Reset({ figure, text }: Props) {
 }
 
 /**
- * A button that repairs all faults. If there are none, it resets the figure to its initial run
- * instead.
+ * A button that repairs all faults. If there are no faults, the button resets the figure to its
+ * initial run instead.
  */
 function Repair({ figure, text }: Props) {
   const { app, words } = useShell();

@@ -1,11 +1,11 @@
 /**
  * Decides whether the search results are close enough to a question to be offered as its answer. If
- * they are not, the page says "Not covered here".
+ * they are, the question is "covered". Otherwise the page says "Not covered here".
  *
- * A short question is covered if one of the best results contains all of its terms. Any other
- * question is scored. It gains points for known concepts (see concepts.ts), for terms that a result
- * matches and for a recognized symptom. It loses points for unknown words and for naming a subject
- * that the app does not teach.
+ * A short question is covered if one of the best results contains all of the question's terms. Any
+ * other question gets a score. The score rises with known concepts (see concepts.ts), with terms
+ * that a result contains, and with a recognized symptom. The score falls with unknown words, and
+ * with any subject that the app does not teach.
  */
 import { max, sum } from 'd3-array';
 import { DATABASE_IDS } from '../../content/answers/databases.ts';
@@ -35,8 +35,8 @@ interface Evidence {
   /** For each search result, best first, the terms of the question that the result contains. */
   readonly matched: readonly (readonly string[])[];
   /**
-   * Returns whether the term is a concept, or occurs in an entry's title or in one of its
-   * alternative wordings.
+   * Returns true if the term is a concept. Also returns true if it occurs in the title or an
+   * alternative wording of any search entry.
    */
   readonly isKnown: (term: string) => boolean;
   readonly hasSymptom: boolean;
@@ -64,15 +64,16 @@ export function isQuestionCovered(evidence: Evidence): boolean {
   const { words, terms, matched, isKnown, hasSymptom, hasOtherSubject } = evidence;
   const matchedCount =
     max(matched.slice(0, TOP_MATCH_COUNT), (matchedTerms) => matchedTerms.length) ?? 0;
-  // A full match counts only if the question has a concept, or at least half of its words are index
-  // terms. A long question with just one or two terms could match an entry by chance.
+  // A result that contains all of the question's terms is not always enough: a long question with
+  // just one or two terms could match by chance. So also require that the question has a concept,
+  // or that at least half of its words are index terms.
   const isMostlyTerms = terms.some(isConcept) || 2 * terms.length >= words.length;
   if (matchedCount === terms.length && isMostlyTerms && !hasOtherSubject) return matchedCount > 0;
   const isHindi = words.some((word) => HINDI_WORD.test(word));
   const isUnknown = (term: string): boolean => !isHindi && !isKnown(term);
   const isSpecificConcept = (term: string): boolean => isConcept(term) && !EVERYDAY_TERMS.has(term);
-  // Reject a question that has an unknown word but no symptom and no specific concept. The unknown
-  // word is probably its real subject.
+  // If the question has an unknown word but neither a symptom nor a specific concept, the unknown
+  // word is probably its real subject. Report such a question as not covered.
   if (!hasSymptom && !terms.some(isSpecificConcept) && terms.some(isUnknown)) return false;
   const pointsOf = (term: string): number => {
     if (isConcept(term)) return isSpecificConcept(term) ? POINTS.concept : POINTS.everydayConcept;

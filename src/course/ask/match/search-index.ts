@@ -1,16 +1,19 @@
 /**
  * Ranks the search entries (lessons, questions, glossary terms and so on) for a question.
  *
- * The question's spelling is corrected, and its words are reduced to index terms (see terms.ts).
- * MiniSearch's BM25 gives each entry a score, which is raised if the entry explains a symptom that
- * the question describes (see symptoms/recognize.ts). Three rules override the scores:
+ * First the question's spelling is corrected, and its words are reduced to index terms (see
+ * terms.ts). Then MiniSearch scores each entry with BM25. If the question describes a symptom (see
+ * symptoms/recognize.ts), the entries that explain the symptom get a bonus. Three rules override
+ * the scores:
  * - An entry whose name is exactly the question ranks first.
- * - A database that the question names is among the first three results.
- * - So is the lesson with the step that fits the question best.
+ * - If the question names a database, that database is among the first three results.
+ * - If a lesson step fits the question best, its lesson is among the first three results.
  *
- * Weak matches are still listed, since a user can skip them, but the question is then reported as
- * not covered. The ranking must not depend on the order in which entries were added, because the
- * languages load concurrently.
+ * If there are only weak matches, they are still listed, since a user can skip them. The question
+ * is then reported as not covered by the app.
+ *
+ * The languages load concurrently, so the ranking must not depend on the order in which entries
+ * were added.
  */
 import { least } from 'd3-array';
 import MiniSearch from 'minisearch';
@@ -30,22 +33,17 @@ const MAX_HITS = 8;
 /** The maximum number of results for a question that the app does not cover. */
 const MAX_UNCOVERED_HITS = 3;
 /**
- * The bonus for an entry that explains a symptom, per recognized sign of the symptom (such as
- * "saved" or "unseen"), as a fraction of the best BM25 score.
+ * The size of the bonus for an entry that explains a symptom, as a fraction of the best BM25 score.
+ * The bonus is added once for each of the symptom's signs, such as "saved" or "unseen".
  */
 const SHARE_PER_SIGN = 0.4;
-/**
- * The lowest position, counted from 1, at which a database that the question names may be listed.
- */
+/** If the question names a database, that database is listed within this many top results. */
 const NAMED_DATABASE_PLACE = 3;
-/**
- * The lowest position, counted from 1, at which the lesson with the best-fitting step may be
- * listed.
- */
+/** If a lesson step fits the question, its lesson is listed within this many top results. */
 const FITTING_STEP_PLACE = 3;
 /**
- * A question that consists only of concepts needs at least this many of them to select a single
- * step of a lesson.
+ * If all of a question's terms are concepts, the question must have at least this many to be
+ * matched to an individual lesson step.
  */
 const MIN_CONCEPTS_FOR_STEP = 5;
 /** The minimum number of words for a question to count as a quotation from a step of a lesson. */
@@ -99,8 +97,8 @@ interface Document {
   /** The aliases of each part, normalized by `normalizeName`. */
   readonly partNames: readonly (readonly string[])[];
   /**
-   * For a glossary entry, the comma-joined index terms of its title and of each alias. Empty for
-   * other entries.
+   * The phrases that a glossary entry defines: its title and its aliases. Each phrase is stored as
+   * its index terms, joined by commas. Empty for other kinds of entry.
    */
   readonly defines: readonly string[];
 }
@@ -128,9 +126,11 @@ const normalizeName = (text: string): string =>
     ?.join(' ')} `;
 
 /**
- * Returns the index of the entry's part that fits the query best, or null for the whole entry. The
- * part with the longest alias that occurs in the query wins. Otherwise the part with the most query
- * terms wins, provided that it has more of them than the entry's own text.
+ * Chooses which part of an entry fits the query best, and returns that part's index.
+ *
+ * If the query contains aliases of parts, the longest alias decides. Otherwise the part with the
+ * most query terms wins. Returns null, meaning the whole entry, if no part has more query terms
+ * than the entry's own text.
  */
 function bestPart(
   { passages, partNames }: Document,
@@ -268,7 +268,8 @@ export class SearchIndex {
     const listed = step
       ? distinct(scored.toSpliced(FITTING_STEP_PLACE - 1, 0, step.document))
       : scored;
-    // Move the named databases up, by limiting how many other entries may precede them.
+    // Move the databases that the question names towards the top, by limiting how many other
+    // entries may precede them.
     const others = listed.filter(({ key }) => databases.every((database) => database.key !== key));
     const ahead = others.slice(0, Math.max(1, NAMED_DATABASE_PLACE - distinct(databases).length));
     const first = listed.filter(
@@ -298,8 +299,8 @@ export class SearchIndex {
   }
 
   /**
-   * Sorts the entries by their BM25 score plus the bonus for explaining a symptom. Such an entry is
-   * listed even if it shares no word with the question.
+   * Sorts the entries by their BM25 score plus their symptom bonus. An entry that explains one of
+   * the question's symptoms is listed even if it shares no word with the question.
    */
   private rank(
     matches: readonly SearchResult[],

@@ -61,8 +61,8 @@ export class SpellingCorrector {
   }
 
   /**
-   * Finds the best-matching target that starts with the same letter as the word. People seldom
-   * mistype the first letter, whereas different words often differ only there.
+   * Finds the word in `targets` that best matches `word` and has the same first letter. People
+   * seldom mistype the first letter, so a target with a different one is probably a different word.
    */
   private nearest(word: string, options: { prefix: true } | { fuzzy: number }): string | undefined {
     const { targets, targetIndex } = this;

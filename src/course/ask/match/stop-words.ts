@@ -74,8 +74,8 @@ const HINDI = `
 export const STOP_WORDS = `${ENGLISH} ${HINGLISH} ${HINDI}`;
 
 /**
- * Idioms that the search ignores although they contain a word of a concept, such as "term" or
- * "read".
+ * Idioms that the search ignores. Each contains a word that would otherwise be taken for a
+ * technical concept, such as "term" or "read".
  */
 export const STOP_PHRASES = ['in terms of', 'figure out', 'have read', 'lead to'];
 

@@ -1,10 +1,12 @@
 /**
  * Turns English, Hinglish or Hindi text into the terms that the search indexes and matches.
  *
- * The text is split into words, and each word is reduced to a stem. The longest run of stems that
- * is a synonym in concepts.ts becomes one concept term, such as `#leader`. Stop words, single
- * letters and numbers are dropped, and any other word contributes its stem. Questions and entries
- * must both pass through these steps, so that "master dies" matches "the leader crashes".
+ * The text is split into words, and each word is reduced to a stem. If consecutive stems form a
+ * synonym from concepts.ts, they become one concept term, such as `#leader`. The longest synonym
+ * wins. Stop words, single letters and numbers are dropped. Every other stem is a term of its own.
+ *
+ * Questions and search entries must both pass through these steps, so that "master dies" matches
+ * "the leader crashes".
  */
 import { CONCEPT_SYNONYMS } from './concepts.ts';
 import { QUORUM_NEGATIONS, STOP_PHRASES, STOP_WORDS } from './stop-words.ts';
@@ -25,8 +27,8 @@ export const splitSearchWords = (text: string): string[] =>
 
 const HINDI_ENDING = /(?<=..)(?:्स|ियों|ियां|ेंगे|ेगा|ेगी|ों|ें|[तन]?(?:ा|ी|े))$/u;
 /**
- * Maps Devanagari vowel signs to a canonical sign, because loan words are written with either vowel
- * of each pair.
+ * Pairs of Devanagari vowel signs that the search treats as equal, because loan words are spelt
+ * with either sign. The first sign of each pair is replaced by the second.
  */
 const SAME_VOWELS = new Map([
   ['ी', 'ि'],
@@ -106,7 +108,10 @@ const PHRASES = new Map(
   ),
 );
 const MAX_PHRASE_WORDS = 5;
-/** For the first stem of each phrase, the stems that can follow it. This rules out most words quickly. */
+/**
+ * Maps the first stem of each phrase to the stems that can come second. This shows quickly that
+ * most words do not start a phrase.
+ */
 const SECOND_STEMS = new Map<string, Set<string>>();
 for (const phrase of PHRASES.keys()) {
   const [first, second] = phrase.split(' ');
@@ -122,14 +127,17 @@ const EXACT_STOP_WORDS = new Set(splitSearchWords(STOP_WORDS));
 
 const NEGATING = new Set(splitSearchWords(QUORUM_NEGATIONS));
 /**
- * How many words before a word for quorum are searched for a negation, as in “cannot replicate to
- * the majority”.
+ * A negation applies to "quorum" or a synonym if it comes at most this many words earlier, as in
+ * “cannot replicate to the majority”.
  */
 const NEGATION_REACH = 4;
 const QUORUM = termOfConcept('quorum');
 const MINORITY = termOfConcept('minority');
 
-/** Converts words to index terms. A negated quorum also yields the concept "minority". */
+/**
+ * Converts words to index terms. A phrase such as "no quorum" additionally yields the concept
+ * "minority".
+ */
 export function indexTermsOfWords(words: readonly string[]): string[] {
   const stems = words.map(stemOf);
   const terms: string[] = [];

@@ -14,8 +14,8 @@ const RACE = ['question/double-spend', 'system/irctc', 'system/flipkart'];
 const LOCK = ['question/lock-holders'];
 
 /**
- * The symptoms, each as its signs and the keys of the search entries that explain it, with the
- * likeliest cause first.
+ * Each symptom is a pair: its signs, and the keys of the search entries that explain it. The entry
+ * for the likeliest cause comes first.
  */
 // prettier-ignore
 export const SYMPTOMS: readonly Symptom[] = [

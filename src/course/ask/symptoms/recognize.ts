@@ -24,8 +24,8 @@ const HINDI_NEGATIONS = new Set(splitSearchWords('nahi nahin nhi नहीं'))
 const NEGATION_REACH = 3;
 
 /**
- * The factor by which the weight falls from each entry in a symptom's list of explanations to the
- * next.
+ * A symptom's explanations are ordered from most to least likely. Each one's weight is the previous
+ * weight times this factor.
  */
 const DECAY = 0.7;
 
@@ -41,8 +41,8 @@ export interface TokenizedQuestion {
 }
 
 /**
- * Returns a predicate for whether a question contains any of the comma-separated cues. signs.ts
- * describes their syntax.
+ * Returns a predicate that checks whether a question contains any cue from the comma-separated
+ * `list`. signs.ts describes the syntax of cues.
  */
 function testFor(list: string): (question: TokenizedQuestion) => boolean {
   const cues = list.split(/,\s+/);

@@ -127,9 +127,9 @@ export const slowDisk = (time: number, host: string, seconds: number): Intervent
 });
 
 /**
- * Returns settings that fix every replica's election timeout, so that the same replica becomes a
- * candidate first on every seed. `timeouts` has the timeouts of specific hosts, and `others`
- * applies to the remaining hosts. Both are in seconds.
+ * Returns settings that give every replica a fixed election timeout instead of a random one. The
+ * same replica then becomes the first candidate with every seed. `timeouts` has the timeouts of
+ * specific hosts, and `others` applies to the remaining hosts. Both are in seconds.
  */
 export function fixedElectionTimeouts(timeouts: Readonly<Record<string, number>>, others: number) {
   return {

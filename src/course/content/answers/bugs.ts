@@ -46,8 +46,8 @@ const withBug = (path: string, bug: string, ...assertions: ReadingCondition[]) =
 export const BUG_SCENES = {
   'vote-not-persisted': {
     service: fixedElectionTimeouts({ [NARIMAN_POINT]: 0.5, vashi: 1.3 }, 4),
-    // PreVote is switched off. With it, Vashi would learn of the new term from BKC before becoming
-    // a candidate in the same term.
+    // Switch off PreVote. Otherwise the replica Vashi would learn of the new term from the replica
+    // BKC, before it could become a candidate in that same term.
     off: safeguardsToDisableForBug('vote-not-persisted'),
     shows: ['elections', 'defeats'],
     deeper: 'election',
@@ -118,8 +118,8 @@ export const BUG_SCENES = {
       // not together with it.
       'raft.maxEntries': 1,
     },
-    // These times make Asha's retry reach the re-elected leader just before that leader commits her
-    // first attempt.
+    // With these timings, Asha's retry reaches the re-elected leader just before the leader commits
+    // her first attempt.
     settings: {
       'clients.asha.deadline': secondsToMicros(1.5),
       'clients.asha.retries': 1,
@@ -196,8 +196,8 @@ export const BUG_SCENES = {
     ],
   },
   'lease-with-drifting-clock': {
-    // Use a large drift and long timeouts, so that the old leader's lease overruns for long enough
-    // to fit a payment and a read.
+    // Use a large clock drift and long timeouts. The old leader then relies on its expired lease
+    // for long enough that a payment and a read can happen.
     settings: { 'hosts.andheri.clockDrift': -300_000 },
     service: {
       'raft.driftBound': 300_000,
@@ -242,8 +242,8 @@ export const BUG_SCENES = {
     shows: ['verdict'],
     deeper: 'two-leaders',
     steps: [
-      // A membership change reaches every running replica, even across a partition. So the southern
-      // replicas are crashed while the change is made, to make them miss it.
+      // In the simulator, a membership change reaches every running replica, even across a
+      // partition. The southern replicas must miss the change, so crash them while it is made.
       mapOnlyStep(
         3.4,
         [

@@ -1,7 +1,7 @@
 /**
- * The simulated setups that come closest to the settings of real databases. Each model has a scene
- * (a short scripted run) in which a partition leaves the client Asha with two of the five replicas.
- * The model also lists the behaviour that this run shows.
+ * The simulated setups ("models") that come closest to the settings of real databases. Each model
+ * has a scene, which is a short scripted run. In the scene, a partition leaves the client Asha with
+ * two of the five replicas. Each model also lists the behaviour that its scene shows.
  */
 import type { ReadingCondition } from '../../../formats/lesson/types.ts';
 import { SECOND } from '../../../engine/model.ts';
@@ -166,8 +166,8 @@ export const DATABASE_MODELS = {
       deeper: 'two-leaders',
       steps: [
         CUT,
-        // Model a primary that stops accepting writes: once every replica is a voter, the old
-        // primary reaches too few voters to confirm a write.
+        // Simulate a primary that stops accepting writes, by making every replica a voter. The old
+        // primary then reaches too few voters to confirm a write.
         scriptStep(
           7.7,
           [FAILOVER, REQUESTS, makeAllVotersAt(5), payAt(6, 'asha', 50), creekCables('heal', 6.5)],

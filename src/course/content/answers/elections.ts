@@ -30,8 +30,8 @@ const SLOW_LEADER = {
   'raft.diskStallsLeader': true,
 };
 /**
- * Returns election timeouts with which BKC is the first leader, and Andheri is the first to time
- * out if BKC fails. `least` is Andheri's timeout, in seconds.
+ * Returns election timeouts that make the replica BKC the first leader. If BKC fails, the replica
+ * Andheri times out first. `least` is Andheri's timeout, in seconds.
  */
 const timeouts = (least: number) => ({
   ...fixedElectionTimeouts({ andheri: least }, 2 * least),

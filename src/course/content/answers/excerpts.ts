@@ -43,7 +43,8 @@ export interface LessonExcerpt {
   /** The id of the lesson from which the steps are taken. */
   readonly deeper: string;
   /**
-   * The names of the scene's runs, if they are technical terms that stay English in every language.
+   * Labels for the scene's runs. Set only if the labels are technical terms, which are not
+   * translated.
    */
   readonly names?: readonly string[];
   readonly picks: readonly PickedStep[];

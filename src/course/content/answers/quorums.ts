@@ -26,8 +26,8 @@ import type { SceneScript } from './script.ts';
 const atLevel = (level: string) => ({ service: { read: level, write: level } });
 
 /**
- * A payment that is stored on only one replica. That replica is cut off after the payment has read
- * from a quorum, but before the write reaches the other replicas.
+ * Interventions that leave a payment stored on only one replica, Andheri. The payment first reads
+ * from a quorum. Andheri is then cut off before the payment's write reaches the other replicas.
  */
 export const PAYMENT_ON_ONE_REPLICA = [payAt(1, 'ravi'), cablesAround('cut', 1.06, 'andheri')];
 

@@ -57,8 +57,8 @@ export interface SceneScript extends SceneSetup {
    */
   readonly scenario?: string;
   /**
-   * A host to which leadership is transferred at 1 s. The scene's own events should then begin at 2
-   * s.
+   * The host that becomes the leader, through a leadership transfer at 1 s. If this is set, the
+   * scene's own events should begin at 2 s.
    */
   readonly leader?: string;
   /** The time at which the space-time diagram begins. The default is the start of the scene. */
@@ -66,7 +66,8 @@ export interface SceneScript extends SceneSetup {
   /** The details that the space-time diagram shows in addition to the clients' requests. */
   readonly shows: readonly EventDetail[];
   /**
-   * The names of the scene's runs, if they are technical terms that stay English in every language.
+   * Labels for the scene's runs. Set only if the labels are technical terms, which are not
+   * translated.
    */
   readonly names?: readonly string[];
   /** The id of the lesson that covers the topic in more depth. */
@@ -103,16 +104,16 @@ export const replayStep = (
 });
 
 /**
- * How long before its first fault or request a scene starts, so that the viewer sees the healthy
- * state.
+ * A scene starts this long before its first fault or request, so that the viewer first sees the
+ * healthy system.
  */
 const LEAD_IN: Micros = 100_000;
 /** How long each step takes to play, in real seconds. */
 const STEP_SECONDS = 3;
 
 /**
- * Returns a step's simulated duration, with the playback speed at which the step takes
- * `STEP_SECONDS`.
+ * Returns the timing fields of a lesson step that covers `duration` of simulated time. The playback
+ * speed is chosen so that the step takes `STEP_SECONDS` of real time.
  */
 export const stepTiming = (duration: Micros): Pick<LessonStep, 'duration' | 'speed'> =>
   duration > 0 ? { duration, speed: duration / secondsToMicros(STEP_SECONDS) } : {};

@@ -1,7 +1,7 @@
 /**
- * The guided versions of the classic scenes (short lessons after well-known figures), which the
- * course plays. They have the same runs, but ask the learner to trigger a step or to predict its
- * result.
+ * The guided versions of the classic scenes. A classic scene is a short lesson that reproduces a
+ * well-known figure. Its guided version, which the course uses, plays the same run. It additionally
+ * asks the learner to trigger a step or to predict the step's result.
  */
 import { CLASSIC_SCENES } from './index.ts';
 import type { ReadingCondition, Lesson, LessonStep } from '../../../formats/lesson/types.ts';
@@ -28,8 +28,9 @@ const bobSees = (value: number | null): ReadingCondition[] => [['bob.lastRead', 
 const REGISTER = { zero: bobSees(0), one: bobSees(1), nothing: bobSees(null) };
 
 /**
- * Returns the options for predicting Bob's read. The diagram already shows the values of Bob's
- * replicas, so the options also ask whether the read violates linearizability.
+ * Returns the answer options for a prediction about Bob's read. The value alone would be too easy
+ * to predict, since the diagram shows the values of Bob's replicas. So each option also states
+ * whether the read violates linearizability.
  */
 const judgedRead = (newest: number): Record<string, ReadingCondition[]> => ({
   fresh: [...bobSees(newest), ['violations', 'is', 0]],

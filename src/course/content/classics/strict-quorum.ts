@@ -18,8 +18,8 @@ import {
 
 const REPLICAS = ['replica-1', 'replica-2', 'replica-3'];
 /**
- * The clients' ids, which also name their coordinators. In the book, clients contact the replicas
- * directly. Here each client has its own coordinator, which stores no data.
+ * The clients' ids. In the book, clients contact the replicas directly. Here each client instead
+ * has its own coordinator, which has the client's id and stores no data.
  */
 const CLIENTS = ['writer', 'alice', 'bob'];
 
@@ -57,8 +57,9 @@ const scenario: Scenario = {
 };
 
 /**
- * A write that reaches replicas 2 and 3 late. The delay is so long that, in the diagram, neither
- * message's arrow touches replica 2's line, where it would look delivered.
+ * A write that reaches replicas 2 and 3 late. The delay is very long, to keep the arrows of both
+ * late messages clear of replica 2's line in the diagram. An arrow that touched the line would look
+ * like a delivered message.
  */
 const slowWrite = [
   ...REPLICAS.slice(1).map((replica) =>

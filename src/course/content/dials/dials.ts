@@ -1,7 +1,9 @@
 /**
- * Defines the positions of each dial. A dial is the set of controls of an interactive figure, and a
- * position is one value for each control (axis). `runs.ts` turns a position into simulation runs.
- * The page needs only this file.
+ * Defines the dials. A dial is the set of controls of one interactive figure. Each control is
+ * called an axis, and a position is one value for every axis.
+ *
+ * `runs.ts` turns a position into simulation runs. The page that shows a figure needs only the
+ * definitions here.
  */
 
 const range = (first: number, last: number, step: number): number[] =>
@@ -11,9 +13,9 @@ type Axes = Readonly<Record<string, readonly (string | number)[]>>;
 type PositionOn<Own extends Axes> = { readonly [Axis in keyof Own]: Own[Axis][number] };
 
 /**
- * Defines a dial. `stops` are the positions that best make the figure's point. The figure opens at
- * the first stop, and a presenter's clicker steps through them. A printout shows the stop at index
- * `printed`.
+ * Defines a dial. `stops` are the positions that best illustrate the figure's topic. The figure
+ * opens at the first stop, and a presenter's remote control steps through the stops. A printout
+ * shows the stop at index `printed`.
  */
 const dial = <const Own extends Axes>(
   axes: Own,

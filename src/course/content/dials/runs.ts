@@ -1,6 +1,7 @@
 /**
- * Defines the simulation runs for each position of a dial (the controls of an interactive figure).
- * No outcome is written here. All outcomes come from simulating the runs.
+ * Defines the simulation runs behind the interactive figures. A figure's controls are called a
+ * dial, and each position of the dial has its own runs. This file hard-codes no outcomes: they all
+ * come from simulating the runs.
  */
 import {
   ISLAND_FIBRES,
@@ -63,9 +64,9 @@ const paysOrReads = (client: string, amount: number) =>
   amount > 0 ? lessonPayment(client, amount) : lessonRead(client);
 
 /**
- * Builds a run in which Ravi pays, and Asha reads as soon as the payment is confirmed, but not
- * before the time that `earliest` returns. To find these times, it first simulates the payment
- * alone.
+ * Builds a run in which Ravi pays and then Asha reads. She reads once the payment is confirmed, or
+ * at the time that `earliest` returns, whichever is later. Both times come from a preliminary
+ * simulation of the payment alone.
  */
 function readAfterPayment(
   buildRun: ReturnType<typeof runBuilder>,
@@ -79,7 +80,7 @@ function readAfterPayment(
 }
 
 /**
- * Returns the latest time at which Asha can send a read that still reaches her replica before
+ * Returns the latest time at which Asha can send a read, if the read is to reach her replica before
  * Ravi's payment does.
  */
 function justAheadOfTheWrite({ replicas, diagram }: DialResult): number {

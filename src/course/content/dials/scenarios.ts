@@ -22,8 +22,8 @@ const sitesOf = (ids: readonly string[]) =>
 const WALLET = mumbai.services['main']!;
 
 /**
- * The request deadline and the maximum election timeout. It is long enough for the slowest cables
- * that a dial offers.
+ * Serves as both the request deadline and the maximum election timeout. It is long enough for the
+ * highest cable latency that the user can select.
  */
 const TIMEOUT = ms(2000);
 const QUIET_DYNAMO = { heartbeat: ms(250), suspectAfter: ms(5000), antiEntropyInterval: 0 };
@@ -76,8 +76,9 @@ const FIVE = inRow(
 );
 
 /**
- * A chain of five replicas whose links are slow towards the client Asha and fast in the other
- * direction. So her read can query every replica before Ravi's write crosses one more link.
+ * A chain of five replicas. The links are slow towards the client Asha and fast in the other
+ * direction. Her read can therefore query every replica before Ravi's write has advanced by one
+ * more link.
  */
 export const ASYMMETRIC_LATENCY_SCENARIO: Scenario = {
   ...FIVE,

@@ -17,8 +17,8 @@ import {
 const INTERCITY_CABLES = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
 const SEATS = 'services.seats.keys.seats.kind';
 /**
- * Returns settings that make the 20 clients with this role in each city start or stop sending
- * requests at `millis`.
+ * Returns settings that make clients start or stop sending requests at `millis`. They apply to the
+ * 20 clients with the given `role` in each of the `cities`.
  */
 const crowds = (role: string, cities: readonly string[], field: 'start' | 'end', millis: number) =>
   cities.flatMap((city) =>

@@ -56,7 +56,7 @@ const phoneRetries = (id: 'new' | 'same'): LessonStep => ({
   restart: true,
   gate: 'press',
   // Play at normal speed. The learner has already seen this partition in slow motion, and the
-  // figure after the step makes the point.
+  // figure after the step explains the result.
   speed: 1,
   run: {
     settings: [

@@ -3,9 +3,9 @@ import type { LessonStep } from '../../../formats/lesson/types.ts';
 import { LESSON_START_TIME } from '../../../formats/lesson/builders.ts';
 
 /**
- * Returns the fields of a lesson step that restarts with the given interventions and shows the run
- * at its end. A lesson's conclusion uses this, so that the run supports the caption whatever the
- * learner did in the exercise before.
+ * Returns the fields of a lesson step that restarts the run with the given interventions and shows
+ * its final state. This is meant for a lesson's conclusion. The restart ensures that the run
+ * matches the caption, whatever the learner did in the preceding exercise.
  */
 export const finishedRunStep = (
   { interventions, duration = 0 }: Pick<LessonStep, 'interventions' | 'duration'>,

@@ -126,8 +126,8 @@ export const crashOrPartitionLesson: Lesson = {
           { if: [['largestSide', '>=', 3]], caption: 'stillMajority' },
           { if: [['largestSide', '<=', 2]], caption: 'nowPay' },
         ],
-        // Also offer to crash Asha's own replica. This is a wrong answer: her payment fails, but a
-        // majority remains.
+        // The buttons include a wrong answer: crashing Asha's own replica. That makes her payment
+        // fail, but a majority of the replicas remains.
         buttons: [
           ...[...MAJORITY, ASHAS_HOST].map((host) => ({ kind: 'crash', host }) as const),
           lessonPayment('asha', 100),

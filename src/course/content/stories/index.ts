@@ -34,8 +34,9 @@ const cutFrom = (...others: string[]) =>
   });
 
 /**
- * Returns the moves in which `client` sends a write (`copy`) or a read (`request`), and `replicas`
- * receive it in the given order. In the tunable mode, a client contacts the replicas directly.
+ * Returns the moves in which `client` sends a request and `replicas` receive it, in the given
+ * order. `kind` is `copy` for a write and `request` for a read. The client contacts the replicas
+ * directly, as clients do in the tunable consistency mode.
  */
 const deliveredTo = (kind: 'copy' | 'request', client: string, ...replicas: string[]) => [
   requestMove(client, kind === 'copy' ? writeRequest() : readRequest()),
@@ -183,8 +184,9 @@ export const WHITEBOARD_STORIES: readonly Lesson[] = Object.entries<StoryScript>
 );
 
 /**
- * Maps a classic scene (a lesson after a well-known figure) to the story that shows the same
- * events. The Learn page and the search list only the scene, to avoid duplicates.
+ * Maps a classic scene to the story that shows the same events. A classic scene is a lesson that
+ * reproduces a well-known figure. To avoid duplicates, the Learn page and the search list the scene
+ * but not its story.
  */
 export const STORY_OF_SCENE: Readonly<Record<string, StoryId>> = {
   proof: 'board-proof',
@@ -198,8 +200,8 @@ export const STANDALONE_STORIES = WHITEBOARD_STORIES.filter(
 );
 
 /**
- * Maps the scene that answers a common question to a matching story. It covers only questions whose
- * answer depends on the order of messages.
+ * Maps the id of a scene (a short scripted run that answers a common question) to a matching story.
+ * A scene is listed only if its answer depends on the order of messages.
  */
 export const STORY_OF_ANSWER: Readonly<Record<string, StoryId>> = {
   staleFollower: 'board-match-result',

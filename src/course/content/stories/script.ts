@@ -1,7 +1,7 @@
 /**
  * Converts a story, which is a scripted sequence of whiteboard steps, to a lesson. The conversion
- * does not simulate anything, so a test checks that playing the same steps on the whiteboard
- * produces the same run.
+ * does not simulate anything. A test therefore checks that the lesson's run equals the run that the
+ * same steps produce on the whiteboard.
  */
 import type {
   ReadingCondition,
@@ -28,8 +28,8 @@ export interface StoryMove {
   /** The delivery of the reply, which follows shortly after the interventions. */
   readonly reply?: LessonIntervention;
   /**
-   * The time of the move, if it fires a timer. It is the time of the first whiteboard step at or
-   * after the timer's deadline.
+   * The time of the move. Set only for a move that fires a timer. The value is the time of the
+   * first whiteboard step at or after the timer's deadline.
    */
   readonly at?: Micros;
 }

@@ -1,11 +1,12 @@
 /**
  * Renders the standalone essay pages to static HTML at build time.
  *
- * Each figure gets a "still": a static picture that is shown until the interactive figure has
- * loaded, and to readers without JavaScript. To make a still, the real figure component is rendered
- * in a simulated DOM (dom.ts), with the simulation worker running on the same thread. Frames are
- * advanced by hand until the markup stops changing, and the interactive parts are then stripped
- * from a copy.
+ * Each figure gets a "still", which is a static picture. The still is shown until the interactive
+ * figure has loaded, and to readers without JavaScript.
+ *
+ * To make a still, the real figure component is rendered in a simulated DOM (dom.ts), and the
+ * simulation worker runs on the same thread. This module advances the animation frames until the
+ * markup stops changing. It then copies the markup and strips the interactive parts from the copy.
  */
 import { fakeElementSize } from './dom.ts';
 import '../../content/systems/index.ts';
@@ -43,8 +44,8 @@ const MAX_FRAMES = 2000;
 
 const ticks = new Set<(elapsedMs: number) => void>();
 /**
- * The queue of pending messages to and from the in-process worker, and of the worker's deferred
- * work.
+ * The tasks that are waiting to run: messages to and from the in-process worker, and work that the
+ * worker has deferred.
  */
 const pendingTasks: (() => void)[] = [];
 
@@ -141,9 +142,9 @@ async function mapStills(host: FigureHost, address: string) {
 const tables: Partial<Record<DialId, DialResultTable>> = {};
 
 /**
- * Renders the static pictures of a dial (a figure with a slider). If the dial's initial position
- * does not yet show the point that the text makes, a second picture shows the position that does,
- * for print and for readers without JavaScript.
+ * Renders the static pictures of a dial (a figure with a slider). The first picture shows the
+ * slider's initial position. If a different position illustrates the essay's text, a second picture
+ * shows that position. The second picture is for print, and for readers without JavaScript.
  */
 function dialStills(host: FigureHost, id: DialId) {
   const table = (tables[id] ??= measureDial(id));

@@ -2,9 +2,9 @@
  * Makes the figures of the standalone essay page interactive.
  *
  * The page is prerendered with a static picture (a "still") of each figure. When a figure comes
- * near the viewport, the live figure is rendered in the same place, and the still is removed once
- * the live figure has been drawn. Clicks and slider changes that the reader has already made on the
- * still are replayed on the live figure.
+ * near the viewport, the live figure is rendered in the same place. Once the live figure has been
+ * drawn, the still is removed. The reader may already have clicked on the still or moved its
+ * sliders, so that input is replayed on the live figure.
  */
 import { createRoot } from 'react-dom/client';
 import { browserFigurePorts } from '../../figure/run/browser-ports.ts';
@@ -29,8 +29,8 @@ function replayInput(live: HTMLElement, still: HTMLElement): void {
 }
 
 /**
- * Removes a figure's stills. The focus moves to the matching live control, and any input on the
- * stills is replayed in its original order.
+ * Removes a figure's stills. If a control in a still has the focus, the matching live control gets
+ * it. The reader's input on the stills is replayed on the live figure, in its original order.
  */
 function replaceStills(figure: HTMLElement, live: HTMLElement): void {
   const stills = [...figure.querySelectorAll('.essay-still')];
@@ -86,9 +86,9 @@ export async function activateEssayFigures(): Promise<void> {
   const figures = places.map(({ dataset }) => JSON.parse(dataset['figure']!) as EssayFigure);
   for (const [index, live] of places.entries())
     observeNearViewport(live, () => {
-      // Start computing the results of this figure and of the next one, if they are dials (figures
-      // with a slider). A phone needs seconds to simulate all positions of a dial, so this hides
-      // the wait behind the reading time.
+      // Start simulating this figure and the next one, if they are dials (figures with a slider). A
+      // phone needs seconds to simulate all positions of a dial. Starting early lets that work
+      // happen while the reader is still reading.
       for (const figure of figures.slice(index, index + 2))
         if ('dial' in figure) void host.tables(figure.dial);
       mountLiveFigure(live, figures[index]!, host);

@@ -4,9 +4,9 @@ import type { Dial, DialOutcome } from './dial.ts';
 import { OutcomeBadge } from './frame.tsx';
 
 /**
- * A row of buttons that selects the value of one parameter (`axis`) of an interactive figure. If
- * `outcome` is given, each button also shows the outcome of its value once the reader has tried
- * that value.
+ * A row of buttons with one button for each value of a figure's parameter (`axis`). If `outcome` is
+ * given, a button also shows the outcome of its value, but only after the reader has tried that
+ * value.
  */
 export function DialChoice(props: {
   readonly dial: Dial;

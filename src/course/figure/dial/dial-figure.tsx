@@ -47,8 +47,9 @@ interface Props {
 }
 
 /**
- * Renders a dial from its precomputed table of results. With `isPrinted`, all preset positions
- * count as tried, so that their outcomes are visible on paper.
+ * Renders a dial from its precomputed table of results. An outcome is normally shown only after the
+ * reader has tried its position. With `isPrinted`, all preset positions count as tried, so that
+ * their outcomes are visible on paper.
  */
 export function PrecomputedDial({
   host,
@@ -86,8 +87,8 @@ export function PrecomputedDial({
 }
 
 /**
- * Renders a dial once its table of results has been computed, and a waiting or error message until
- * then.
+ * Renders a dial. Until the dial's table of results has been computed, it renders a waiting message
+ * or an error message instead.
  */
 export function DialFigure(props: Props) {
   const { id } = props;

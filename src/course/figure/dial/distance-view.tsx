@@ -1,7 +1,7 @@
 /**
- * An interactive figure in which a slider sets the network delay between replicas. For two
- * protocols side by side, a chart plots how long a write waits and how long reads can be stale at
- * every delay.
+ * An interactive figure in which a slider sets the network delay between replicas. Two protocols
+ * are shown side by side. For each one, a chart plots two costs against the delay: how long a write
+ * waits, and how long reads can be stale.
  */
 import { DIALS } from '../../content/dials/dials.ts';
 import type { DialResult } from '../../model.ts';
@@ -16,9 +16,10 @@ const CABLES = DIALS.distance.axes.cable;
 const COSTS = ['wait', 'stale'] as const;
 
 /**
- * Returns how long the write waited and how long reads could be stale, in microseconds. Asha's read
- * is timed at the last moment at which it could be stale. So if the checker flags that read, the
- * time from the end of the write to the read is the staleness window.
+ * Returns how long the write waited and how long reads could be stale, in microseconds.
+ *
+ * In the run, Asha reads at the last moment at which a read could be stale. If the checker flags
+ * her read, then reads can be stale from the end of the write until her read.
  */
 function costsOf(result: DialResult) {
   const payment = firstRequestOfClient(result, 'ravi');

@@ -29,8 +29,8 @@ export function OpenDialRunLink({
 }
 
 /**
- * Lays out a dial around its picture (`children`). A dial that shows several runs omits `verdicts`,
- * and renders a verdict and an _Open_ link beside each run's picture instead.
+ * Lays out a dial around its picture (`children`). If a dial shows several runs, the caller omits
+ * `verdicts`. It renders a verdict and an _Open_ link beside each run's picture instead.
  */
 export function DialFrame(props: {
   readonly dial: Dial;

@@ -1,6 +1,6 @@
 /**
- * Helpers that look up requests and balances in the precomputed result of a dial (a figure with a
- * slider), and turn them into the verdicts that the figure displays.
+ * Helpers for dials (figures with a slider). They look up requests and balances in a dial's
+ * precomputed result, and build the verdicts that the figure displays.
  */
 import type { DialRequest, DialResult } from '../../model.ts';
 import { rupees } from '../../../ui/text/format.ts';
@@ -53,8 +53,8 @@ export const availabilityVerdict = ({ text }: DialHost, { isAvailable }: DialRes
   isAvailable ? { grade: 'good', text: text.available } : { grade: 'bad', text: text.notAvailable };
 
 /**
- * Returns a verdict that names which of C (consistency) and A (availability) were violated in any
- * of the runs, or "C, A" if both held.
+ * Returns a verdict on C (consistency) and A (availability). It names each property that any of the
+ * runs violated. If both properties held, the verdict is "C, A".
  */
 export function capVerdict({ dialText }: DialHost, results: readonly DialResult[]): DialOutcome {
   const letters = [

@@ -1,7 +1,7 @@
 /**
- * An interactive figure about overlapping quorums. Two sliders set the write quorum W and the read
- * quorum R from opposite ends of a row of replicas, and a grid shows the outcome of every
- * combination.
+ * An interactive figure about overlapping quorums. Two sliders start at opposite ends of a row of
+ * replicas. One sets the write quorum W, and the other the read quorum R. A grid shows the outcome
+ * of every combination.
  */
 import { DIALS } from '../../content/dials/dials.ts';
 import { rupees } from '../../../ui/text/format.ts';

@@ -1,6 +1,7 @@
 /**
- * An interactive version of Gilbert and Lynch's proof of the CAP theorem. The reader plays the
- * partitioned replica, which cannot tell two runs apart, and must choose a single reply for both.
+ * An interactive version of Gilbert and Lynch's proof of the CAP theorem. The reader acts as a
+ * partitioned replica. The replica cannot tell two runs apart, so the reader must choose a single
+ * reply for both runs.
  */
 import { DIALS } from '../../content/dials/dials.ts';
 import type { DialResult } from '../../model.ts';
@@ -17,7 +18,7 @@ import {
 } from './outcomes.ts';
 import { DialTimelineRowNames, DialTimeline } from './timeline.tsx';
 
-/** The id of the replica that the reader plays. */
+/** The id of the replica whose reply the reader chooses. */
 const READER = 'nariman-point';
 const REPLIES = DIALS.proof.axes.reply.filter((reply) => reply !== 'none');
 

@@ -21,9 +21,11 @@ import { DialSlider } from './slider.tsx';
 import { DialTimelineRowNames, DialTimeline } from './timeline.tsx';
 
 /**
- * Renders a timeline with a slider that moves the read of the last client in `readers`.
- * `announcing` is the first request whose response reveals the payment to a client. From its end
- * onwards, the old balance is stale.
+ * Renders a timeline with a slider that moves one read in time. The read belongs to the last client
+ * in `readers`.
+ *
+ * `announcing` is the first request whose response reveals the payment to a client. Once that
+ * request has ended, a read of the old balance is stale.
  */
 function DraggedRead(props: {
   readonly dial: Dial;

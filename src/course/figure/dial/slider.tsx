@@ -32,8 +32,8 @@ export function DialSlider(props: {
   /** The text for screen readers, which gives the current value and its outcome. */
   readonly valueText: string;
   /**
-   * Returns the outcome to show on the track for the results of one value. If it is omitted, the
-   * track is plain.
+   * Given the results for one value of the slider, returns the outcome to show on the track. If
+   * this prop is omitted, the track is plain.
    */
   readonly outcome?: (results: readonly DialResult[]) => DialOutcome;
   /** Returns the label to show below the track for a value. */

@@ -14,7 +14,10 @@ import {
   policySetting,
 } from './scenario.ts';
 
-/** Faults start at this time: after a second of normal traffic, and between two evaluations of the adaptive policy. */
+/**
+ * The time at which faults start. It leaves a second of normal traffic first, and falls between two
+ * evaluations of the adaptive policy.
+ */
 const FAULT = ms(1500);
 const ONE_WAY_ENDS = ms(10_000);
 const HALF_MINUTE = ms(30_000);
@@ -67,7 +70,10 @@ const othersStart = (at: number) =>
 const ALL_AT_ONCE = othersStart(0);
 const ONLY_REGULARS = othersStart(PEAK_END);
 
-/** Settings in which Mumbai's clients only write, at level ONE, and all others only read, at QUORUM. */
+/**
+ * Settings that mix consistency levels. Mumbai's clients only write, at level ONE. All other
+ * clients only read, at level QUORUM.
+ */
 const MIXED_LEVELS = [
   ...ONLY_REGULARS,
   ...SHOPPERS.slice(0, BASE_CLIENT_COUNT).map(({ id, site }) =>
@@ -97,7 +103,8 @@ export const SCENARIO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   'mixed-storm': { settings: [...MIXED_LEVELS, DATAGRAMS], timeline: STORM },
   'one-way': { timeline: ONE_WAY },
   'one-way-slow': { settings: [policySetting('every', ms(5000))], timeline: ONE_WAY },
-  // Causes a double spend: client Meera pays at level ONE after client Kabir's payment has read but not yet written.
+  // This variant causes a double spend. The client Meera pays at level ONE, after Kabir's payment
+  // has read the balance but before it has written the new one.
   money: {
     settings: ALL_AT_ONCE,
     timeline: [pays('meera', 400, ms(2540)), pays('kabir', 300, ms(2500))],
@@ -106,8 +113,8 @@ export const SCENARIO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
 };
 
 /**
- * Returns a function that declares a metric's expected range at simulated time `at`, in a run with the given strategy
- * and scenario variant.
+ * Returns a builder of expected results. Each result gives the range that a metric must be in at
+ * simulated time `at`. The run uses the given strategy and scenario variant.
  */
 const on = (strategy: string | null, variant?: string, at?: number) => {
   const claim = claimBuilderFor<typeof READINGS>({
@@ -136,8 +143,9 @@ export const EXPECTED_RESULTS = [
   on(null, 'mixed', ms(12_000))('mixed-stale', 'stale', 0),
   on(null, 'mixed-storm', AFTER_STORM)('mixed-storm-stale', 'stale', [1, 25]),
 
-  // With no hold time (minimum time between changes), a replica changes its active rule up to 30 times in 30 s. A 10 s
-  // hold time cuts that to 4.
+  // The hold time is the minimum time between two changes of a replica's active policy rule. With
+  // no hold time, the rule changes up to 30 times in 30 s. With a hold time of 10 s, it changes at
+  // most 4 times.
   on('by-lateness', 'peak-no-hold', HALF_MINUTE)('no-hold-changes', 'most-changes', [5, 30]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-changes', 'most-changes', [1, 4]),
   on('by-lateness', 'peak', HALF_MINUTE)('hold-oscillating', 'oscillating', 0),

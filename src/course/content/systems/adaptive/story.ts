@@ -26,8 +26,8 @@ export const DEMO_METRICS: Readings = {
 };
 
 /**
- * Builds a demo that lasts 10 s. All demos are equally long, so that the rows of a results table
- * count the same requests.
+ * Builds a demo that lasts 10 s. All demos are equally long, so that they contain the same requests
+ * and can be compared in the results table.
  */
 const demo = (id: string, strategy: string, steps: readonly DemoStep[]) => ({
   id,
@@ -75,7 +75,7 @@ const PREDICTION = predictionFor(
 
 export const GUIDED_DEMOS: SystemStory = {
   exercise: {
-    // THREE is not offered, because it loads a server so close to its limit that the outcome
+    // The level THREE is not offered. It brings a server so close to overload that the outcome
     // depends on the seed.
     options: ['ALL', 'QUORUM', 'TWO', 'ONE'].map((level) => ({
       id: level.toLowerCase(),

@@ -32,8 +32,8 @@ const switchover = (at: number, to: string): Intervention => ({
 const DRILL = [switchover(10, 'hyderabad'), switchover(20, 'mumbai')];
 
 /**
- * Settings that slow the standby to 50 ms per message. That is too slow even to forward requests, so clients connect
- * directly to the primary.
+ * Settings that slow the standby to 50 ms per message. The standby is then too slow even to forward
+ * requests, so these settings also connect the clients directly to the primary.
  */
 const OLD_MACHINE = [
   { path: 'hosts.hyderabad.serviceMicros', value: ms(50) },
@@ -85,7 +85,10 @@ export const READINGS = {
 
 type Row = [keyof typeof READINGS, Claim['range'] | number];
 
-/** Builds one `Claim` per row, stating that the row's metric is in the row's range at time `at`, in seconds. */
+/**
+ * Builds one `Claim` (expected result) per row. A row names a metric, and the range that the metric
+ * must be in at time `at`, in seconds.
+ */
 const claimsFor = (variant: string, strategy: string, at: number, ...rows: Row[]): Claim[] =>
   rows.map(([reading, range]) =>
     claimBuilderFor<typeof READINGS>({ variant, strategy })(
@@ -119,8 +122,9 @@ export const EXPECTED_RESULTS: Claim[] = [
   ...claimsFor('partition-operator', 'sync', 38, ['unanswered', [1230, 1320]], ['lost', 0]),
   // About 250 payments are lost: the primary acknowledges 25 a second for 10 s without replicating, then crashes.
   ...claimsFor('two-faults', 'semi-sync', 21, ['lost', [210, 265]]),
-  // Expect about 675 lost payments: 625 that the old primary accepts during the partition, and 50 not yet replicated
-  // when it starts. The standby confirms about 425: 25 a second for 17 s after taking over.
+  // Expect about 675 lost payments. The old primary accepts 625 during the partition, and another
+  // 50 have not been replicated when the partition starts. The standby confirms about 425 payments:
+  // 25 a second for the 17 s after it takes over.
   ...claimsFor(
     'partition',
     'async',

@@ -1,6 +1,6 @@
 /**
- * A bank with its primary in Mumbai, and a standby in Hyderabad that takes over if it stops
- * receiving messages from Mumbai.
+ * A bank with a primary in Mumbai and a standby in Hyderabad. The standby takes over if it stops
+ * receiving messages from the primary.
  */
 import { SECOND } from '../../../../engine/model.ts';
 import {
@@ -136,8 +136,8 @@ export const bankScenario: Scenario = {
   strategies: {
     async: [set('raft.members', ['mumbai'])],
     sync: SYNCHRONOUS,
-    // Semi-synchronous replication. `checkQuorum` is off so that a primary that cannot reach its standby remains
-    // leader, and can acknowledge the waiting writes later.
+    // Semi-synchronous replication. `checkQuorum` is off, so the primary remains leader even when
+    // it cannot reach its standby. It can then acknowledge the waiting writes later.
     'semi-sync': [
       ...SYNCHRONOUS,
       set('policy.rules.alone.off', false),

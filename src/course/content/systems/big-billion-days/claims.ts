@@ -40,7 +40,10 @@ const claimBuilder = (strategy: string, variant: string | null, until: number) =
     claim(`${name}-${reading}`, reading, range, { at: timeIntoSale(until) });
 };
 
-/** An upper bound above any run's request count, for ranges that mean "at least". */
+/**
+ * A number greater than any run's request count. A range that ends here has, in effect, no upper
+ * bound.
+ */
 const ANY = 20_000;
 const story = claimBuilder('story', null, 181);
 const handsOff = claimBuilder('hands-off', null, 181);
@@ -59,8 +62,8 @@ export const EXPECTED_RESULTS = [
   story('promised', [4500, ANY]),
   roomFirst('paid-in-3-hours', [5900, 6400]),
   roomFirst('let-in', [0.97, 1]),
-  // At most 200 customers are charged for a request that timed out: up to 40 a second, during the 5 s before admission
-  // control starts.
+  // At most 200 customers are charged although their request timed out. Up to 40 such requests
+  // arrive per second, during the 5 s before admission control starts.
   roomFirst('untold-in-3-hours', [0, 200]),
   roomFirst('promised', [2300, 2500]),
   roomFirst('left', 0),

@@ -7,7 +7,8 @@ import { MERGED_STOCK_SETTINGS, INITIAL_STOCK, retryOnceSettings } from './scena
 export const SCOREBOARD_METRICS: Readings = {
   paid: { measure: 'ok', service: 'pay', operation: 'write', unit: 'count', price: 250 },
   untold: { measure: 'posted', service: 'pay', outcome: 'unknown', unit: 'count', price: 200 },
-  // Items oversold: the larger of (confirmed sales minus initial stock) and how far the stock counter is below 0.
+  // The number of items oversold. It is the larger of two figures: how far the confirmed sales
+  // exceed the initial stock, and how far the stock counter is below 0.
   oversold: {
     op: 'max',
     of: [

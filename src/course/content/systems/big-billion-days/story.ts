@@ -27,8 +27,8 @@ const atOpening = (decision: string): DemoStep => ({
 });
 
 /**
- * Builds a demo of the sale's first 40 s. These demos are equally long, so that their rows in the
- * results table count the same customers.
+ * Builds a demo of the sale's first 40 s. All such demos are equally long, so that they serve the
+ * same customers and can be compared in the results table.
  */
 const rush = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   id,

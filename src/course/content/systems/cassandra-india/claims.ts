@@ -47,7 +47,10 @@ export const READINGS = {
 
 export const PARTITION_IDS = ['joined', 'one-rack', 'two-racks', 'delhi-off', 'all-apart'];
 
-/** The cities that can serve requests. The arrays below have one such list for each partition in `PARTITION_IDS`. */
+/**
+ * `BOTH`, `MUMBAI`, `DELHI` and `NEITHER` list the cities that can serve requests. The arrays after
+ * them hold one such list per partition, in the order of `PARTITION_IDS`.
+ */
 const BOTH = ['mumbai', 'delhi'];
 const MUMBAI = ['mumbai'];
 const DELHI = ['delhi'];
@@ -80,7 +83,10 @@ const cell = (partition: string): SystemVariant => ({
     { ...walletWrite('kabir', 'pay', 50), at: ms(1500) },
   ],
 });
-/** The time at which each cell of the grid of consistency levels and partitions is measured. */
+/**
+ * The results form a grid, with one run for each pair of a consistency level and a partition. Every
+ * run is measured at this time.
+ */
 export const GRID_MEASUREMENT_TIME = ms(2000);
 
 const fiveTimes = (kind: 'pay' | 'set', amount: number, from: number): Intervention[] =>

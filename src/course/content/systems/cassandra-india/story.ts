@@ -32,8 +32,8 @@ const ONE_PAID: ReadingCondition = ['paid', '>=', 300];
 const BOTH_PAID: ReadingCondition = ['paid', '>=', 700];
 
 /**
- * Returns demo steps in which the clients Meera and Kabir pay at the same instant, ₹700 in total,
- * from one wallet of ₹600.
+ * Returns demo steps in which the clients Meera and Kabir pay at the same instant. Together they
+ * spend ₹700 from a shared wallet that holds ₹600.
  */
 const bothPay = (wait: number): DemoStep[] => [
   { wait, action: walletWrite('meera', 'pay', 400) },

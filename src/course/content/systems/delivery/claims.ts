@@ -34,8 +34,8 @@ export const metresTravelledIn = (time: Reading): NamedReading => ({
   unit: 'metres',
 });
 /**
- * Returns a metric for how many metres a rider's displayed position lags behind the real position,
- * at the given percentile of reads.
+ * Returns a metric for the distance, in metres, by which a rider's displayed position lags behind
+ * the real one. The metric takes the given percentile over the selected reads.
  */
 export const positionLagMetric = (percentile: number, filter: OperationFilter) =>
   metresTravelledIn({ measure: 'valueAge', percentile, ...filter });
@@ -44,8 +44,8 @@ const asha = { client: RIDER_TRACK.watcher };
 const calm = { from: ms(5000), to: PARTITION_EVENT.at };
 const inCut = { from: PARTITION_EVENT.at, to: HEAL_EVENT.at };
 /**
- * Selects requests at the isolated site during the partition, except in its first 0.5 s (the time to detect it) and its
- * last 1 s.
+ * Selects the requests at the isolated site during the partition. It skips the partition's first
+ * 0.5 s, which the replicas need to detect it, and its last 1 s.
  */
 const cutOff = {
   site: 'andheri',
@@ -67,8 +67,8 @@ export const READINGS = {
   availability: { measure: 'availability', operation: 'read', unit: 'share' },
   'cut-off-reads': { measure: 'requests', operation: 'read', ...cutOff, unit: 'count' },
   'cut-off-answers': { measure: 'ok', ...cutOff, unit: 'count' },
-  // The largest forward jump in the position of a rider at the isolated Andheri site, as read at Vashi during the
-  // partition.
+  // The largest forward jump in a rider's position during the partition. The riders are at the
+  // isolated site Andheri, and their positions are read at the site Vashi.
   'cut-off-riders': metresTravelledIn({ measure: 'largestRise', ...cutOff, site: 'vashi' }),
   'healed-standstill': { measure: 'longestUnchanged', ...asha, from: HEAL_EVENT.at, unit: 'ms' },
   'healed-worst': positionLagMetric(100, { ...asha, from: HEAL_EVENT.at + ms(7000) }),
@@ -96,16 +96,16 @@ const atHeal = { at: HEAL_EVENT.at };
 const soonAfter = { at: ms(80_000) };
 
 export const EXPECTED_RESULTS = [
-  // The median error in a delivery rider's displayed position is about 18 m: the rider moves at 6.94 m/s, and the
-  // position is 0 to 5 s old plus 0.1 s in transit.
+  // The median error in a rider's displayed position is about 18 m. The rider moves at 6.94 m/s. A
+  // position is 0 to 5 s old when it is read, and spends another 0.1 s in transit.
   clock('calm-median', 'calm-median', [14, 21]),
   clock('calm-worst', 'calm-worst', [0, 40]),
   clock('available', 'availability', 1),
   // The largest error in a delivery rider's displayed position, in metres. The rider moves at 6.94 m/s, and the
   // position is not updated for the 32 s partition plus up to 5 s before it.
   clock('cut-worst', 'cut-worst', [220, 265]),
-  // A clock one minute fast makes an old position win under last-write-wins, so the rider appears to jump back, freeze,
-  // then leap ahead.
+  // One clock is a minute fast, so last-write-wins prefers an old position to newer ones. The rider
+  // appears to jump back, freeze, and then leap ahead.
   clock('clock-back', 'back', [100, 175]),
   clock('clock-standstill', 'healed-standstill', [33_000, 48_100]),
   clock('clock-leap', 'leap', [415, 490]),

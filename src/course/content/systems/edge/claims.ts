@@ -21,7 +21,8 @@ const cutOf = ({ fibres }: NamedCut): SystemVariant => ({
     { kind: 'cut', at: CUT, fibres },
     { kind: 'heal', at: HEAL, fibres },
   ],
-  // Stop the clients that send "likes" when the partition heals, so that none is in flight when likes are counted.
+  // Stop the clients that send likes as soon as the partition heals. No like is then still in
+  // flight when the likes are counted.
   settings: [{ path: 'clients.like-*.workload.end', value: HEAL }],
 });
 const walletOnly = { service: 'wallets-*' };
@@ -61,8 +62,8 @@ const share = (filter: OperationFilter): NamedReading => ({
 });
 
 /**
- * The time window to measure. It starts once replicas have detected the partition, and ends early enough that requests
- * finish before the heal.
+ * The time window to measure. It starts once the replicas have detected the partition. It ends
+ * early enough that its requests finish before the partition heals.
  */
 const inCut = { from: CUT + ms(500), to: HEAL - ms(800) };
 const atEdge = { site: 'ahmedabad', ...inCut };
@@ -133,8 +134,9 @@ const regionOff = claimBuilder('region-off');
 const slow = claimBuilder('slow-clock', 'home', ms(35_000));
 
 /**
- * Expected fraction of reads that a partitioned replica answers, as ranges for one run and for the mean of all runs. It
- * answers only until its data is 5 s stale, which is about 4 s of the 38.7 s measured.
+ * The expected fraction of reads that a partitioned replica answers. The first range applies to
+ * each run, and the second to the mean of all runs. The replica stops answering once its data is 5
+ * s stale, so it answers for about 4 s of the 38.7 s measured.
  */
 const FEW_READS_ANSWERED = [[0.05, 0.15], { mean: [0.08, 0.13] }] as const;
 

@@ -26,8 +26,9 @@ const REGIONS = [
   { id: 'bengaluru', lon: 77.5946, lat: 12.9716, toCloud: 12 },
 ];
 /**
- * The edge sites. Each site's clients read the wallets of two sites: `near`, in the same region (possibly the site
- * itself), and `far`, in another region.
+ * The edge sites. A site's clients read the wallets that belong to two edge sites, `near` and
+ * `far`. `near` is in the clients' own region, and may be their own site. `far` is in another
+ * region.
  */
 const EDGES = [
   { id: 'ahmedabad', lon: 72.5714, lat: 23.0225, home: 'mumbai', near: 'goa', far: 'lucknow' },
@@ -148,8 +149,8 @@ const CLOUD_OFF = {
 };
 
 /**
- * Runs the Ahmedabad clock at half speed, so that host underestimates its data's age and can exceed a staleness bound.
- * A constant clock offset could not cause that.
+ * Runs the clock of the host Ahmedabad at half speed. The host then underestimates the age of its
+ * data, and can exceed a staleness bound. A constant clock offset would not have this effect.
  */
 export const SLOW_CLOCK_SETTING: Setting = { path: 'hosts.ahmedabad.clockDrift', value: -500_000 };
 

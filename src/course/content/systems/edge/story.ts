@@ -73,8 +73,8 @@ const ASHA_READS: DemoStep = {
 };
 
 /**
- * Builds a demo in which Asha reads once before a partition, and again 3 s and 8 s into it. The
- * last two reads fall on either side of the 5 s staleness bound.
+ * Builds a demo in which Asha reads three times: before a partition, 3 s into it and 8 s into it.
+ * The second read is within the 5 s staleness bound, and the third is beyond it.
  */
 const reads = (id: string, variant: string, soon: string, ...result: ReadingCondition[]): Demo => ({
   id,

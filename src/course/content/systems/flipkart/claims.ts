@@ -35,8 +35,8 @@ export const READINGS = {
     unit: 'count',
   },
   left: { ...LEFT, unit: 'count' },
-  // `price` is the assumed loss per item, in rupees: the cost of cancelling the order if oversold, or the 5% profit
-  // margin if a sale is missed.
+  // `price` is the assumed loss per item, in rupees. An oversold item costs the cancellation of its
+  // order. A missed sale costs the 5% profit margin.
   oversold: {
     op: 'max',
     of: [0, { op: 'minus', of: [0, LEFT, HELD] }],
@@ -97,7 +97,8 @@ export const SCENARIO_VARIANTS: Record<string, SystemVariant> = {
 };
 
 /**
- * Measures a metric 10 s after the partition heals, which is longer than the longest retry backoff.
+ * Options that measure a metric 10 s after the partition heals. Even the longest retry backoff has
+ * ended by then.
  */
 const SETTLED = { at: PARTITION_PERIOD.to + 10 * SECOND };
 type Row = Parameters<ReturnType<typeof claimBuilderFor<typeof READINGS>>>;

@@ -24,8 +24,8 @@ export const PARTITION_PERIOD = { from: 12 * SECOND, to: 50 * SECOND };
 export const PHONE_PRICE = 15_000;
 
 /**
- * The service and key that hold the number of phones in stock. The UI groups keys by prefix, so the checkout keys below
- * also start with `stock:`.
+ * The service and key that hold the number of phones in stock. The checkout keys below share the
+ * prefix `stock:`, because the UI groups keys by prefix.
  */
 export const STOCK_DATA = { service: 'stock', key: 'stock:phones' };
 /** A setting that raises the stock above the number of buyers. */
@@ -87,8 +87,8 @@ const PREPAID = {
 } satisfies FlowTable;
 
 /**
- * Settings that remove the payment step from every order. The stock service's consistency mode then
- * alone decides which buyers are refused.
+ * Settings that remove the payment step from every order. Whether a buyer is refused then depends
+ * only on the consistency mode of the stock service.
  */
 export const CASH_ON_DELIVERY_SETTINGS = CITIES.map((city) => ({
   path: `services.checkout-${city}.keys.${ONLINE}.flow.stages.reserving.onOk`,

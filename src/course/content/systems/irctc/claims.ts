@@ -58,7 +58,10 @@ export const READINGS = {
   'last-berth': { measure: 'completionTime', since: BOOKING_OPENS_AT, outcome: 'ok', unit: 'ms' },
 } as const satisfies Readings;
 
-/** Results are measured just before the partition heals, when all connected clients have stopped retrying. */
+/**
+ * The time at which results are measured: just before the partition heals. By then, all clients
+ * that are still connected have stopped retrying.
+ */
 const SETTLED = PARTITION_HEALS_AT - 1;
 
 type Expected = InclusiveRange | number;

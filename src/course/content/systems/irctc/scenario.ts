@@ -52,7 +52,10 @@ const person = (id: string, site: string): ClientSettings => ({
   deadline: ms(1900),
 });
 
-/** Each client sends exactly one request, because the gap between requests is as long as the workload lasts. */
+/**
+ * A workload of exactly one request. There is no second request, because the gap between requests
+ * equals the workload's whole duration.
+ */
 const ONE_TAP = {
   kind: 'open-loop' as const,
   start: BOOKING_OPENS_AT,

@@ -18,8 +18,9 @@ const ALL_ANSWERED: ReadingCondition = ['answered', 'is', 240];
 const SOLD_OUT: ReadingCondition = ['sold-out', '>=', 1];
 const FULL: ReadingCondition = ['confirmed', '>=', BERTH_COUNT];
 /**
- * A step that waits until nearly all requests are answered. The following step then has only a
- * short wait, and short waits are polled more often, so it fires right at the last answer.
+ * A step that waits until nearly all requests are answered. It makes the next step fire right at
+ * the last answer. This works because the next step then has only a short wait, and a step's
+ * condition is polled more often during a short wait.
  */
 const NEARLY_DONE: DemoStep = { when: [['answered', '>=', 237]] };
 

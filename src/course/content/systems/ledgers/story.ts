@@ -53,8 +53,8 @@ export const DEMO_METRICS: Readings = {
 };
 
 /**
- * Returns a builder of demos that apply `fault`, after which the clients Kabir and Divya pay ₹700
- * in total from one wallet of ₹500.
+ * Returns a function that builds demos. Each demo first applies `fault`. Then the clients Kabir and
+ * Divya together pay ₹700 from a shared wallet that holds ₹500.
  */
 const bothPay =
   (fault: NonNullable<DemoStep['action']>, chapter: string) =>
@@ -74,8 +74,8 @@ const bothPay =
     }),
     steps: [
       { action: fault },
-      // After a cut, delay the caption, because at that moment the diagram has no block to show
-      // yet.
+      // If the fault is a cable cut, delay the caption. Right after the cut, the diagram has no
+      // block to show yet.
       { wait: chapter === 'cut' ? ms(2900) : 0, caption: `demo.${id}.1` },
       { wait: ms(100), action: walletPayment('kabir', 400) },
       { wait: 0, action: walletPayment('divya', 300) },

@@ -1,6 +1,7 @@
 /**
- * A CRDT system: three cities accept all writes during a partition and merge afterwards. A counter of available seats
- * therefore sells each seat three times.
+ * A CRDT system in which three cities accept all writes during a partition, and merge them
+ * afterwards. This fails for the counter of available seats: each seat is sold three times, once
+ * per city.
  */
 import { uniformLatencyFibre, ms } from '../../../../engine/scenario/common.ts';
 import type {

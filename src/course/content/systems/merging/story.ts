@@ -29,8 +29,8 @@ export const DEMO_METRICS: Readings = {
   'likes-lowest': { ...lowest, unit: 'count' },
   'likes-highest': { ...highest, unit: 'count' },
   'likes-spread': { op: 'minus', of: [highest, lowest], unit: 'count' },
-  // The number of acknowledged likes that are missing from the stored count. It is never negative,
-  // although a like is stored before it is acknowledged.
+  // The number of acknowledged likes that are missing from the stored count. The stored count can
+  // briefly be ahead of the acknowledgements, but this metric never goes negative.
   'likes-lost': { measure: 'lostWrites', key: 'likes', unit: 'count' },
   'seats-oversold': excess({ measure: 'ok', key: 'seats' }, SEAT_COUNT),
   'lists-with-candles': citiesWith('list', ITEM),
@@ -40,8 +40,8 @@ export const DEMO_METRICS: Readings = {
 };
 
 /**
- * Settings that limit the likes and the purchases to short bursts within a demo's partition, which
- * keeps the totals small and exact. They also leave Bengaluru without buyers.
+ * Settings that limit the likes and the seat purchases to short bursts during a demo's partition.
+ * This keeps the totals small and exact. The settings also switch off the buyers in Bengaluru.
  */
 const BURSTS = [
   { path: 'clients.fan-*.workload.end', value: ms(3000) },

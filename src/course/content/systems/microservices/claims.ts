@@ -39,8 +39,8 @@ export const READINGS = {
   lists: { ...LISTS, unit: 'count' },
   'stale-lists': { measure: 'staleReads', unit: 'count' },
   'no-list': { measure: 'unanswered', operation: 'read', unit: 'count' },
-  // Count the reads that were forwarded to the `orders` service, by their latency. The read model
-  // alone answers in 2 ms, and forwarding adds another 2 ms.
+  // Count the reads that were forwarded to the `orders` service. They can be recognized by their
+  // latency: the read model alone answers in 2 ms, and forwarding adds another 2 ms.
   forwarded: { op: 'minus', of: [LISTS, { ...LISTS, within: ms(3) }], unit: 'count' },
 } as const satisfies Readings;
 
@@ -146,13 +146,15 @@ export const EXPECTED_RESULTS: Claim[] = [
   ...claimsFor('slow-points', 'no-key', ['share-rewarded-twice', 1]),
   ...claimsFor('slow-points', 'no-key-patient', ['extra-points', 0]),
   ...claimsFor('slow-points', null, ['extra-points', 0]),
-  // Calls made in the first 0.5 s of the cold start are retried before the function is ready, and
-  // so run twice. Expect Meera's call and 60 x 0.5 / 7 = 4.3 others.
+  // A call made in the first 0.5 s of the cold start is retried before the serverless function is
+  // ready, so the call runs twice. Expect this for Meera's call and for about 4.3 others (60 x 0.5
+  // / 7).
   ...claimsFor('cold-start', 'no-key', ['done-twice', [1, 11], [4.5, 6]]),
   ...claimsFor('cold-start-patient', 'no-key', ['done-twice', 0]),
   ...claimsFor('cold-start', null, ['done-twice', 0]),
-  // A customer who orders in the first half of a second reads the order list before the read
-  // model's next update. That applies to 30 background customers and to Meera.
+  // The read model is updated once a second. A customer who orders in the first half of a second
+  // therefore reads the order list before the next update, and sees a stale list. This happens to
+  // 30 background customers and to Meera.
   ...claimsFor('read-model', null, ['stale-lists', 31], ['forwarded', 0]),
   ...claimsFor('own-writes', null, ['stale-lists', 0], ['forwarded', 31], ['no-list', 0]),
   ...claimsFor('own-writes-cut', null, ['stale-lists', 0], ['no-list', 1]),

@@ -1,6 +1,7 @@
 /**
- * Scenario variants that demonstrate CQRS. Customers write to the `orders` service, and read their
- * order list from a read model, which is a replica in the app that follows the service's log.
+ * Scenario variants that demonstrate CQRS. Customers write to the `orders` service, but read their
+ * order list from a read model. The read model is a replica inside the app, and it follows the log
+ * of `orders`.
  */
 import { SECOND } from '../../../../engine/model.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
@@ -16,8 +17,8 @@ import {
 
 export const FIRST_ORDER_TIME = ms(5050);
 /**
- * The customers, in the order in which they place orders. Meera comes last, so that she orders just
- * after an update of the read model.
+ * The customers, sorted by when they order. Meera comes last, which makes her order just after the
+ * read model has been updated.
  */
 const DINERS = [...BACKGROUND_DINER_IDS, 'meera'];
 export const LIST_READ_COUNT = DINERS.length;
@@ -54,8 +55,9 @@ const readModel = (session: boolean, ...faults: Intervention[]): SystemVariant =
     set('raft.shipEvery.desk', SECOND),
     set('raft.reads', 'local'),
     set('raft.session', session),
-    // Point the saga's calls at another service. The saga never runs in this variant, but
-    // validation requires its calls to target accounts, and `orders` now holds counters.
+    // Redirect the saga's calls from `orders` to another service. Validation requires these calls
+    // to target accounts, but in this variant `orders` holds counters. The redirection has no other
+    // effect, because the saga never runs here.
     ...['save', 'cancel'].map((call) => ({
       path: `${SAGA_SETTINGS_PATH}.calls.${call}.service`,
       value: 'points',

@@ -18,7 +18,10 @@ import type {
 
 export const LUNCH_PRICE = 200;
 export const INITIAL_BALANCE = 5000;
-/** The key prefix for all services. The UI groups keys by prefix, so it shows them with the payment accounts. */
+/**
+ * The prefix of the keys of all services. The UI groups keys by prefix, so a common prefix makes it
+ * show every service's keys together with the payment accounts.
+ */
 export const KEY_PREFIX = 'pay:';
 export const dinerKey = (diner: string): string => KEY_PREFIX + diner;
 

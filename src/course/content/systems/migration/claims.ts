@@ -15,7 +15,7 @@ import {
   migrationScenario,
 } from './scenario.ts';
 
-/** Builds a variant of the scenario in which the link to the new database's sites is cut for 10 s, starting at `at`. */
+/** Builds a scenario variant that cuts the link to the new database for 10 s, starting at `at`. */
 const cutFrom = (at: Micros): SystemVariant => ({
   timeline: [
     ...migrationScenario.timeline,
@@ -38,7 +38,10 @@ export const SCENARIO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   ...PHASED_MIGRATION_VARIANTS,
 };
 
-/** Selects acknowledged payments that reached only the old database, and that the application has stopped retrying. */
+/**
+ * Selects the payments that the new database has missed for good. They were acknowledged but
+ * reached only the old database, and the application has stopped retrying them.
+ */
 const ONLY_OLD = {
   outcome: 'ok',
   stage: 'given-up',
@@ -155,8 +158,8 @@ export const EXPECTED_RESULTS: Claim[] = [
   // Requests go unanswered during two elections: after the mode switch, and when Mumbai's replicas stop being voters.
   ...claimsFor('calm', 'in-place', 'moved', ['unanswered', [40, 150]], ['lost', 0]),
   ...claimsFor('calm', 'in-place', 'back', ['lost', 0]),
-  // The slow new hosts are overloaded. Of the 180 to 210 payments that have ended since the
-  // migration, only the first few succeed, while the queue is still short.
+  // The slow new hosts are overloaded. Between 180 and 210 payments have ended since the migration.
+  // Only the first few of them succeeded, while the queue was still short.
   ...inPhases('at-once-slow', 'tried', ['failed-payments', [150, 215]]),
   // Of 150 reads, only those in the first 0.5 to 1.5 s are answered, because reads and log
   // replication share one queue on the slow host.
@@ -168,7 +171,8 @@ export const EXPECTED_RESULTS: Claim[] = [
     ['lost', 0],
     ['last-answered', 1],
   ),
-  // For 10 s in total, reads and writes go to different databases. That affects 300 reads, which
-  // lag by 0.27 s on average, on wallets that change every 2 s.
+  // Reads and writes go to different databases for 10 s in total, which covers 300 reads. These
+  // reads lag by 0.27 s on average, and each wallet changes every 2 s. So about 40 of them are
+  // stale.
   ...inPhases('phases', 'undone', ...UNNOTICED, ['stale', [22, 60]]),
 ];

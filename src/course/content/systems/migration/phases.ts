@@ -18,9 +18,9 @@ import {
 export const PHASE_DURATION = 5 * SECOND;
 
 /**
- * The clients that only read. A client uses a single host, so reads can move separately from writes
- * only if they have their own clients. Half of the customers therefore read the wallets of the
- * other half.
+ * The clients that only read. They are half of the customers, and they read the wallets of the
+ * other half. Reads need clients of their own because each client uses a single host. Otherwise
+ * reads could not be moved to the new database separately from writes.
  */
 const READERS = Array.from({ length: 60 }, (_, i) => ({
   id: `customer-${61 + i}`,
@@ -47,8 +47,9 @@ const writesTo = (hosts: string[], at: Micros): Intervention => ({
 });
 
 /**
- * The scenario's own timeline entries, switched off and moved to the end of the run. They cannot be
- * removed, because the strategies' settings refer to them by id.
+ * The base scenario's timeline entries, which these variants do not use. They are switched off and
+ * moved to the end of the run. They cannot be removed, because the strategies' settings refer to
+ * them by id.
  */
 const UNUSED_PLANS = migrationScenario.timeline.map((entry) => ({
   ...entry,

@@ -166,8 +166,8 @@ export const migrationScenario: Scenario = {
   ],
   hosts: [...SITES.map(({ id }) => ({ id, site: id, disk })), { id: 'app', site: 'mumbai' }],
   services: {
-    // The services `old`, `new` and `app` are used only in the dual-write migration. They are listed first so that the
-    // UI, which shows only each host's first service, displays them.
+    // Only the dual-write migration uses the services `old`, `new` and `app`. They are listed first
+    // because the UI shows only the first service of each host.
     old: { ...alone('mumbai'), ...ACCOUNTS },
     new: { mode: 'cp', hosts: NEW_HOSTS, raft: ELECTIONS, ...ACCOUNTS },
     app: {

@@ -21,8 +21,8 @@ const pays: DemoAction = {
 
 const FROM = 2 * SECOND;
 /**
- * Returns the delay with which a demo step fires no earlier than `time`, counted from the start of
- * the run.
+ * Returns the `after` field that makes a demo step fire no earlier than `time`. `time` counts from
+ * the start of the run, whereas `after` counts from the start of the demo.
  */
 const at = (time: number) => ({ after: time - FROM });
 

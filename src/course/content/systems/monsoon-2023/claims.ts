@@ -43,8 +43,9 @@ function outcome(
     claim(`${strategy}-elsewhere`, 'lowest-elsewhere', [elsewhere, 1]),
     claim(`${strategy}-lost`, 'lost-writes', lost),
     claim(`${strategy}-converged`, 'not-converged', 0),
-    // The payment service is always in CP mode. So a client at the Andheri site is refused while that site is cut off
-    // (75 s of the 178 s run), which gives about 58% availability.
+    // The payment service is always in CP mode, so it refuses the clients at the site Andheri while
+    // Andheri is cut off. The partition lasts 75 s of the 178 s run, which leaves about 58%
+    // availability.
     claim(`${strategy}-pay-andheri`, 'pay-andheri-availability', [0.53, 0.63]),
     claim(`${strategy}-pay-violations`, 'pay-violations', 0),
   ];

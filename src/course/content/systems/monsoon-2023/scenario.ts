@@ -1,6 +1,9 @@
 /**
- * A fictional monsoon night in Mumbai: two links fail and cut off the Andheri site, and an operator changes the
- * consistency mode twice. One hour of the story is 10 s of the run, which starts at midnight.
+ * A fictional monsoon night in Mumbai. Two links fail and cut off the site Andheri, and an operator
+ * changes the consistency mode twice.
+ *
+ * The story has a fictional clock, which starts at midnight. One hour on that clock is 10 s of
+ * simulated time.
  */
 import type { Micros } from '../../../../engine/model.ts';
 import { CITY_ACCESS_LATENCY, DEFAULT_INVARIANTS, ms } from '../../../../engine/scenario/common.ts';
@@ -57,8 +60,8 @@ const person = (
 });
 
 /**
- * The orders used by the clients at site `PLACES[place]`. Each order is shared by three sites: the customer's, the
- * kitchen's and the rider's.
+ * Returns the food orders that the clients at site `PLACES[place]` work on. Each order is shared by
+ * three sites: the customer's, the kitchen's and the rider's.
  */
 const ordersAt = (place: number): string[] =>
   ORDERS.filter((_, order) => (order + PLACES.length - place) % PLACES.length < 3);

@@ -91,9 +91,9 @@ const marks = (client: string, amount: number, caption: string): DemoStep => ({
 });
 
 /**
- * Builds a demo of two conflicting updates. The delivery rider marks an order as delivered in the
- * partitioned site, Andheri. Later the kitchen, on the other side of the partition, marks it as
- * cooked.
+ * Builds a demo of two conflicting updates to one food order. A delivery rider at the isolated site
+ * Andheri marks the order as delivered. Later the kitchen, on the other side of the partition,
+ * marks it as cooked.
  */
 const oneOrder = (
   id: string,
@@ -155,8 +155,9 @@ const SERVED: ReadingCondition = ['andheri-served', '>=', 1];
 const LOST: ReadingCondition = ['orders-lost', '>=', 1];
 const NONE_LOST: ReadingCondition = ['orders-lost', 'is', 0];
 /**
- * The condition that all replicas hold the same value. Demos wait for it before a final caption,
- * because an update that is still in flight would look like a failed repair.
+ * The condition that all replicas hold the same value. Demos wait for this condition before their
+ * final caption. Otherwise an update that is still in flight would make the repair appear to have
+ * failed.
  */
 const REPLICAS_AGREE: ReadingCondition = ['replica-spread', 'is', 0];
 

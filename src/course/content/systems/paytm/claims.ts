@@ -98,11 +98,13 @@ export const EXPECTED_RESULTS = [
   majority('cp-kabir-paid', 'kabir-paid', 0),
   majority('cp-family-left', 'family-balance', 100),
   majority('cp-below-zero', 'overdrafts', 0),
-  // Expect 1 to 16 overdrawn wallets, out of the 20 used on both sides of the partition. It varies because the average
-  // spending during the partition (Rs 360) is close to the average balance (Rs 380).
+  // Both sides of the partition use 20 of the wallets. Expect 1 to 16 of those to be overdrawn. The
+  // number varies widely, because the average spending during the partition (Rs 360) is close to
+  // the average balance (Rs 380).
   merged('merge-below-zero', 'crowd-overdrafts', [1, 16]),
-  // No overdraft exceeds Rs 300. Only two cities use each wallet. During the partition, each may spend at most the
-  // balance, capped at Rs 300, so together they overspend by at most Rs 300.
+  // No overdraft exceeds Rs 300. Only two cities use each wallet. During the partition, each city
+  // may spend at most the wallet's balance, and never more than Rs 300. So together they overspend
+  // by at most Rs 300.
   merged('merge-beyond-limit', 'overdrafts-beyond-limit', 0),
   merged('merge-forgotten', 'lost-payments', 0),
   // Last-write-wins discards one side's payments from the partition: about 20 wallets × 3 payments × Rs 60 = Rs 3,600.
@@ -112,7 +114,8 @@ export const EXPECTED_RESULTS = [
   // Escrow refuses many payments in the partition: a city may spend only Rs 76 (a fifth of the wallet), and a payment
   // is about Rs 60.
   escrow('share-approved', 'approved-in-cut', [0.25, 0.55]),
-  // Under escrow, most refused payments fit the wallet's balance but exceed their city's share of it.
+  // Under escrow, each city may spend only its own share of a wallet. Most refused payments exceed
+  // that share, although the whole wallet could cover them.
   escrow('share-answered', 'wallet-availability', [0.5, 0.65]),
   merged('merge-approved', 'approved-in-cut', [0.88, 1]),
   // Expect about 15 offline sales: 10 card terminals make 3 sales each, and half are small enough to approve offline.

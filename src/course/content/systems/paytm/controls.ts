@@ -6,8 +6,8 @@ import { ACCOUNT_KEY, CARD_KEY, WALLET_KEY } from './scenario.ts';
 const inRupees = { measure: 'discrepancyAmount', unit: 'rupees' } as const;
 
 /**
- * Builds metrics that compare the payments approved by the service `asked` with the debits made by `service`, which
- * holds the accounts.
+ * Builds metrics that compare approved payments with actual debits. `asked` is the service that
+ * approves the payments. `service` holds the accounts and makes the debits.
  */
 function reconciliationOf(service: string, asked: string): Readings {
   const payments = { service: asked, operation: 'write' } as const;
@@ -73,8 +73,8 @@ export const PAGE_CONTROLS: SystemControls = {
       scoreboard: scoreboardOf(
         'neft',
         { reading: 'neft-unposted' },
-        // A bank transfer order is only accepted for later processing, so declining it afterwards
-        // violates no guarantee.
+        // Accepting a bank transfer order promises only that it will be processed later. So
+        // declining the transfer at that later point violates no guarantee.
         ideallyZero('neft-declined-later'),
       ),
     },

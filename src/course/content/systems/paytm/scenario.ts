@@ -1,10 +1,13 @@
 /**
- * A simplified, unaffiliated model of a wallet like Paytm's, which approves payments up to a limit during a
- * partition. Five cities have one host each. Two other payment methods share the network: cards, whose terminals
- * may approve small amounts offline, and NEFT, whose orders wait for the next batch. Real NEFT debits the payer at
- * once and batches only the interbank settlement; here the debit waits for the batch too.
+ * A simplified model of a wallet like Paytm's, not affiliated with Paytm. During a partition, the
+ * wallet approves payments up to a limit. There are five cities with one host each.
  *
- * Link latencies are chosen so that no detour beats a direct link.
+ * Two other payment methods use the same network:
+ * - Cards. A card terminal may approve small amounts offline.
+ * - NEFT bank transfers. A transfer order waits for the next batch. Real NEFT debits the payer at
+ *   once and batches only the settlement between banks, but here the debit waits for the batch too.
+ *
+ * Link latencies are chosen so that no detour is faster than a direct link.
  */
 import { SECOND } from '../../../../engine/model.ts';
 import { uniformLatencyFibre, ms } from '../../../../engine/scenario/common.ts';
@@ -51,15 +54,18 @@ export const NORTH_SOUTH_CABLES = [
 ];
 export const PARTITION_PERIOD = { from: 20 * SECOND, to: 50 * SECOND };
 
-/** The limit, in rupees, on one city's payments from a wallet that other cities have not yet acknowledged. */
+/**
+ * The most that one city may pay from a wallet, in rupees, before the other cities have
+ * acknowledged those payments.
+ */
 export const PARTITION_SPENDING_LIMIT = 300;
 /** The batch interval, a scaled-down version of the half hour used by NEFT (Indian bank transfers). */
 const BATCH = 10 * SECOND;
 const ELECTIONS = { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800), heartbeat: ms(100) };
 
 /**
- * The keys of the wallet, card and bank account that the two user-driven clients, Kabir and Divya, share. `IN_WALLET`
- * is the wallet's initial balance.
+ * The keys of a wallet, a card and a bank account. The two user-driven clients, Kabir and Divya,
+ * share all three. `IN_WALLET` is the wallet's initial balance.
  */
 export const WALLET_KEY = 'wallet';
 export const CARD_KEY = 'cards:family';
@@ -139,8 +145,8 @@ const accountService = (way: PaymentMethod, keys: KeySettings): ServiceSettings 
 });
 
 /**
- * For one payment method, creates the service that receives payments in each city. Each service runs on one local host,
- * so it keeps working during a partition.
+ * Creates one service per city that receives the payments made with the payment method `way`. Each
+ * service runs on a single host in its city, so it keeps working during a partition.
  */
 const entryServices = (way: PaymentMethod, keys: KeySettings): Record<string, ServiceSettings> =>
   Object.fromEntries(

@@ -49,8 +49,8 @@ const claimsFor = (variant: string, strategy: string, ...rows: Row[]): Claim[] =
 
 /**
  * The expected number of unanswered requests at a site that is cut off once. A site sends 4.2
- * requests a second, which makes 62 in a partition of 15 s. Messages in flight and failure
- * detection add up to 2 s.
+ * requests a second, so about 62 during a 15 s partition. Messages in flight and failure detection
+ * can prolong the outage by as much as 2 s.
  */
 const ONE_CUT = [55, 78] as const;
 /** The expected latency, in ms, of a read that the client's own replica answers alone. */
@@ -78,10 +78,12 @@ export const EXPECTED_RESULTS: Claim[] = [
   // Some replica is out of date for 0.85 s in every 6 s, so about 24 reads are stale in the 43 s
   // measured.
   ...claimsFor('dry', 'one', ['village-wait', LOCAL], ['stale', [12, 45]]),
-  // Each of the village's 7 writes takes 0.175 s to reach the town, while the metro's read takes
-  // 0.04 s to get there. At 4 reads a second, that gives 7 × 0.135 × 4 = 3.8 stale reads. The count
-  // is nearly Poisson distributed: it is 0 in one run of 45, and above 11 in one run of 1,500. The
-  // mean of 100 runs has a standard error of 0.2.
+  // Each of the village's 7 writes takes 0.175 s to reach the town, but a read from the metro gets
+  // there in 0.04 s. So a read can overtake a write during 0.135 s. At 4 reads a second, that gives
+  // 7 × 0.135 × 4 = 3.8 stale reads.
+  //
+  // The count is nearly Poisson distributed. It is 0 in one run out of 45, and above 11 in one run
+  // out of 1,500. The mean of 100 runs has a standard error of 0.2.
   ...claimsFor(
     'dry',
     'by-tier',
@@ -89,8 +91,8 @@ export const EXPECTED_RESULTS: Claim[] = [
     ['village-wait', LOCAL],
     ['metro-stale', [0, 11], [3, 4.6]],
   ),
-  // A quorum is now three of five replicas. The metro forms one with the two other metros, while
-  // the village has to reach as far as the metro.
+  // With five replicas, a quorum is three. The site `metro` forms a quorum with the two other large
+  // cities. The village needs replies from as far away as `metro`.
   ...claimsFor('dry', 'five', ['metro-wait', [38, 50]], ['village-wait', [405, 510]], ['stale', 0]),
   // While the cable between the metro and the town is cut, the town and the village form the
   // majority, so the metro gets no answers.
@@ -105,9 +107,10 @@ export const EXPECTED_RESULTS: Claim[] = [
   // other two sites a third of the time. That gives 160 stale reads, and replication lag adds some
   // more.
   ...claimsFor('monsoon', 'one', ['unanswered', 0], ['stale', [160, 240]]),
-  // The metro gets stale reads although it reads at QUORUM. It misses two of the village's prices
-  // for 2 s each in the first partition, and two more for 0.4 s each. That gives 4.8 s × 4 reads a
-  // second = 19, give or take three standard deviations of √19.
+  // The metro gets stale reads although it reads at QUORUM. It misses two of the village's price
+  // updates for 2 s each in the first partition, and two more for 0.4 s each. That is 4.8 s in
+  // total, or 19 reads at 4 reads a second. The range allows three standard deviations (3 × √19)
+  // either way.
   ...claimsFor(
     'monsoon',
     'by-tier',

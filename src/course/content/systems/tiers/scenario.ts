@@ -21,8 +21,9 @@ export const PRICE_KEY = 'onions';
 export const TIER_SITE_IDS = ['metro', 'town', 'village'];
 
 /**
- * The sites. The metro is Mumbai, the town is Nagpur, and the village is in Odisha. Two more metros
- * hold replicas only if the service has five.
+ * The sites. The metro is Mumbai, the town is Nagpur, and the village is in Odisha. The other two
+ * sites are large cities, which hold replicas only when the service has five replicas instead of
+ * three.
  */
 const SITES = [
   { id: 'metro', lon: 72.8777, lat: 19.076 },
@@ -66,8 +67,8 @@ export const MONSOON_SETTINGS: Setting[] = [
 ];
 
 /**
- * The timeout of requests. It is longer than the slowest read with read repair (from the village,
- * in the monsoon), so that only a partition leaves a request unanswered.
+ * The timeout of requests. It is long enough that only a partition leaves a request unanswered. The
+ * slowest request that must fit is a read with read repair, made from the village in the monsoon.
  */
 const DEADLINE = 4 * SECOND;
 

@@ -1,6 +1,7 @@
 /**
- * Five railway display boards in Mumbai, each with one replica, linked in a chain so that any cut is a partition. Each
- * link takes 8 ms, to fit an assumed cross-city latency of 15 to 40 ms.
+ * Five railway display boards in Mumbai, each with one replica. The boards are linked in a chain,
+ * so cutting any link causes a partition. Each link takes 8 ms, which fits an assumed latency of 15
+ * to 40 ms across the city.
  */
 import type {
   ClientSettings,
@@ -20,7 +21,7 @@ const STATIONS: readonly Site[] = [
 ];
 const HOSTS = STATIONS.map(({ id }) => id);
 export const NORTH_CABLE = 'dadar-andheri';
-/** The cable whose cut leaves the control room on the minority side. */
+/** Cutting this cable leaves the control room on the minority side of the partition. */
 export const CONTROL_ROOM_CABLE = 'mumbai-central-dadar';
 
 /** Returns a client that connects to the replica at its own station. */

@@ -57,10 +57,12 @@ export const EXPECTED_RESULTS = [
   // About 152 payments time out: those sent in the first 19 s of the 30 s partition, at 8 per second. Later ones
   // succeed on a retry.
   cut('cut-pending', 'timed-out', [115, 190]),
-  // A timed-out payment completes later if the unreachable bank is the payee's, which is true of about half.
+  // A timed-out payment completes later if it is the payee's bank that is unreachable. That is the
+  // case for about half of these payments.
   cut('cut-paid-late', 'paid-late', [45, 105]),
   cut('cut-open', 'unresolved', 0),
-  // The last payment resolves about 20 s after the heal: its retry fails just before the heal, then backs off 20 s.
+  // The last payment resolves about 20 s after the partition heals. One of its retries fails just
+  // before the heal, and the next retry follows a 20 s backoff.
   cut('cut-known', 'last-resolved', [17_000, 23_000]),
   // No money is created, even during the partition: an amount debited but not yet credited counts as in transit.
   cut('cut-money', 'money-created', 0, IN_THE_CUT),

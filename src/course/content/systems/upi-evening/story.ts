@@ -56,8 +56,8 @@ export const LOAD_VIEW = {
 } satisfies Mechanism;
 
 /**
- * Builds a demo of the bank's outage. Every demo ends just before the partition heals, so that the
- * rows of the results table count the same payments.
+ * Builds a demo of the bank's outage. Every demo ends just before the partition heals, so that all
+ * demos contain the same payments and can be compared in the results table.
  */
 const outage = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   id,
@@ -75,7 +75,7 @@ const CUT_OFF = { after: ms(3000), caption: 'say.cut' };
 
 export const GUIDED_DEMOS: SystemStory = {
   exercise: {
-    // No polling interval between 2 s and 16 s is offered, because the outcome there depends on the
+    // Polling intervals between 2 s and 16 s are not offered, because their outcome depends on the
     // seed.
     options: [500, 1000, 2000, 16_000, 45_000].map((pause) => ({
       id: `every-${pause}`,
@@ -85,8 +85,8 @@ export const GUIDED_DEMOS: SystemStory = {
         value: ms(pause),
       })),
     })),
-    // Judge the run long after the partition heals. The payment switch processes its backlog then,
-    // and may refuse other banks' customers only at that point.
+    // Check the goal long after the partition heals. The payment switch works through its backlog
+    // after the heal, and may start to refuse other banks' customers only then.
     at: ms(164_000),
     goal: ['bystanders-refused', 'is', 0],
     price: 'news-delay',

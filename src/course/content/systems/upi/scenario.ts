@@ -1,7 +1,10 @@
 /**
- * Interbank payments: a simplified model based on public information about UPI, not affiliated with it. Three
- * single-site banks hold the accounts; a switch replicated at three sites logs each payment's progress. Link
- * latencies are chosen so that no detour beats a direct link.
+ * Interbank payments: a simplified model based on public information about UPI (India's instant
+ * payment system), not affiliated with it.
+ *
+ * Three banks, each at a single site, hold the accounts. A payment switch routes payments between
+ * the banks and logs each payment's progress. The switch is replicated at three sites. Link
+ * latencies are chosen so that no detour is faster than a direct link.
  */
 import { SECOND } from '../../../../engine/model.ts';
 import { uniformLatencyFibre, ms } from '../../../../engine/scenario/common.ts';
@@ -99,8 +102,9 @@ const accountsAt = (city: BankCity, customers: Customers, balance: number) =>
 
 /** The polling schedules that a client can use to check the status of a Pending payment. */
 export const STATUS_POLL_SCHEDULES = {
-  // UPI's operator (NPCI) reportedly allows three polls, the first 90 s after the payment starts (April 2025 circular).
-  // We assume the others come at 180 s and 360 s. `first` counts from the payment's timeout.
+  // UPI's operator, NPCI, reportedly allows three polls (April 2025 circular). The first comes 90 s
+  // after the payment starts, and we assume that the others come at 180 s and 360 s. `DEADLINE` is
+  // subtracted because `first` counts from the payment's timeout, not from its start.
   rule: { first: 90 * SECOND - DEADLINE, pause: 90 * SECOND, growth: 2, maxChecks: 3 },
   growing: { first: SECOND, pause: 2 * SECOND, growth: 2, maxChecks: 12 },
   // Aggressive polling without backoff, as banks did in the UPI outage of 12 April 2025 (per NPCI's report).

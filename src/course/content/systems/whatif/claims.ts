@@ -55,8 +55,9 @@ export const EXPECTED_RESULTS = [
   wholeAp('radio')('radio-ap-p50', 'payment-p50', roughly(2.3)),
   wholeCp('straight')('straight-cp-p50', 'payment-p50', roughly(25)),
   wholeAp('straight')('straight-ap-p50', 'payment-p50', roughly(2.3)),
-  // Each network hop takes 1 µs in this strategy. An AP payment needs 4 hops. A CP payment needs 16: those 4, plus 6 for
-  // the round trip to the leader and 6 for the leader's round trip to a majority.
+  // In this strategy, each network hop takes 1 µs. An AP payment needs 4 hops. A CP payment needs
+  // 16: the same 4, another 6 to the leader and back, and 6 more from the leader to a majority and
+  // back.
   wholeCp('nothing')('nothing-cp-p50', 'payment-p50', roughly(0.016)),
   wholeAp('nothing')('nothing-ap-p50', 'payment-p50', roughly(0.004)),
 
@@ -65,8 +66,8 @@ export const EXPECTED_RESULTS = [
   wholeCp('today')('today-consensus', 'p50-above-ap', [81, 91]),
   wholeCp('radio')('radio-consensus', 'p50-above-ap', [80, 90]),
   wholeCp('straight')('straight-consensus', 'p50-above-ap', [17, 27]),
-  // A CP write takes two round trips. A more distant leader adds 5 ms to each with fast mobile links (`radio`), and 3
-  // ms with straight-line fibre (`straight`).
+  // A CP write takes two round trips. Moving the leader farther away lengthens each round trip by 5
+  // ms with fast mobile links (`radio`), and by 3 ms with straight-line fibre (`straight`).
   wholeCp('radio', 'bengaluru')('radio-far-leader', 'p50-above-ap', [90, 100]),
   wholeCp('straight', 'delhi')('straight-far-leader', 'p50-above-ap', [23, 33]),
 
@@ -90,8 +91,9 @@ export const EXPECTED_RESULTS = [
   cutCp('low-satellites')('low-delhi', 'delhi-availability', [0.99, 1]),
   // Delhi gets no answers: one round trip over the satellite takes 480 ms, and the client deadline is 250 ms.
   cutCp('high-satellite')('high-delhi', 'delhi-in-partition', 0, BEFORE_HEAL),
-  // Availability in the south is near 0 or near 1. It is near 0 if the leader is in Delhi: commits over the satellite
-  // are too slow, yet its heartbeats prevent an election.
+  // Availability in the south is either near 0 or near 1. It is near 0 if the leader is in Delhi.
+  // Commits over the satellite are then too slow, but the leader's heartbeats still arrive, so the
+  // south does not elect a new leader.
   cutCp('high-satellite')('high-south', 'south-in-partition', [0, 1], {
     ...BEFORE_HEAL,
     mean: [0.2, 0.8],

@@ -27,8 +27,9 @@ export const PAGE_CONTROLS: SystemControls = {
     },
     {
       id: 'extra',
-      // Each step applies a strategy's settings directly instead of selecting the strategy. A run can select only one
-      // strategy, and the `network` slider already does so.
+      // Each step of this slider applies a strategy's settings directly, instead of selecting the
+      // strategy. The reason is that a run can have only one selected strategy, and the `network`
+      // slider already selects one.
       steps: ['none', ...SATELLITES, 'heads', 'tails'].map((id) => ({
         id,
         settings: whatifScenario.strategies![id] ?? [],

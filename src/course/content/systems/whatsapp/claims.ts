@@ -52,8 +52,9 @@ const TRAVELLERS = ['near-*', 'middle-*', 'far-*'];
 const ownReads = { client: ['asha', ...TRAVELLERS], operation: 'read' } as const;
 const atHome = { client: ['author-*', 'friends-*'] };
 /**
- * The period in which metrics of the partition are measured. It omits the first 1.5 s, before routing has noticed the
- * cut links, and the last 1 s, whose requests may finish after the heal.
+ * The period during which the partition is measured. It omits the partition's first 1.5 s, when
+ * routing has not yet noticed the cut links. It also omits the last 1 s, because requests sent then
+ * may finish after the partition heals.
  */
 const inCut = { from: CUT + ms(1500), to: HEAL - ms(1000) };
 
@@ -116,8 +117,8 @@ const half = claimBuilder('half-batch', 'eventual');
 const mumbaiOff = claimBuilder('mumbai-off', 'session', HEAL);
 const routesStay = claimBuilder('routes-stay', 'session');
 
-// The system's expected results. An entry with two ranges gives one for a single run and one for the mean of all
-// runs.
+// The system's expected results. If an entry has two ranges, the first applies to each single run,
+// and the second to the mean of all runs.
 export const EXPECTED_RESULTS = [
   half('near-missing', [0.19, 0.81], [0.4, 0.6]),
   half('middle-missing', [0.3, 0.7], [0.43, 0.57]),
@@ -131,8 +132,8 @@ export const EXPECTED_RESULTS = [
   session('missing', 0),
   session('went-back', 0),
   session('unanswered', 0),
-  // With session guarantees, the slowest read is a round trip from Guwahati to the data's home region: 66 ms if that is
-  // Delhi, or 90 ms if it is Mumbai.
+  // With session guarantees, the slowest read is a round trip from Guwahati to the data's home
+  // region. It takes 66 ms to Delhi and 90 ms to Mumbai.
   session('middle-slowest', [66, 74]),
   session('far-slowest', [90, 98]),
   mumbaiOff('cut-home', [0.99, 1]),

@@ -60,8 +60,9 @@ const logOf = (home: string): ServiceSettings => ({
     reads: 'local',
     session: true,
   },
-  // An optional policy that makes an isolated replica refuse requests, once 4 peers have been silent for 1 s. It models
-  // DNS servers that withdraw their routes when they are cut off.
+  // An optional policy that makes an isolated replica refuse requests. A replica counts as isolated
+  // once 4 peers have been silent for 1 s. The policy models DNS servers that withdraw their routes
+  // when they are cut off.
   policy: {
     off: true,
     every: ms(250),
@@ -108,7 +109,8 @@ const peopleOf = (home: string, index: number): ClientSettings[] => {
     ...othersOf(home).flatMap((other, i): ClientSettings[] => {
       const n = index * (REGIONS.length - 1) + i + 1;
       return [
-        // One client stands for all users in the region `other` who read posts written in the region `home`.
+        // This client represents many users. They live in the region `other`, and read posts that
+        // were written in the region `home`.
         { ...client(`friends-${n}`, other, home), workload: every(1050, 1600, keysOf(home), 1) },
         // This client models an author who has travelled to another region and reads their own posts there.
         {

@@ -31,8 +31,8 @@ export const DEMO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
 };
 
 /**
- * The time at which the demos start. It is early enough that they end before the first replication
- * batch is sent to distant regions, at 20 s.
+ * The time at which the demos start. They must start this early to end before 20 s, when the first
+ * replication batch is sent to distant regions.
  */
 const from = ms(3000);
 const wait = ms(1500);
