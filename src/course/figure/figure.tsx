@@ -1,10 +1,11 @@
 /**
- * A figure shows a simulated run or a lesson at a size that fits between two paragraphs, in the
- * essay or embedded in another site. It has a picture, a one-sentence caption, a few controls, and
- * verdicts on consistency and availability.
+ * A figure shows a simulated run or a lesson, at a size that fits between two paragraphs. Figures
+ * appear in the essay, and can be embedded in other sites. Each has a picture, a one-sentence
+ * caption, a few controls, and verdicts on consistency and availability.
  *
- * `Figure` parses and validates the figure's address. Each figure then runs its own instance of the
- * app's store (`FigureRun`), and provides it to the app's ordinary components.
+ * `Figure` parses and validates the figure's address. It then creates a `FigureRun`, which holds a
+ * separate instance of the app's store. The figure renders the app's ordinary components with that
+ * store.
  */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
@@ -169,8 +170,8 @@ function Content(props: {
   );
   const isBusy = useApp(hasTraffic);
   const position = useApp(({ guided }) => guided?.index);
-  // Remember the last lesson step, so that the figure keeps the same kind of picture after the
-  // reader changes the run and so leaves the lesson.
+  // Remember the last lesson step. The reader leaves the lesson by changing the run, and the figure
+  // should then keep that step's kind of picture.
   const [stepIndex, setStepIndex] = useState(figure.link.lesson?.step ?? 0);
   const current = figure.stepIndexes[position ?? -1];
   if (current !== undefined && current !== stepIndex) setStepIndex(current);
@@ -189,8 +190,8 @@ function Content(props: {
       <Problem open={open}>{text.problems.unknown({ text: unknownClientControl.client })}</Problem>
     );
   const dial = options.view !== 'map' && figure.lesson && dialForStep(figure.lesson, stepIndex);
-  // Leave out the verdicts for a diagram or a dial, which show their own, and for a comparison,
-  // since one verdict cannot describe two runs.
+  // Leave out the verdicts in two cases. A diagram or a dial (a figure with a slider) shows its
+  // own. A comparison has two runs, which one verdict cannot describe.
   const hasVerdicts = !isDiagram && !comparesRuns && !dial;
   return (
     <>
@@ -253,8 +254,8 @@ function Credit({ lesson }: Pick<FigureRun, 'lesson'>) {
 }
 
 /**
- * The notices after which the app falls back to a different run. A figure shows an error instead,
- * so that the fallback is not mistaken for the embedded run.
+ * The notices that the app shows when it falls back to a different run. On these notices a figure
+ * shows an error instead, so that the reader does not mistake the fallback for the embedded run.
  */
 const FAILURE_NOTICES: readonly (string | undefined)[] = [
   'runFailed',

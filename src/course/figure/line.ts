@@ -23,9 +23,10 @@ export const isPayment = ({ op }: OperationRecord): boolean =>
   op.f === 'update' && op.change.kind === 'pay';
 
 /**
- * Returns the payment that a stale read missed, or undefined if there is none. This is the last
- * write confirmed before `read` began, provided that it is a payment and that the read returned a
- * higher balance than the payment left.
+ * Returns the payment that a stale read missed, or undefined if there is none.
+ *
+ * Only the last write that was confirmed before `read` began is considered. It counts as missed if
+ * it is a payment, and the read returned more than the balance after that payment.
  */
 export function missedPayment(read: OperationRecord, all: readonly OperationRecord[]) {
   const write = all.findLast(
@@ -80,9 +81,11 @@ function requestLine(words: Messages, text: FigureMessages, state: State): strin
 }
 
 /**
- * Returns the caption for a figure that shows a plain run. It describes the latest wallet request
- * if there is one. Otherwise it is the system's introduction while nothing is broken, or else the
- * playground's usual caption.
+ * Returns the caption for a figure that shows a run rather than a lesson. The first of these that
+ * applies is used:
+ * - A description of the latest wallet request.
+ * - The introduction of the simulated system, if there is no fault.
+ * - The playground's usual caption.
  */
 export function figureRunCaption(
   { words, system }: Pick<ShellContext, 'words' | 'system'>,
@@ -94,9 +97,8 @@ export function figureRunCaption(
 }
 
 /**
- * Returns the caption for a figure that shows a step of a lesson. A figure does not ask the reader
- * to predict, so a finished step that has a prediction question shows the explanation of the right
- * answer.
+ * Returns the caption for a figure that shows a step of a lesson. Figures never ask a step's
+ * prediction question. Once such a step has finished, its caption explains the right answer.
  */
 export function figureStepCaption(
   context: LessonTextContext,

@@ -54,9 +54,9 @@ export function FigurePicture(props: {
 }
 
 /**
- * Reduces the map label of a partition side to its name, since the replicas' own labels already
- * show the side's state. After a repair the label stays complete, because it then counts the writes
- * that the side lost.
+ * Shortens the map label for one side of a partition to just the side's name. The replicas' own
+ * labels already show the side's state. After a repair the label is not shortened, because it then
+ * shows how many writes the side lost.
  */
 const nameOnly = (side: SideLabelModel): SideLabelModel =>
   side.writesOutcome

@@ -1,6 +1,6 @@
 /**
- * Shows a figure's verdicts on availability and consistency. It replaces the meters for a run with
- * only a handful of requests, for which percentages would be meaningless.
+ * Shows a figure's verdicts on availability and consistency. The verdicts replace the meters if a
+ * run has only a handful of requests, because the meters' percentages would then be meaningless.
  */
 import { displayedDataOf } from '../../app/run/focus.ts';
 import { useApp, useMessages } from '../../ui/kit/context.ts';
@@ -18,8 +18,8 @@ export function FigureVerdicts({ text }: { readonly text: FigureMessages }) {
   const outcomes = metrics.wholeRun;
   const { consistency, convergence, brokenInvariant } = useVerdicts(scenario, metrics, outcomes);
   const words = useMessages();
-  // If the unanswered request is not the latest, say when it happened, because the caption
-  // describes only the latest request.
+  // The figure's caption describes only the latest request. So if an earlier request went
+  // unanswered, say how long ago that was.
   const past = useApp(({ summary: { operations, time } }) => {
     const missed = operations.findLast(isUnanswered);
     return missed && missed !== operations.at(-1)
@@ -27,8 +27,8 @@ export function FigureVerdicts({ text }: { readonly text: FigureMessages }) {
       : null;
   });
   const grade = outcomeGrade(outcomes);
-  // CAP's availability applies to every working replica, so a replica that would refuse requests
-  // counts even if no client has contacted it yet.
+  // CAP's availability requires every working replica to answer. So a replica that would refuse
+  // requests counts as a violation, even if no client has contacted it yet.
   const isRefusing = useApp(({ summary }) => Object.keys(summary.refusedByHost ?? {}).length > 0);
   const availability: GradedText =
     grade === 'good' && !isRefusing

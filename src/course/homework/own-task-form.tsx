@@ -21,8 +21,8 @@ import { describeTask } from './task-text.ts';
 import { ANNOUNCED } from '../../ui/kit/announced.ts';
 
 /**
- * The form in which a teacher turns their own run into a task. Until the teacher has acted on the
- * map, it asks them to do that first.
+ * The form in which a teacher turns their own run into a task. If the teacher has not yet done
+ * anything on the map, the form asks them to do so first.
  */
 export function OwnTaskForm(props: HomeworkTextProps) {
   const { form: text } = props.text;
@@ -84,8 +84,8 @@ function TaskForm(props: HomeworkTextProps & { readonly teacher: TeacherRun }) {
     );
   if (!measured) return message;
 
-  // Fall back to the suggested goal if the draft's goals were chosen in another scenario, and refer
-  // to phones or replicas that this scenario lacks.
+  // The draft's goals may have been chosen in another scenario, and refer to phones or replicas
+  // that this scenario lacks. In that case, use the suggested goal instead.
   const goals = draft.goals?.every(({ reading }) => measured.names.includes(reading))
     ? draft.goals
     : [suggestedGoal(measured)];

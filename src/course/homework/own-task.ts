@@ -1,10 +1,10 @@
 /**
- * Builds a custom homework task, a lesson with one exercise, from the teacher's run and the values
- * of the form.
+ * Builds a custom homework task from the teacher's run and the values of the form. The task is a
+ * lesson with one exercise.
  *
- * A goal is a condition on a reading, which is a named value measured in a run, such as the number
- * of lost writes. The teacher's run must reach the goal, which proves that the task can be solved.
- * The same run without any actions (the idle run) must not reach it.
+ * A reading is a named value measured in a run, such as the number of lost writes. A goal is a
+ * condition on a reading. The teacher's run must reach the goal, which proves that the task can be
+ * solved. The "idle run" is the same run without any actions, and it must not reach the goal.
  */
 import { PLAYBACK_START_TIME } from '../../app/run/first-run.ts';
 import { displayedDataOf } from '../../app/run/focus.ts';
@@ -120,8 +120,8 @@ interface Sample {
 }
 
 /**
- * The readings of the teacher's run (`own`) and of the run without actions (`idle`), sampled at
- * each time at which grading checks the goal.
+ * The readings of the teacher's run (`own`) and of the run without actions (`idle`). Both runs are
+ * sampled at the times when grading checks the goal.
  */
 export interface GoalMeasurements {
   readonly names: readonly string[];
@@ -194,8 +194,9 @@ export const defaultGoalForReading = (reading: string, measured: GoalMeasurement
   acceptedGoals(reading, measured)[0] ?? goalAt(reading, measured.own.at(-1)!.readings);
 
 /**
- * Returns the goal to suggest in the form. If possible, it is a goal that the teacher's run reaches
- * and the idle run does not, and preferably one about a failure in the teacher's run.
+ * Returns the goal to suggest in the form. It prefers goals that the teacher's run reaches but the
+ * idle run does not. Among those, it prefers a goal about a failure, such as an unanswered request
+ * or a lost write.
  */
 export function suggestedGoal(measured: GoalMeasurements): GoalDraft {
   const goals = measured.names.flatMap((name) => acceptedGoals(name, measured));
@@ -249,8 +250,9 @@ function lessonFrom(teacher: TeacherRun, draft: TaskDraft, language: Language, t
 }
 
 /**
- * Builds the task, and validates it by grading two links as if students had submitted them: the
- * teacher's run must pass, and the idle run must fail. Returns the problem if the task is unusable.
+ * Builds the task, or returns the problem that makes it unusable. To validate the task, it grades
+ * two links as if students had submitted them. The teacher's run must pass, and the idle run must
+ * fail.
  */
 export async function makeOwnTask(
   runner: PageTaskRunner,

@@ -56,8 +56,8 @@ export function HomeworkPage() {
 const NOT_A_LIST = /\.(?:json[cl5]?|ndjson|m?js|edn|log)$/i;
 
 /**
- * Grades a file that is dropped on this page as a class list. A file whose extension rules out a
- * class list is left to the app's usual drop handler.
+ * When a file is dropped on this page, grades it as a class list. If the file's extension shows
+ * that it is not a class list, the app's usual drop handler gets it instead.
  */
 function useFileDrop(): void {
   const { app } = useShell();

@@ -46,8 +46,9 @@ export function HomeworkResults({
     else saveFile('grades.csv', new Blob([csv], { type: 'text/csv' }));
   };
   const exemption = sameLinkNote(text, task, rows);
-  // Hide the "Identical 0" filter if it would contradict the note about equal links, or if the task
-  // is a puzzle, whose solutions are never compared.
+  // If no solutions are marked as identical, the filter would read "Identical 0". Hide it in two
+  // cases: it would contradict the note that some students submitted the same link, or the task is
+  // a puzzle. Puzzle solutions are never compared.
   const countsIdentical = rows.some(passes('identical')) || !(exemption || 'puzzle' in task);
   const filters: Filter[] = ['all', ...verdictsToCount(rows)];
   if (countsIdentical) filters.push('identical');

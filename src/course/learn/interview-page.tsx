@@ -143,8 +143,8 @@ export function InterviewQuestion({
   readonly addressed?: string | undefined;
   readonly isRehearsed?: boolean;
   /**
-   * Called when the learner has tried the question and confirms that their answer covered the
-   * points of the model answer.
+   * Called when the learner, having tried the question, confirms that they covered the points of
+   * the model answer.
    */
   readonly onRehearsed?: () => void;
 }) {

@@ -3,8 +3,8 @@ import { readLessonText } from '../lesson/links.ts';
 import type { WorkItemOpener } from '../../ui/kit/feature.ts';
 
 /**
- * Lets the My work page open a lesson file like any other file. Lessons are not saved in My work,
- * so the other members do nothing.
+ * Lets the user open a lesson file from the My work page, like any other file. Lessons are never
+ * saved in My work, so the members of this object that handle saved items do nothing.
  */
 export const lessonFileOpener: WorkItemOpener = {
   kinds: [],

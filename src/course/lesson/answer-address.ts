@@ -4,8 +4,8 @@ import { setQuestionIdInUrl } from '../../app/routes/question-address.ts';
 import type { App } from '../../app/state/app.ts';
 
 /**
- * Keeps the short URL of a common question in the address bar while the scripted run that answers
- * the question is playing.
+ * A common question is answered by a scripted run. While that run is playing, this keeps the
+ * question's short URL in the address bar.
  */
 export function syncAnswerUrl({ store }: App): void {
   let addressed: string | null = null;

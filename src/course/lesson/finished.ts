@@ -19,8 +19,9 @@ export const solvedStepKey = ({ lesson, stepIndex }: LessonStepRef): string =>
   `solved-${lesson.id}-${stepIndex}`;
 
 /**
- * Returns whether progress in the lesson is saved. It is not saved during a classroom talk, for the
- * answer to a common question, or for a user's own lesson.
+ * Returns whether the learner's progress in the lesson is saved. Progress is saved only for
+ * built-in lessons, and not during a classroom talk. Lessons that only answer a common question are
+ * excluded too.
  */
 const isRecorded = (lesson: Lesson, talkMinutes: number): boolean =>
   builtInLesson(lesson.id) === lesson && !answerPlayedBy(lesson) && talkMinutes === 0;
@@ -42,8 +43,8 @@ export class LessonCompletionTracker {
   }
 
   /**
-   * Records that a step has finished playing. If the step has an exercise, the learner has not
-   * solved it yet, so the lesson resumes at this step rather than the next.
+   * Records that a step has finished playing. The lesson normally resumes at the next step. If this
+   * step has an exercise, the lesson resumes here, because the exercise is not solved yet.
    */
   recordStep(stop: LessonStepRef, talkMinutes: number): void {
     const { lesson, stepIndex } = stop;
@@ -85,8 +86,8 @@ export class LessonCompletionTracker {
   }
 
   /**
-   * Returns the index of the step at which to reopen a lesson. This is the step after the last
-   * completed one or, if the learner has already reached the end, the first unsolved step.
+   * Returns the index of the step at which to reopen a lesson. Normally this is the step after the
+   * last completed one. If the learner has already reached the end, it is the first unsolved step.
    */
   stepToResume(lesson: Lesson): number {
     const item = itemOfLesson(lesson);
@@ -96,9 +97,9 @@ export class LessonCompletionTracker {
   }
 
   /**
-   * Returns the index of the first step that is new to the learner. This is 0, except in the AP
-   * lesson for somebody who has seen the app's opening sequence, which that lesson repeats up to
-   * its first exercise.
+   * Returns the index of the first step that is new to the learner, which is normally 0. The
+   * exception is the AP lesson, which repeats the app's opening sequence up to its first exercise.
+   * For a learner who has seen that sequence, the exercise is the first new step.
    */
   private firstNewStep(lesson: Lesson): number {
     const isRepeat =

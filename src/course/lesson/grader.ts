@@ -1,11 +1,14 @@
 /**
- * Grades the open lesson, using background workers.
+ * Grades the open lesson, using background workers. All results are published in `store`.
  *
- * When a lesson opens, one worker simulates all of its steps, which yields the numbers for the
- * captions and the right answer to each prediction question. Further workers belong to the current
- * step and are stopped when the step changes. They check the learner's run against the exercise's
- * goal (see referee.ts), try all settings, or recheck a prediction with other seeds. All results
- * are published in `store`.
+ * When a lesson opens, one worker simulates all of its steps. This yields the numbers for the
+ * captions, and the right answer to each prediction question.
+ *
+ * Other workers belong to the current step, and are stopped when the step changes. Such a worker
+ * does one of three jobs:
+ * - It checks the learner's run against the exercise's goal (see referee.ts).
+ * - It tries all settings.
+ * - It rechecks a prediction with other seeds.
  */
 import { createStore } from 'zustand/vanilla';
 import { isEqualIgnoringKeyOrder } from '../../formats/lesson/exercise-rules.ts';
@@ -26,8 +29,8 @@ export class LessonGrader {
   readonly store = createStore<LessonGradingState>(() => NO_LESSON_OPEN);
   readonly openWorker: TaskWorkerFactory;
   /**
-   * The run from a shared link that represents an answer to the CAP proof exercise. That answer is
-   * played as soon as the step's results are available.
+   * A run that came from a shared link, and that encodes an answer to the CAP proof exercise. The
+   * answer is played as soon as the step's results are available.
    */
   answerFromLink: Run | null = null;
   private readonly app: App;
@@ -52,8 +55,9 @@ export class LessonGrader {
   }
 
   /**
-   * Starts judging the learner's run against the exercise's goal or, if there is no such exercise,
-   * rechecks the step's prediction with other seeds. Call this once the step has finished playing.
+   * Starts judging the learner's run against the goal of the step's exercise. If the step has no
+   * such exercise, rechecks the step's prediction with other seeds instead. Call this once the step
+   * has finished playing.
    */
   judgeAttempt(): void {
     const { app, openWorker, store } = this;
@@ -73,9 +77,9 @@ export class LessonGrader {
   }
 
   /**
-   * Resets the exercise if the last attempt has failed, or resumes playback if the exercise has
-   * paused it. Call this before applying an action of the learner. Until then, a failed attempt
-   * stays on screen with its explanation.
+   * Call this before applying an action of the learner. If the last attempt has failed, it resets
+   * the exercise. The reset waits until now so that the failed attempt stays on screen with its
+   * explanation. If the exercise has only paused playback, it resumes playback.
    */
   beforeAction(): void {
     const { store } = this.app;
@@ -120,8 +124,8 @@ export class LessonGrader {
       this.app.player.playExcerpt({ run: scene.run, at: scene.from }, scene.until);
     } else if (answers) {
       this.store.setState({ triedAnswerIndexes: [...answers.keys()], wasAnswerShown: true });
-      // The lesson has already shown that replying with the old balance fails. So play the answer
-      // that fails only in the run without the payment.
+      // The lesson has already shown that replying with the old balance fails. So play a different
+      // answer: the one that works in the run with the payment, but fails in the run without it.
       const guess = answers.findIndex(({ worlds }) =>
         worlds.every((world) => isConsistentAndAvailable(world) === world.pays),
       );
@@ -130,7 +134,7 @@ export class LessonGrader {
       this.store.setState({ wasAnswerShown: true });
       this.tryAllSettings();
       // Open the table of results only in presenter view, where the next click of the remote closes
-      // it again. On a phone it would cover the main button.
+      // it again. On a phone, the table would cover the main button.
       if (this.app.store.getState().isPresenterPaced && !this.app.player.isStepping)
         this.app.actions.openPanel('cells');
     } else return false;
@@ -149,8 +153,9 @@ export class LessonGrader {
   }
 
   /**
-   * Tests the learner's answer to the CAP proof exercise by playing one of two runs: with a payment (`pays`) or
-   * without. By default, plays a run that refutes the answer, if there is one.
+   * Tests the learner's answer to the CAP proof exercise by playing a run. `pays` selects the run
+   * with a payment or the run without one. If `pays` is omitted, a run that refutes the answer is
+   * played, if there is one.
    */
   tryProofAnswer(position: number, pays?: boolean): void {
     const { stepResults, stepIndex, triedAnswerIndexes } = this.state;

@@ -21,14 +21,15 @@ export const lessonPlaceOf = (lesson: Lesson, step: number, talkMinutes = 0): Le
 });
 
 /**
- * Returns the view of the protocol's internals that a step shows. A step inherits the view from the
- * latest earlier step that sets one.
+ * Returns the view of the protocol's internals that a step shows. A step that sets no view inherits
+ * the view of the nearest earlier step that does.
  */
 export const mechanismAt = ({ steps }: Lesson, stepIndex: number) =>
   steps.findLast((step, index) => step.mechanism !== undefined && index <= stepIndex)?.mechanism;
 
 /**
- * The kinds of step figure that explain a step on their own, and so may replace the map on a phone.
+ * The kinds of figure that explain a step without the map. On a phone, such a figure may replace
+ * the map.
  */
 const DIAGRAMS: readonly (string | undefined)[] = ['tries', 'silence', 'leaders', 'events'];
 
@@ -68,8 +69,9 @@ function isRequestedAction(asked: LessonIntervention, action: DemoAction): boole
 }
 
 /**
- * Returns the step options that let the learner trigger a step by performing its first action on
- * the map. The step then plays as scripted, so that its captions stay true.
+ * Returns the options that let the learner trigger a step by performing the action `asked` on the
+ * map. The learner's action is only a trigger. The step plays as scripted, so that its captions
+ * stay true.
  */
 const gateFor = (asked: LessonIntervention): Pick<ScriptStep, 'accept' | 'askedCables'> => ({
   accept: (action) => isRequestedAction(asked, action) || { key: 'locked', parameters: {} },
@@ -77,8 +79,8 @@ const gateFor = (asked: LessonIntervention): Pick<ScriptStep, 'accept' | 'askedC
 });
 
 /**
- * Builds the player's `ScriptStep` for one step of a lesson. The result has no actions of its own,
- * because the run in the step's `Scene` already contains the step's interventions.
+ * Builds the player's `ScriptStep` for one step of a lesson. The `ScriptStep` needs no actions,
+ * because the step's interventions are already part of the run that it plays (see `Scene`).
  */
 export function compileLessonStep(
   stop: LessonStepRef,
@@ -110,8 +112,8 @@ export function compileLessonStep(
     !bet &&
     !isExercise &&
     next?.lesson === lesson &&
-    // Do not advance automatically to a dial (an interactive figure), which would hide the map
-    // before the learner has seen this step's result.
+    // If the next step shows a dial (an interactive figure), do not advance automatically. The dial
+    // would hide the map before the learner has seen the current step's result.
     !dialForStep(lesson, next.stepIndex) &&
     startsAutomatically(lesson.steps[next.stepIndex]!);
   return {
@@ -127,11 +129,13 @@ export function compileLessonStep(
     pauseMs: advancesAutomatically ? 0 : Infinity,
     isVerdict: !exercise && (bet !== undefined || result !== undefined || part === 'say'),
     ...(caption !== undefined && { caption }),
-    // Hide refused requests, which would give away the answer to the next step's question about
-    // this run. Show them if this step has a result caption, which may refer to them.
+    // If the next step asks a question about this run, hide refused requests, because they would
+    // give away the answer. The exception is a step with a result caption, since that caption may
+    // refer to them.
     ...(!result && precedesBet && { reveals: ['mode', 'verdict'] }),
-    // Hide refused requests beside a diagram too. The diagram shows a partitioned leader appending
-    // to its log, which would seem to contradict a map that says it refuses.
+    // Also hide refused requests if the step shows a diagram. In the diagram, a partitioned leader
+    // still appends to its log. That would seem to contradict a map that marks the same leader as
+    // refusing.
     ...(showsDiagram(lesson, index) && { reveals: ['mode', 'verdict'] }),
     // Never hide the map during an exercise, because the learner solves it there.
     ...(lesson.map === false && mechanismAt(lesson, index) && !exercise && { hidesMap: true }),

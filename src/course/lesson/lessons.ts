@@ -1,10 +1,12 @@
 /**
  * The controller that opens and navigates lessons and classroom talks.
  *
- * It compiles the lesson's steps into a script for the app's player, and hooks the `LessonGrader` and the
- * saved progress into each step. It also adds browser history entries, decides where to go after
- * the last step, and opens a lesson that arrives in a link. While a scripted step plays, the run on
- * screen must stay the one that its caption describes.
+ * It compiles a lesson's steps into a script for the app's player, and connects each step to the
+ * `LessonGrader` and to the saved progress. It also adds browser history entries, decides where to
+ * go after the last step, and opens a lesson that arrives in a link.
+ *
+ * While a scripted step plays, the controller must keep the step's own run on screen, because the
+ * caption describes that run.
  */
 import { isSameRun } from '../../engine/internal.ts';
 import { isEqualIgnoringKeyOrder } from '../../formats/lesson/exercise-rules.ts';
@@ -47,8 +49,8 @@ import { showOnWhiteboard } from '../../app/state/board.ts';
 import { whiteboardRunForStep } from './stories.ts';
 
 /**
- * Resolves the lesson that a link refers to, which is either the id of a built-in lesson or a whole
- * lesson to be validated.
+ * Returns the lesson that a link refers to. A link holds either the id of a built-in lesson, or a
+ * whole lesson, which is then validated.
  */
 export function resolveLinkedLesson({ source }: LessonPosition): Parsed<Lesson> {
   if (typeof source !== 'string') return parseLesson(source);
@@ -63,9 +65,9 @@ const needsTime = ({ exercise }: LessonStep): boolean =>
   exercise?.allowed?.some((free) => free !== 'changeMode') ?? true;
 
 /**
- * Returns the steps to put in the player's script: the whole lesson or talk that contains `stop`. A
- * step that is not part of the current talk is played alone, so that the talk can resume
- * afterwards.
+ * Returns the steps to put in the player's script. Normally these are all steps of the lesson or
+ * talk that contains the step `stop`. If a talk is in progress and does not contain `stop`, only
+ * `stop` is returned, so that the talk can resume afterwards.
  */
 function scriptStepsFor(stop: LessonStepRef, talkMinutes: number): readonly LessonStepRef[] {
   const { lesson } = stop;
@@ -107,8 +109,8 @@ class Lessons {
     const { store, actions } = this.app;
     const state = store.getState();
     const isOpen = state.page === null && stop.lesson === this.grader.store.getState().lesson;
-    // Navigating within the open lesson, from one of its panels, or within a talk counts as a
-    // change of step rather than as a new screen.
+    // Three kinds of navigation count as a change of step rather than as a new screen: within the
+    // open lesson, from one of the lesson's panels, and within a talk.
     const isStep = isOpen || (state.page === null && (state.panel !== null || talkMinutes > 0));
     if (!inLesson(state)) actions.beginVisit();
     else if (!isStep) actions.pushHistoryEntry();
@@ -140,7 +142,8 @@ class Lessons {
 
   /**
    * Returns true if the end of the open lesson leads to the next item of the course. In presenter
-   * view it leads to the next lesson instead, which can be played with a presentation remote.
+   * view, the end leads to the next lesson instead, because a lesson can be played with a
+   * presentation remote.
    */
   isSelfStudy(): boolean {
     const { lesson, talkMinutes } = this.grader.store.getState();
@@ -220,8 +223,8 @@ class Lessons {
         if (written.speed) actions.setSpeed(written.speed);
         return () => {
           if (written.speed) actions.setSpeed('auto');
-          // When the step ends, keep showing its key, but clear the time window that the step set
-          // for the statistics.
+          // When the step ends, keep showing the same service and data key. Only clear the time
+          // window that the step set for the statistics.
           if (shown?.window) actions.setFocus({ service: shown.service, key: shown.key });
         };
       },
@@ -236,9 +239,9 @@ class Lessons {
   }
 
   /**
-   * Handles Next during an exercise, by showing the solution of an unsolved exercise or skipping to
-   * the end of a solution that is playing. Returns true if it handled the click, and false if the
-   * lesson should advance.
+   * Handles a click on Next during an exercise. If the exercise is unsolved, it shows the solution.
+   * If the solution is already playing, it skips to the solution's end. Returns true if it handled
+   * the click, and false if the lesson should advance.
    */
   private continueExercise(): boolean {
     const { playhead, isPresenterPaced } = this.app.store.getState();
@@ -257,9 +260,9 @@ class Lessons {
   }
 
   /**
-   * Returns true if the step `next` should keep the run on screen instead of loading its own. This
-   * applies to a text-only step that follows the learner's own solution, or that is reached by
-   * skipping steps in a talk.
+   * Returns true if the step `next` should keep the run on screen instead of loading its own run.
+   * Only a text-only step does so, in two cases: it follows the learner's own solution, or a talk
+   * reaches it by skipping steps.
    */
   private commentsOnRun(next: LessonStepRef): boolean {
     const { lesson, stepIndex, solution } = this.grader.store.getState();
@@ -290,9 +293,10 @@ class Lessons {
   }
 
   /**
-   * Keeps the screen consistent with the step's caption. The time line and the side-by-side
-   * comparison stay usable during a lesson, so this closes a comparison, restarts the step if the
-   * run was replaced, and stops the playhead at the step's end.
+   * Keeps the screen consistent with the step's caption. This is needed because the user can still
+   * use the time line and the side-by-side comparison during a lesson. The method closes any
+   * comparison, restarts the step if its run was replaced, and stops the playhead at the step's
+   * end.
    */
   private keepToScene(now: ScriptState, before: ScriptState): void {
     const { actions, player } = this.app;

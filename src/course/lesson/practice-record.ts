@@ -8,8 +8,9 @@ import type { Storage } from '../../app/state/storage.ts';
 const KEY = 'cap-local-practice';
 
 /**
- * For each kind of question, the times of the last wrong and the last right answer, in milliseconds
- * since the epoch (0 for never). `topic` is the topic of the last wrongly answered question.
+ * Holds two timestamps for each kind of question: the last wrong answer and the last right answer.
+ * They are in milliseconds since the epoch, with 0 for never. `topic` is the topic of the question
+ * that was last answered wrongly.
  */
 type PracticeRecord = Record<
   string,

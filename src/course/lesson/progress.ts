@@ -19,8 +19,8 @@ export type UnplayableReason =
 /** The learner's progress on the current lesson step. It is reset whenever a step is entered. */
 export interface StepAttempt {
   /**
-   * How many runs with other seeds have been tried, and in how many the step's prediction had the
-   * same answer.
+   * The result of rechecking the step's prediction question with other seeds. `runs` counts the
+   * seeds tried so far, and `same` counts those that gave the same answer.
    */
   readonly otherSeedResults: { readonly same: number; readonly runs: number } | null;
   /** The latest metrics of the learner's run (`readings`), and whether it follows the exercise's rules (`conduct`). */
@@ -28,8 +28,8 @@ export interface StepAttempt {
     readonly readings: LessonReadings;
     readonly conduct: ExerciseRulesResult;
     /**
-     * True if the learner has acted in this run, or has changed a mode or a setting, even if they
-     * then changed it back.
+     * True once the learner has acted in this run, or has changed a mode or a setting. It stays
+     * true if the learner changes the mode or setting back.
      */
     readonly isTried: boolean;
   } | null;
@@ -40,8 +40,8 @@ export interface StepAttempt {
   /** Indexes of the answers to the CAP proof exercise that were tried so far. The last one is on screen. */
   readonly triedAnswerIndexes: readonly number[];
   /**
-   * The execution that is on screen in the CAP proof exercise, which compares one execution with a
-   * payment and one without.
+   * The CAP proof exercise compares two executions, one with a payment and one without. This is the
+   * execution that is on screen.
    */
   readonly shownProofRun: ProofExecution | null;
   /** The lesson's own solution, while it is on screen in place of the learner's run. */

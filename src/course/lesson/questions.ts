@@ -14,8 +14,9 @@ export async function gradeLessons(
 }
 
 /**
- * Measures the named metrics at each of `moments` (a run and a time). A single worker does all of
- * them, so that it can continue a simulation from one moment to the next.
+ * Measures the named metrics at each of `moments`. A moment is a run and a time in that run. A
+ * single worker measures all moments, so that it can continue a simulation from one moment to the
+ * next.
  */
 export async function measureLessonReadings(
   openWorker: TaskWorkerFactory,

@@ -23,8 +23,10 @@ interface RefereeOptions {
 
 /**
  * Checks the user's run against the exercise's goal whenever the run or the playhead changes, and
- * reports each result to `onJudged`. Only one check runs at a time, on a worker, and the latest
- * state is checked when it finishes. Returns a function that stops checking.
+ * reports each result to `onJudged`. Returns a function that stops checking.
+ *
+ * The checks run on a worker, one at a time. If the state changes during a check, the latest state
+ * is checked next.
  */
 export function watchExerciseGoal({
   app: { store },

@@ -1,7 +1,7 @@
 /**
- * Connects lessons to the whiteboard, where the user steps a run by hand. A "story" is a short
- * lesson that was made from a whiteboard run. Other lessons link to the story that shows the same
- * situation, if there is one.
+ * Connects lessons to the whiteboard, where the user advances a run by hand, one event at a time. A
+ * "story" is a short lesson that was made from a whiteboard run. If a story shows the same
+ * situation as another lesson, that lesson links to the story.
  */
 import { itemOfLesson } from '../content/classics/guided.ts';
 import { WHITEBOARD_STORIES, STORY_OF_ANSWER, STORY_OF_SCENE } from '../content/stories/index.ts';
@@ -21,8 +21,9 @@ export function whiteboardRunForStep({ lesson, stepIndex }: LessonStepRef): Run 
   if (WHITEBOARD_STORIES.includes(lesson)) return scenesOf(lesson)[stepIndex]!.run;
   if (stepIndex < lesson.steps.length - 1) return undefined;
   const answer = answerPlayedBy(lesson);
-  // Only answers to questions lead to the whiteboard. After a demonstration of a safeguard or a
-  // bug, the user stays in its run, where they can switch it on and off.
+  // An `Answer` leads to the whiteboard only if its subject is a question. If it demonstrates a
+  // safeguard or a bug, the user stays in the demonstration's run, and can switch the safeguard or
+  // bug on and off there.
   const id = answer
     ? 'question' in answer.subject && STORY_OF_ANSWER[answer.scene]
     : STORY_OF_SCENE[itemOfLesson(lesson).id];

@@ -27,8 +27,8 @@ export const builtInLesson = (id: string): Lesson | undefined => {
 };
 
 /**
- * Returns the `Answer` that the lesson plays, if the lesson is the built-in demonstration for a
- * common question, a safeguard, a bug or a database. Otherwise returns undefined.
+ * Returns the `Answer` that the lesson plays, or undefined if it plays none. An `Answer` is a
+ * built-in demonstration of a common question, a safeguard, a bug or a database.
  */
 export const answerPlayedBy = (lesson: Lesson): Answer | undefined =>
   builtInLesson(lesson.id) === lesson ? findAnswerByLessonId(lesson.id) : undefined;
@@ -44,18 +44,20 @@ export const endsWithTryItYourself = (lesson: Lesson): boolean =>
 export const SELF_STUDY_LESSONS: readonly Lesson[] = LESSONS.filter(({ id }) => id !== 'story');
 
 /**
- * Returns true for a built-in lesson that is not one of the main lessons, such as an answer to a
- * question or a whiteboard story. Its steps add no history entries, so the browser's Back button
- * leaves it at once.
+ * Returns true for a built-in lesson that is not one of the main lessons. Examples are whiteboard
+ * stories and answers to questions. The steps of such a lesson add no history entries, so the
+ * browser's Back button leaves the lesson at once.
  */
 export const isShortLesson = (lesson: Lesson): boolean =>
   builtInLesson(lesson.id) === lesson && !LESSONS.includes(lesson);
 
 /**
- * The teacher's plan for a talk, with one row per segment. `minutes` gives the segment's duration
- * in a talk of 10, 20 and 45 minutes (`TALK_LENGTHS_MINUTES`), where 0 means that the segment is skipped. If a
- * segment includes a step that concludes from an exercise, it must include that exercise too. The
- * presenter plays the exercise's solution with the remote.
+ * The teacher's plan for a talk, with one row per segment. `minutes` has the segment's duration in
+ * each of the three talks, which last 10, 20 and 45 minutes (`TALK_LENGTHS_MINUTES`). A duration of
+ * 0 skips the segment.
+ *
+ * Some steps draw a conclusion from an exercise. A segment with such a step must include the
+ * exercise too. The presenter plays the exercise's solution with the remote.
  */
 export const TALK_PLAN = [
   { id: 'intro', lesson: null, steps: [], minutes: [1, 2, 2] },

@@ -10,10 +10,12 @@ import type { LessonGradingState } from './progress.ts';
 import { builtInLesson } from './talks.ts';
 
 /**
- * Discards Asha's result if she made her request before the last crash. This applies only to the
- * exercise that asks the learner to crash replicas and then pay, where an earlier result proves
- * nothing. The rule is not part of the exercise's goal, because homework that has already been set
- * is graded by that goal.
+ * Discards Asha's result if she made her request before the last crash. This applies only to one
+ * exercise, in which the learner must first crash replicas and then pay. A payment before the
+ * crashes proves nothing there.
+ *
+ * The rule is not part of the exercise's goal. Changing the goal would change the grading of
+ * homework that teachers have already set.
  */
 export function ignoreResultBeforeLastCrash(
   exercise: Exercise,
@@ -31,8 +33,8 @@ export function ignoreResultBeforeLastCrash(
 }
 
 /**
- * Returns the exercise's explanation of why the run on screen misses the goal, or undefined if none
- * applies or a request is still pending.
+ * Returns the exercise's explanation of why the run on screen misses the goal. Returns undefined if
+ * no explanation applies, or if a request is still pending.
  */
 export function failureExplanationOf(grading: LessonGradingState) {
   const { latestJudgement: judged, solution, shownSolution } = grading;
@@ -44,8 +46,8 @@ export function failureExplanationOf(grading: LessonGradingState) {
 }
 
 /**
- * Returns the feedback for the run on screen: the explanation of a failure, or else the first of
- * the exercise's notes whose condition holds.
+ * Returns the feedback for the run on screen. If the attempt has failed, this is the explanation of
+ * the failure. Otherwise it is the exercise's first note whose condition holds.
  */
 export function exerciseFeedbackOf(grading: LessonGradingState) {
   const { latestJudgement: judged } = grading;
@@ -61,8 +63,8 @@ export const hasAttemptFailed = (grading: LessonGradingState): boolean =>
 
 /**
  * Returns true if the learner has broken a rule, has failed, or has reached a state for which the
- * exercise has no feedback. Hints assume the exercise's starting state, so they may not work from
- * there.
+ * exercise has no feedback. The exercise's hints may not work in these cases, because they assume
+ * the starting state.
  */
 export function isOffTrack(grading: LessonGradingState): boolean {
   const conduct = grading.latestJudgement?.conduct;

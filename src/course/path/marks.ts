@@ -2,9 +2,10 @@
  * Stores the learner's progress in the course, as small key-value entries ("marks") in browser
  * storage.
  *
- * An item of the course, such as a lesson, has _ended_ once the learner has reached its end, and
- * the course then moves on to the next item. It is _finished_, and shown with a tick, only if the
- * learner also completed its questions and exercises.
+ * An item of the course, such as a lesson, has two levels of completion:
+ * - It has _ended_ once the learner has reached its end. The course then moves on to the next item.
+ * - It is _finished_ only if the learner also completed its questions and exercises. A finished
+ *   item is shown with a tick.
  */
 import { readPracticeRecord } from '../lesson/practice-record.ts';
 import { COURSE_MARK, readProgressMark, writeProgressMark } from '../../app/persistence/marks.ts';
@@ -45,8 +46,8 @@ export function isFinished(storage: Storage, item: ChapterItem): boolean {
   if (readProgressMark(storage, finishedStorageKey(item)) === '1') return true;
   if (item.kind !== 'practice' || readProgressMark(storage, resumeIndexStorageKey(item)))
     return false;
-  // A chapter's practice also counts as finished if the learner has answered all its kinds of
-  // question correctly in the general practice sets.
+  // A chapter's practice can also be finished through the general practice sets. For that, the
+  // learner must have correctly answered every kind of question that the chapter asks.
   const record = readPracticeRecord(storage);
   const { questions } = CHAPTERS.find(({ id }) => id === item.id)!;
   const isKnown = (kind: string): boolean =>
@@ -75,10 +76,13 @@ export function advanceResumeIndex(storage: Storage, item: CourseItem, place: nu
 }
 
 /**
- * Returns the next item of the course that has not ended. The search starts after `ending` (the
- * item that the learner has just completed), or else at the item opened last, and wraps around to
- * pick up skipped items. If all items have ended, returns undefined when `ending` is given, and
- * otherwise the first item that is not finished.
+ * Returns the next item of the course that has not ended.
+ *
+ * `ending` is the item that the learner has just completed, if any. The search starts after
+ * `ending`, or else at the item that was opened last. It wraps around, to pick up skipped items.
+ *
+ * If all items have ended, the result depends on `ending`. With it, the result is undefined.
+ * Without it, the result is the first item that is not finished.
  */
 export function nextCourseItem(storage: Storage, ending?: CourseItem): CourseItem | undefined {
   const ended = ending ? indexInCourse(ending) : -1;

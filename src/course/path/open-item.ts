@@ -1,7 +1,8 @@
 /**
- * Opens the items of the course. The caller passes in the loader of the lesson controller. That
- * avoids an import cycle, since the controller itself opens the next item when a lesson ends. Other
- * callers should use `src/course/path/navigation.ts`.
+ * Opens the items of the course. Most callers should use `src/course/path/navigation.ts` instead.
+ *
+ * The functions here take the lesson controller's loader as a parameter. Importing the controller
+ * would create a cycle, because the controller itself opens the next item when a lesson ends.
  */
 import { createStore } from 'zustand/vanilla';
 import { openPageAt } from '../../app/state/page-place.ts';

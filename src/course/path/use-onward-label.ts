@@ -6,8 +6,8 @@ import { useLazy } from '../../ui/kit/lazy.ts';
 import { loadCourseText } from './text/load.ts';
 
 /**
- * Returns a function that gives the label of the button that leads from the end of a course item to
- * the next item.
+ * A course item ends with a button that leads to the next item. This hook returns a function that
+ * gives the button's label, from the item that is ending.
  */
 export function useNextItemLabel(): (ending: CourseItem) => string {
   const { app, words } = useShell();

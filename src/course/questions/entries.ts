@@ -22,8 +22,8 @@ export async function searchEntries(language: Language): Promise<SearchEntry[]> 
 }
 
 /**
- * The heading of each topic, keyed by its first question. Questions are ordered by topic, so a
- * heading applies until the next one.
+ * The heading of each topic, keyed by the id of the topic's first question. Questions are ordered
+ * by topic, so a heading covers all questions up to the next heading.
  */
 const TOPICS: Partial<Record<QuestionId, TranslatedLabel>> = {
   'partition-or-shard': {

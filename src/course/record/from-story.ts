@@ -1,6 +1,6 @@
 /**
- * Converts a run's story (its automatically generated captions) to a recorded demo, so that the
- * user can edit the wording before sharing it.
+ * Converts a run's story to a recorded demo, so that the user can edit the wording before sharing
+ * it. A story is the list of captions that the app generates for a run.
  */
 import { SECOND } from '../../engine/internal.ts';
 import { LESSON_LIMITS } from '../../formats/lesson/types.ts';
@@ -14,8 +14,8 @@ import { recorderOf } from './recorder.ts';
 import { EMPTY_STEP, changedRunFields, stepOfInterventions } from './steps.ts';
 
 /**
- * The longest wait between a step's last action and its caption. A later caption gets its own step,
- * so that playback skips the wait.
+ * The longest wait between a step's last action and its caption. A caption that comes later than
+ * this gets its own step, so that playback skips the wait.
  */
 const MAX_CAPTION_WAIT: Micros = 8 * SECOND;
 

@@ -2,8 +2,9 @@ import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
 import type { ToolIconKind } from '../../ui/kit/icons/icons.tsx';
 
 /**
- * A button with only an icon. It uses `aria-disabled` and so keeps the focus while disabled, which
- * lets a keyboard user move a step to the top of the list and back.
+ * A button with only an icon. It uses `aria-disabled` instead of `disabled`, so it keeps the focus
+ * while disabled. For example, a keyboard user can move a step to the top of the list and back
+ * without losing the focus.
  */
 export function IconButton(props: {
   readonly icon: ToolIconKind;

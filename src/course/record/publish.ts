@@ -56,8 +56,8 @@ export function buildDemoLesson(recording: Recording): Published {
 }
 
 /**
- * Plays the demo as its viewers will see it. If it is incomplete, opens the share panel, which
- * explains what is missing.
+ * Plays the demo as its viewers will see it. If the demo is incomplete, opens the share panel
+ * instead, which explains what is missing.
  */
 export function previewDemo(recording: Recording): void {
   const { app, recorder } = recording;

@@ -1,13 +1,14 @@
 /**
  * The demo recorder, with which a user builds a short lesson by acting on the map.
  *
- * The recorder subscribes to the app's run, and turns each change into a step: new interventions
- * become an action step, and a change of mode or settings becomes a replay step. The run on screen
- * always belongs to the selected step, and playback stops at that step's end. So the author writes
- * each caption while looking at exactly what viewers will see.
+ * The recorder subscribes to the app's run, and turns each change into a step. New interventions
+ * become an action step. A change of mode or settings becomes a replay step.
  *
- * Every edit is saved to My work at once and can be undone. An edit that would make the demo
- * unplayable is rejected.
+ * The run on screen always belongs to the selected step, and playback stops at that step's end. So
+ * the author writes each caption while looking at exactly what viewers will see.
+ *
+ * Every edit is saved at once to My work (the user's list of saved items), and can be undone. An
+ * edit that would make the demo unplayable is rejected.
  */
 import { createStore } from 'zustand/vanilla';
 import { isEqualIgnoringKeyOrder } from '../../formats/lesson/exercise-rules.ts';
@@ -56,8 +57,8 @@ class Recorder {
     this.app = app;
     this.document = app.work.open();
     app.store.subscribe((now, before) => {
-      // Check whether to resume whenever a whole new run has been opened, which is when the app's
-      // undo history is replaced.
+      // The app replaces its undo history whenever a whole new run is opened. That run may belong
+      // to the last demo, so check whether to resume recording.
       if (now.undoHistory !== before.undoHistory) queueMicrotask(() => this.resumeIfOnScreen());
     });
   }
@@ -71,20 +72,20 @@ class Recorder {
   }
 
   open(demo: RecordedDemo, item?: WorkItem, selected = demo.steps.length - 1): void {
-    // Leave the opening sequence, lesson or locked link that is on screen, with a history entry so
-    // that the browser's Back button returns to it.
+    // Leave whatever is on screen, such as the opening sequence, a lesson or a locked link. This
+    // adds a history entry, so that the browser's Back button returns there.
     this.app.actions.beginVisit();
     this.load(demo, selected, item);
   }
 
   /**
-   * Reopens the recorder if a reload or the browser's Back button has restored a run that matches a
-   * step of the last demo.
+   * Reopens the recorder if the run on screen matches a step of the last demo. A reload or the
+   * browser's Back button can restore such a run.
    */
   resumeIfOnScreen(): void {
     const { guided, run, playhead, ownRunId } = this.app.store.getState();
-    // Do not resume over the user's own run, which may be identical to the run from which the demo
-    // was made.
+    // Do not resume if the user's own run is on screen. That run may match the demo only because
+    // the demo was made from it.
     if (
       guided ||
       ownRunId !== null ||
@@ -206,8 +207,8 @@ class Recorder {
   }
 
   /**
-   * Reacts to a change of the app's state: records an edit of the run, rejects actions that cannot
-   * be a step, and keeps the playhead within the selected step.
+   * Reacts to a change of the app's state. It records edits of the run as steps, and rejects any
+   * action that cannot be a step. It also keeps the playhead within the selected step.
    */
   private follow(now: ScriptState, before: ScriptState): void {
     if (this.isLoading) return;
@@ -238,8 +239,9 @@ class Recorder {
       !known.interventions.some((old) => isEqualIgnoringKeyOrder(old, intervention));
     const added = run.interventions.filter(isNew);
     const count = known.interventions.length + added.length;
-    // Also accept an action in the middle of a step that has several actions, although it has
-    // removed the step's later actions from the run.
+    // Normally, an action only adds interventions to the run. But acting in the middle of a step
+    // with several actions also removes the step's later actions from the run. Accept that case
+    // too.
     const isAction =
       added.length > 0 && (run.interventions.length === count || added[0]!.at > this.scene.from);
     if (isAction) return this.recordActions(added);
@@ -260,9 +262,9 @@ class Recorder {
   }
 
   /**
-   * Records new interventions as a step. An action made while a step is still playing is normally
-   * postponed to that step's end. It keeps its exact time if the author had paused there or has
-   * picked a specific message.
+   * Records new interventions as a step. If the author acts while a step is still playing, the
+   * action is normally postponed to that step's end. The action keeps its exact time if the author
+   * had paused playback, or has picked a specific message.
    */
   private recordActions(added: readonly Intervention[]): void {
     const { demo, selected } = this.state;
@@ -311,8 +313,8 @@ class Recorder {
 }
 
 /**
- * Returns true if an edit changed the run or end time of a step that already has a caption or a
- * question, so that its text may now be wrong.
+ * Returns true if an edit may have made a caption or a question wrong. That is the case if the edit
+ * changed the run or the end time of a step that has such a text.
  */
 function outdatesText(before: RecordedDemo, after: RecordedDemo): boolean {
   const old = scenesOfDemo(before);

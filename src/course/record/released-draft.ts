@@ -1,7 +1,7 @@
 /**
- * Converts a draft in the old version 1 format to a recorded demo. Such a draft keys its texts by
- * the time of their action. Its questions name only a metric, so their options and right answers
- * are computed here by simulation.
+ * Converts a draft in the old version 1 format to a recorded demo. In such a draft, each text is
+ * keyed by the time of the action that it describes. A question names only a metric, so its options
+ * and its right answer are computed here by simulation.
  */
 import { MODES, OUTCOMES, isConditionMet } from '../../engine/internal.ts';
 import { LESSON_READINGS, parseLessonDraft, parseReadingName, scenesOfDemo } from '../model.ts';
@@ -32,7 +32,8 @@ const OPTIONS = 3;
 
 /**
  * Parses a version 1 draft, or returns null if it is invalid. The result's `source` is the run that
- * the draft belongs to, or null if that run is neither saved with the draft nor on screen.
+ * the draft belongs to. `source` is null if that run was not saved with the draft and is not on
+ * screen either.
  */
 export function parseLegacyDraft(text: string, onScreen?: Source) {
   const {
@@ -56,8 +57,8 @@ export function parseLegacyDraft(text: string, onScreen?: Source) {
 }
 
 /**
- * Returns the run and its variants: the same run in each consistency mode, and with its first cut replaced by each
- * predefined partition.
+ * Returns the run together with its variants. There is one variant for each consistency mode. There
+ * is also one for each predefined partition, which replaces the run's first cut.
  */
 function variantsOf(run: Run): readonly Run[] {
   const scenario = resolveScenarioOrThrow(run);
@@ -78,8 +79,9 @@ function variantsOf(run: Run): readonly Run[] {
 }
 
 /**
- * Builds a question's options from `values`, the first of which is the right answer. The resulting
- * conditions must never change, because saved drafts use them as the keys of their feedback.
+ * Builds a question's options, as conditions, from `values`. The first value is the right answer.
+ * Never change how these conditions are built, because saved drafts use them as the keys of their
+ * feedback texts.
  */
 function optionsOf(reading: string, values: readonly ReadingValue[]): readonly ReadingCondition[] {
   const [own = null] = values;

@@ -20,8 +20,8 @@ const NEW_QUESTION: DemoQuestion = {
 interface StepProps extends RecordingProps {
   readonly index: number;
   /**
-   * Applies an edit that removes the clicked button from the DOM, then focuses the element that
-   * matches `selector` in the selected step.
+   * Applies `edit`, and then focuses the element that matches `selector` in the selected step. Use
+   * it for edits that remove the clicked button from the DOM.
    */
   readonly editAndFocus: (edit: () => void, selector?: string) => void;
 }
@@ -94,8 +94,8 @@ function Step(props: StepProps) {
         label={isTitle ? text.name : text.caption({ step: index + 1 })}
         placeholder={isTitle ? text.name : text.captionHint}
         value={step.caption}
-        // Focusing the title does not select its step. Otherwise, after naming the demo halfway
-        // through, the next action would be inserted at the start.
+        // Do not select the title's step when the title is focused. Otherwise, if the author named
+        // the demo halfway through recording, the next action would be inserted at the start.
         onFocus={() => isTitle || recorder.select(index)}
         onChange={(caption) => recorder.write(index, { ...step, caption })}
       />

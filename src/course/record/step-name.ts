@@ -11,8 +11,9 @@ import { interventionPhrase } from '../../ui/wording/time-phrases.ts';
 import type { Recording } from './use-recording.ts';
 
 /**
- * Returns the label that lessons generate for a common action, or null if the action has none. A
- * step with such actions needs no stored caption, and is labelled in each viewer's language.
+ * Lessons generate labels for common actions. This returns that label, or null if the action has
+ * none. If a step's actions have such labels, the step needs no stored caption, and each viewer
+ * sees the labels in their own language.
  */
 export function commonActionName(
   { lessonContext, scenario }: Recording,

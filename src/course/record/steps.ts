@@ -22,8 +22,8 @@ const FAULT_DURATION: Micros = 4_000_000;
 export const EMPTY_STEP: RecordedStep = { caption: '', interventions: [], duration: 0 };
 
 export function stepOfInterventions(timed: readonly Intervention[]): RecordedStep {
-  // Remove any tie to a point in a payment's progress. It identifies the payment by an absolute
-  // time, which would be wrong once the step is moved.
+  // An intervention may be tied to a point in a payment's progress. Remove that trigger. It
+  // identifies the payment by an absolute time, which would be wrong once the step is moved.
   const interventions = timed
     .map(withoutPaymentTrigger)
     .map(({ at, ...rest }) => ({ after: at - timed[0]!.at, ...rest }));
@@ -59,8 +59,8 @@ export function demoOfRun(
 }
 
 /**
- * Returns the fields, other than interventions, in which the run `now` differs from `before`, or
- * null if there are none.
+ * Compares the runs `before` and `now`, ignoring their interventions. Returns the fields of `now`
+ * that differ, or null if none do.
  */
 export function changedRunFields(before: Run, now: Run): NonNullable<RecordedStep['run']> | null {
   const fields = (['scenario', 'mode', 'settings', 'seed'] as const).filter(
@@ -98,8 +98,8 @@ export function mergeSteps(first: RecordedStep, second: RecordedStep): RecordedS
 }
 
 /**
- * Merges a new cut or repair into `step` if the step is a single action of the same kind, so that
- * cables tapped in quick succession become one action. Otherwise returns null.
+ * Merges a new cut or repair into `step`, so that cables tapped in quick succession become one
+ * action. Returns null unless `step` consists of a single action of the same kind.
  */
 export function mergeCableActions(
   step: RecordedStep,

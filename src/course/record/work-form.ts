@@ -20,8 +20,9 @@ export const workForm: WorkItemOpener = {
     const released = parseLegacyDraft(item.text, app.store.getState());
     if (!released) return 'unreadable';
     if (!released.source) return 'noRun';
-    // Reject an old draft that contains a user-written protocol. Genuine drafts predate that
-    // feature, and the conversion would run the code without the user's consent.
+    // Reject an old draft that contains a user-written protocol, because converting the draft would
+    // run that code without the user's consent. No genuine draft is affected: the old format
+    // predates user-written protocols.
     if (protocolSourcesIn(released.source.run).length > 0) return 'unreadable';
     convertLegacyDraft(app, released.draft, released.source).then(
       (converted) => recorderOf(app).open(converted, item),

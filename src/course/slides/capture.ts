@@ -44,8 +44,8 @@ const QUIET_MS = 350;
 const BUSY =
   '.stage:is([data-blank], [data-awaited], [data-rewinding]), .stage [aria-busy=true], .stage progress';
 /**
- * The fallback fonts for programs that ignore embedded fonts: the app's own font under its
- * installed name, then common fonts that are no wider.
+ * The fallback fonts for programs that ignore embedded fonts. The first is the app's own font, in
+ * case it is installed. The others are common fonts that are no wider than the app's.
  */
 const INSTALLED_FONTS =
   "'Source Sans 3', Calibri, Carlito, 'Noto Sans Devanagari', 'Nirmala UI', sans-serif";

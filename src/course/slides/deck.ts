@@ -58,8 +58,8 @@ async function restore(app: App, { guided, run, playhead }: State): Promise<void
   setDialStop(app, guided.dialStop ?? 0);
   if (guided.chosenOption !== null) player.choose(guided.chosenOption);
   if (guided.phase === 'waiting') return;
-  // Do not finish a script with free input, such as a system's demo. Finishing pauses the step
-  // until the next click, but that demo must keep playing.
+  // Do not finish the step if the script allows free input, as a system's demo does. Finishing
+  // would pause the step until the next click, but such a demo must keep playing.
   if (guided.phase === 'done' && guided.script.inputMode !== 'free') await finishStep(app);
   if (guided.stopAt === null) actions.showRun(run, playhead);
   else actions.seekAndPause(playhead);
@@ -101,8 +101,8 @@ export async function captureDeck(
       if (store.getState().guided?.script !== script) throw new Error('the script was left');
       player.goTo(index);
       const { prompt, pauseMs, isVerdict, dialStops = 1 } = script.steps[index]!;
-      // A step that only asks for an action and then advances gets just one slide, of its prompt.
-      // The next step shows the result.
+      // Some steps only ask for an action and then advance. Such a step gets just one slide, which
+      // shows its prompt. The next step shows the result.
       const leadsOn = prompt !== undefined && pauseMs === 0;
       const isReplacedByResult = isTalk && prompt !== undefined && isVerdict;
       if (prompt === 'answer' || leadsOn || isReplacedByResult) await addPage();

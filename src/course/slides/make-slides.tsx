@@ -85,8 +85,8 @@ export async function makeSlides(
     pause();
     // Let the browser paint the dialog first, because the capture blocks the main thread.
     await nextFrame().then(nextFrame);
-    // Close whatever is in the way: the Share panel pauses the player, and an open page hides the
-    // run. A page that is itself the subject stays open.
+    // Close whatever would disturb the capture. The Share panel pauses the player, and an open page
+    // hides the run. A page stays open if the slide is meant to show that page.
     if (isOfPage) actions.openPanel(page);
     else if (page !== null || format === 'print') actions.openPanel(null);
     startScript?.();

@@ -19,9 +19,9 @@ function contextOf(width: number, height: number): CanvasRenderingContext2D {
 /**
  * Loads a slide as an image, and waits until its embedded fonts are ready.
  *
- * `decode()` resolves before the fonts have loaded. They arrive later without any event, and their
- * text is invisible until then. So one letter from each font file is drawn in a strip below the
- * slide, and the strip is polled until every letter is visible.
+ * `decode()` resolves before the fonts have loaded, and no event reports when they do. Until then,
+ * text in those fonts is invisible. So this function draws one letter from each font file in a
+ * strip below the slide. It then polls the strip until every letter is visible.
  */
 async function imageWithFonts(
   { svg, width }: Slide,

@@ -61,9 +61,9 @@ export function ShareSlides() {
 }
 
 /**
- * A store with the selected subject of the slides: a lesson's id, a talk's length in minutes, or ''
- * for whatever is open. It is kept outside the component, because making slides closes the Teach
- * page.
+ * A store with the selected subject of the slides. The value is a lesson's id, a talk's length in
+ * minutes, or '' for whatever is open. The store is kept outside the component, because making
+ * slides closes the Teach page.
  */
 const subjectOf = perApp(() => createStore(() => ''));
 

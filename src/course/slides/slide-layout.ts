@@ -2,10 +2,12 @@
  * Temporarily lays the page out as it would be in a 16:9 window, whatever the size of the real
  * window.
  *
- * Media queries and viewport units always refer to the real window, so the stylesheets are patched.
- * Each media query about size is evaluated in a hidden iframe of the slide's size and replaced by
- * its result, and viewport lengths are replaced by px. Every patch is recorded, so that `leave` can
- * undo it.
+ * Media queries and viewport units always refer to the real window, so the stylesheets are patched:
+ * - Each media query about size is evaluated in a hidden iframe of the slide's size, and replaced
+ *   by its result.
+ * - Lengths in viewport units are replaced by lengths in px.
+ *
+ * Every patch is recorded, so that `leave` can undo it.
  */
 import { layoutWindowStore } from '../../ui/kit/use-breakpoint.ts';
 
@@ -103,8 +105,8 @@ export class SlideLayout {
   }
 
   /**
-   * Widens the slide by the width that a page, such as a long whiteboard, hides behind a horizontal
-   * scrollbar. Returns false if nothing is hidden.
+   * Widens the slide if a page, such as a long whiteboard, needs horizontal scrolling. The slide
+   * grows by the width of the hidden part. Returns false if nothing is hidden.
    */
   widen(): boolean {
     const hidden = [...this.root.querySelectorAll('[data-slide=page] section')].map((part) =>

@@ -1,6 +1,7 @@
 /**
- * Captures the opening and closing slides of a classroom talk. On screen they are dialogs outside
- * the captured root element, so they are rendered into it temporarily.
+ * Captures the opening and closing slides of a classroom talk. On screen, these two slides are
+ * dialogs outside the root element. Only the root element is captured, so they are rendered into it
+ * temporarily.
  */
 import type { ReactNode } from 'react';
 import { flushSync } from 'react-dom';

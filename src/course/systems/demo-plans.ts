@@ -18,8 +18,9 @@ export class DemoPlanCache {
   }
 
   /**
-   * Passes a demo's plan to `onPlan`, at once if it is cached. Otherwise starts computing it, which
-   * replaces any pending request. Without `onPlan`, this only prefetches the plan.
+   * Passes a demo's plan to `onPlan`. If the plan is cached, this happens at once. Otherwise the
+   * plan is computed first, and this request replaces any pending one. Without `onPlan`, the method
+   * only prefetches the plan.
    */
   get(input: DemoInput, onPlan?: PlanListener): void {
     const { id } = input.demo;

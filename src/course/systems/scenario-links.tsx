@@ -10,8 +10,8 @@ import { DecisionsLink } from './decisions/decisions-link.tsx';
 import '../../ui/mode/dials.css';
 
 /**
- * Shows the links for a scenario that is not a built-in system: its operators' decisions, and its
- * checks of whether the money adds up.
+ * Shows links for a scenario that is not a built-in system. They lead to the decisions of the
+ * scenario's operators, and to the checks of whether its money adds up.
  */
 export function ScenarioLinks() {
   const { openPanel } = useActions();

@@ -43,9 +43,9 @@ export function cheapestPassingOptions(results: readonly ExerciseTrial[], price:
 }
 
 /**
- * Returns the exercise's best options (`answers`), or null for them until every option has been
- * measured. `isSettled` is true once the user has tried a best option or revealed the answer, or if
- * measuring failed.
+ * Returns the status of the exercise. `answers` lists the best options, and is null until every
+ * option has been measured. `isSettled` is true once the user has tried a best option or has
+ * revealed the answer. It is also true if measuring failed.
  */
 export function exerciseStatusOf(
   { results, tried, isRevealed, status }: TrialsState,

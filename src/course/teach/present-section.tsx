@@ -86,8 +86,8 @@ export function PresentSection() {
   const chosen = useStore(choices);
   const { minutes = talkMinutes || USUAL_TALK, subject: wanted = talkMinutes > 0 ? 'talk' : open } =
     chosen;
-  // If "current" was selected but the playground or the opening is now on screen, select that
-  // option instead.
+  // The stored choice "current" stands for whatever is on screen. The playground and the opening
+  // sequence have their own options, so select one of those if it is on screen.
   const subject = wanted === 'current' ? open : wanted;
   const systems = useLazy(subject === 'system' ? loadSystemNames : null) ?? [];
   if (!context) return null;
@@ -142,8 +142,8 @@ export function PresentSection() {
       </div>
       {(subject === 'talk' || isLesson) && <p className="second">{text.how}</p>}
       {/*
-       * The `key` resets the notes when the selection changes, which discards a handout prepared
-       * for another subject.
+       * The `key` resets the notes when the selection changes. This discards any handout that was
+       * prepared for the previous subject.
        */}
       {hasPanel('learn') && (
         <Notes
@@ -160,8 +160,8 @@ function Subjects(props: {
   readonly context: LessonTextContext;
   readonly subject: PresentationSubject;
   /**
-   * The title of what is on screen, or null if that is the playground or the opening, which have
-   * their own options.
+   * The title of what is on screen. Null for the playground and the opening sequence, because each
+   * has its own option in the list.
    */
   readonly openTitle: string | null;
   readonly choose: (subject: PresentationSubject) => void;

@@ -16,7 +16,7 @@ import type { DialHost } from './host.ts';
 interface Props {
   readonly host: DialHost;
   readonly result: DialResult;
-  /** The id of the replica that the reader plays. Its row is labelled "You". */
+  /** The id of the replica whose reply the reader chooses. Its row is labelled "You". */
   readonly reader?: string;
 }
 

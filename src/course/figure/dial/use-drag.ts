@@ -5,10 +5,12 @@ import type { PointerEvent } from 'react';
 const MIN_DRAG_PX = 5;
 
 /**
- * Returns pointer event handlers that call `onDrag` with the pointer's x coordinate. A mouse is
- * reported at once. A finger is reported only after it moves sideways or is lifted, because until
- * then it may be scrolling the page, in which case the browser cancels the pointer. The element
+ * Returns pointer event handlers that call `onDrag` with the pointer's x coordinate. The element
  * needs `touch-action: pan-y`.
+ *
+ * A mouse press is reported at once. A touch is reported only after the finger moves sideways or is
+ * lifted. Until then the touch may still turn into a page scroll, in which case the browser cancels
+ * the pointer.
  */
 export function useHorizontalDrag(onDrag: (clientX: number) => void) {
   const press = useRef<{ x: number; y: number; isDragging: boolean } | null>(null);

@@ -1,6 +1,6 @@
 /**
- * Defines the essay's figures. Most are dials (figures with a slider). One is a map, which is
- * defined by an ordinary figure address like those that users embed in their own pages.
+ * Defines the essay's figures. Most are dials (figures with a slider), and one is a map. The map is
+ * defined by an ordinary figure address, the same kind that users embed in their own pages.
  */
 import { ENGINE_REVISION, mumbai } from '../../../engine/internal.ts';
 import type { DialId } from '../../content/dials/dials.ts';

@@ -51,7 +51,8 @@ export function parseFigureFragment(fragment: string): FigureContent | 'damaged'
 /** How long a run without background traffic keeps playing after a request. */
 const AFTER_REQUEST: Micros = 200_000;
 /**
- * How long such a run keeps playing after a fault or a repair. This leaves time for an election.
+ * How long a run without background traffic keeps playing after a fault or a repair. This leaves
+ * time for an election.
  */
 const AFTER_FAULT: Micros = 1_500_000;
 
@@ -167,8 +168,8 @@ export class FigureRun {
   }
 
   /**
-   * Switches the replication mode and stays at the same time. There is no rewind animation, so that
-   * the reader can see the difference immediately.
+   * Switches the replication mode, and keeps the playhead where it is. There is no rewind
+   * animation, so that the reader can see the difference immediately.
    */
   setMode(mode: Mode): void {
     const { store, actions } = this.app;

@@ -12,8 +12,8 @@ export interface GradeBatch {
   readonly task: HomeworkTask;
   readonly answers: readonly string[];
   /**
-   * The protocol code that all answers in the batch share. Its presence makes the worker load the
-   * sandbox.
+   * The protocol code that all answers in the batch share. If this is set, the worker loads the
+   * sandbox in which the code runs.
    */
   readonly custom?: { readonly source: string };
 }

@@ -24,8 +24,8 @@ const withoutPadding = (text: string, delimiter: string): string =>
 
 /**
  * Adds quotes around each unquoted cell that begins with a quoted word, such as `"Bunty" Singh`.
- * Well-formed CSV is left unchanged, because there a single quote character either opens a cell or
- * is followed by the end of the cell.
+ * Well-formed CSV never matches. There, a quote character that is not doubled must either open or
+ * close a cell.
  */
 const withNicknamesQuoted = (text: string, delimiter: string): string =>
   text.replace(
@@ -37,8 +37,9 @@ const withNicknamesQuoted = (text: string, delimiter: string): string =>
   );
 
 /**
- * Returns the fraction of non-empty rows that have the most common number of cells. Rows with a
- * single cell never count as matching.
+ * Measures how uniform a table is. It finds the most common number of cells per row, and returns
+ * the fraction of non-empty rows with that number. Rows with a single cell never count towards the
+ * fraction.
  */
 function evennessOf(rows: readonly (readonly string[])[]): number {
   const filled = rows.filter((cells) => cells.some((cell) => cell.trim() !== ''));
@@ -49,9 +50,8 @@ function evennessOf(rows: readonly (readonly string[])[]): number {
 }
 
 /**
- * Returns true if, in most rows that contain a link, the link is alone in its cell. A link after a
- * comma or semicolon and a space does not count as alone, because that punctuation may be part of a
- * sentence.
+ * Returns true if most of the rows that contain a link have it in a cell of its own. A link that
+ * follows ", " or "; " does not count, because that punctuation may be part of a sentence.
  */
 function isolatesLinks(
   rows: readonly (readonly string[])[],
@@ -73,12 +73,12 @@ function isolatesLinks(
 const SAMPLED_LINES = 5000;
 
 /**
- * Chooses the delimiter, and returns it with the repaired text and the first line that has a stray
- * quote, if any.
+ * Chooses the delimiter. Returns it together with the repaired text and, if a line has a stray
+ * quote, the first such line.
  *
- * A delimiter that the file declares is always used. Otherwise the best delimiter is the one that
- * puts the links into cells of their own, and then the one that gives the most rows of equal
- * length.
+ * If the file declares a delimiter, that one is always used. Otherwise a delimiter is preferred if
+ * it puts the links into cells of their own. Ties go to the delimiter that gives the most rows of
+ * equal length.
  */
 export function detectDelimiter(
   lines: string,

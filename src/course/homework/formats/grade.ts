@@ -91,9 +91,9 @@ function testCode(input: ChallengeInput): Grade {
     return { reason: 'testFailed', failure: result.counterexample.kind };
   if (result.kind !== 'passed') return { reason: 'codeError' };
   if (!omittedTestPart(input)) return { reason: 'testsPassed' };
-  // The task uses a reduced test, which incorrect code can pass, so run the full test too. If only
-  // the full test fails, the student has still met the task as it was set, and the decision is left
-  // to the teacher.
+  // The code has passed the task's reduced test, but incorrect code can pass that too. So also run
+  // the full test. Code that fails only the full test has still met the task as it was set, so the
+  // teacher decides on its grade.
   const full = testCode({ ...input, search: {} });
   return full.reason === 'testsPassed' ? full : { ...full, reason: 'failsFullTest' };
 }
@@ -132,8 +132,7 @@ function gradeWith(test: TestCode, { task, answer }: GradeInput): Grade {
 }
 
 /**
- * Strips comments, whitespace and semicolons, so that code that differs only in these compares as
- * equal.
+ * Strips comments, whitespace and semicolons, so that these do not matter when code is compared.
  */
 const normalizeCode = (source: string): string =>
   source.replace(/\/\/.*|\/\*[^]*?(\*\/|$)|[\s;]+/g, '');

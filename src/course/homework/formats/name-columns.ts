@@ -2,9 +2,11 @@
  * Finds the columns of a class list that hold the student's name. Other columns may hold the names
  * of parents, teachers or colleges.
  *
- * Headings are matched against word lists in English, Hinglish and Hindi. Headings about another
- * person or about a thing are ruled out first. The rest are ranked: first and last name together,
- * then whole names, and finally identifiers such as a roll number or an email address.
+ * Headings are matched against word lists in English, Hinglish and Hindi. A heading that refers to
+ * another person or to a thing is ruled out. The remaining columns are preferred in this order:
+ * - A pair of columns for the first and last name.
+ * - A column for the whole name.
+ * - An identifier, such as a roll number or an email address.
  */
 
 /**
@@ -19,7 +21,11 @@ const words = (pattern: string): RegExp =>
 
 const STUDENT = `students?|candidate|participant|learner|applicant|pupil|child|trainee|attendee|respondent|vidyarthi|chh?atra
   |छात्रा?|विद्यार्थी|परीक्षार्थी|अभ्यर्थी`;
+/** Matches a word for "name" in a column's heading. */
 export const NAME = words('(?:first|last|full|sur|student)?names?|naam|नाम|उपनाम|सरनेम');
+/**
+ * Matches a word for "student", or for an identifier such as a roll number, in a column's heading.
+ */
 export const IDENTITY = words(
   `${STUDENT}|roll|e-?mail|user ?name|(?<!\\.)id|identifier|रोल|अनुक्रमांक|क्रमांक|ईमेल`,
 );
@@ -37,8 +43,8 @@ const OTHER_PERSON = words(
   |abhibhaa?vak|shikshak|पिता(?:जी)?|माता(?:जी)?|माँ|पति|अभिभावक|संरक्षक|शिक्षक|शिक्षिका|अध्यापक|अध्यापिका`,
 );
 /**
- * Words for things other than people. A heading with such a word is not the student's name, but it
- * can still identify the student, as "College ID" does.
+ * Matches words for things rather than people. A column with such a word in its heading does not
+ * hold the student's name. It may still identify the student, as "College ID" does.
  */
 const THING = words(
   `(?:group|team|college|school|institute|institution|university|department|branch|course|class|section|project
@@ -88,8 +94,8 @@ export interface NameColumns {
   /** The indexes of all columns whose heading mentions a name or another person. */
   readonly named: readonly number[];
   /**
-   * True if every candidate heading has only neutral words, so that there is no doubt that it means
-   * the student's name.
+   * True if the candidate columns certainly hold the student's name, because their headings contain
+   * only `NEUTRAL` words.
    */
   readonly isCertain: boolean;
 }

@@ -55,8 +55,8 @@ export function gradedRows({ rows }: Submissions, grades: readonly Grade[]): Gra
 }
 
 /**
- * Returns the verdicts for which the summary shows a count. `undecided` is included only if it
- * occurs, because it is possible only for a task with a reduced test.
+ * Returns the verdicts for which the summary shows a count. `undecided` is included only if some
+ * row has it, because only a task with a reduced test can produce that verdict.
  */
 export const verdictsToCount = (rows: readonly GradedRow[]): HomeworkVerdict[] =>
   VERDICTS.filter(
@@ -80,8 +80,8 @@ export function listParsingNotes(
 }
 
 /**
- * Returns a note that explains why some students who submitted the same link are not marked as
- * identical, or null if there are no such students.
+ * Students who submit the same link are not always marked as identical. Returns a note that
+ * explains why, or null if this affects none of the rows.
  */
 export function sameLinkNote(
   { results }: HomeworkMessages,

@@ -2,10 +2,10 @@
  * Parses a class list into each student's name and link. The list can be a workbook, a CSV file,
  * cells pasted from a spreadsheet, or plain lines with a name and a link.
  *
- * Lists come from many tools and have no fixed layout. So `readSubmissions` first detects the
- * delimiter, then finds the column that holds the links, then the header, and finally the columns
- * that hold the names. If several columns hold links, it reports a problem instead of guessing.
- * Rows without a link are kept, so that missing homework appears in the results.
+ * Lists come from many tools and have no fixed layout. So `readSubmissions` detects the layout in
+ * this order: the delimiter, the column of links, the header, and the columns of names. If several
+ * columns hold links, it reports a problem instead of guessing. Rows without a link are kept, so
+ * that missing homework appears in the results.
  */
 import { csvRows } from '../../../formats/scenario/csv-rows.ts';
 import { decodeFileText } from '../../../formats/scenario/decode.ts';
@@ -39,10 +39,7 @@ export interface Submissions {
    * student.
    */
   readonly skippedLines: readonly number[];
-  /**
-   * The columns from which the names were taken. The list is empty if no other column could have
-   * been chosen.
-   */
+  /** The columns from which the names were taken. Empty if the choice of columns was obvious. */
   readonly nameColumns: readonly Column[];
 }
 
@@ -107,8 +104,8 @@ const tidy = (cell: string): string =>
     .replace(/[\u200b\u00ad\u202a-\u202e\u2066-\u2069]/g, '')
     .replace(/[\s\p{Cc}]+/gu, ' ')
     .trim()
-    // Remove the leading apostrophe that stops a spreadsheet from running a cell as a formula. The
-    // grades that this app saves have it too.
+    // Remove a leading apostrophe, which only tells a spreadsheet not to run the cell as a formula.
+    // This app also adds such apostrophes when it saves grades.
     .replace(/^'(?=[=+\-@])/, '');
 
 function rowsOf(text: string, delimiter: string): Row[] {
@@ -139,8 +136,9 @@ function headerWithLinkOf(rows: readonly Row[]): Row | null {
 }
 
 /**
- * Returns the header: of the rows above the first link, the row with the most recognised headings.
- * It need not be directly above the link, because the first students may have submitted nothing.
+ * Finds the header among the rows above the first link. It is the row with the most recognised
+ * headings. The header need not be directly above that link, because the first students may have
+ * submitted nothing.
  */
 function headerOf(rows: readonly Row[], linkColumn: number): Row | null {
   const above = rows.slice(
@@ -167,8 +165,8 @@ function linkColumnsOf(rows: readonly Row[]): number[] {
   for (const at of columnsByRow.flat()) counts.set(at, (counts.get(at) ?? 0) + 1);
   const ranked = [...counts].sort(([, a], [, b]) => b - a);
   const isAmbiguous = columnsByRow.some((columns) => columns.length > 1);
-  // Also accept a column with few links if most of its filled cells are links. This week's column
-  // may still be nearly empty while last week's is full.
+  // Also accept a column with few links, if links make up most of its non-empty cells. For example,
+  // the column for this week's homework may still be nearly empty while last week's is full.
   const isMostlyLinks = (at: number, count: number): boolean =>
     count * 2 >= rows.filter(({ cells }) => cells[at]).length;
   return ranked
@@ -181,8 +179,8 @@ function linkColumnsOf(rows: readonly Row[]): number[] {
 }
 
 /**
- * Returns two functions. `nameOf` reads a row's name. `taken` then lists the columns from which the
- * names came, or nothing if the choice was obvious.
+ * Returns two functions. `nameOf` returns the student's name in a row. `taken` lists the columns
+ * that `nameOf` has used so far, but is empty if the choice of columns was obvious.
  */
 function nameReader(header: Row | null, linkColumn: number) {
   const { choices, named, isCertain } = findNameColumns(header?.cells ?? [], linkColumn);
@@ -198,8 +196,8 @@ function nameReader(header: Row | null, linkColumn: number) {
     const choice = choices.find(textOf);
     for (const at of choice ?? []) used.add(at);
     if (choice) return textOf(choice);
-    // If the list has a header, ignore the cells after the link, which hold remarks or earlier
-    // grades. They are used only if the link is in the first column.
+    // In a list with a header, the cells after the link hold remarks or earlier grades, so do not
+    // look for the name there. The exception is a list whose first column holds the link.
     const end = header && linkColumn > 0 ? linkColumn : Infinity;
     const rest = [...cells.keys()].filter(
       (at) => at < end && at !== linkColumn && !named.includes(at),
@@ -217,8 +215,8 @@ function nameReader(header: Row | null, linkColumn: number) {
 }
 
 /**
- * Returns true for the last of the three header rows that Qualtrics writes. The rows hold its own
- * codes, the questions, and identifiers in JSON.
+ * Recognizes the third header row of a Qualtrics export. Qualtrics writes three: its own codes,
+ * then the questions, and then identifiers in JSON.
  */
 const isImportIds = ({ cells }: Row): boolean => cells[0]!.startsWith('{"ImportId"');
 
@@ -226,8 +224,8 @@ const isImportIds = ({ cells }: Row): boolean => cells[0]!.startsWith('{"ImportI
 const NO_STUDENT = /^(points possible|(manual|automatic) posting|muted|(overall|group) average)$/i;
 
 /**
- * Returns true for a row that does not describe a student: an extra header, such as a translation
- * of the first, or a special row of the exporting tool.
+ * Returns true if a row does not describe a student. Such a row is either an extra header (for
+ * example a translation of the first), or a special row that the exporting tool added.
  */
 function isNoStudent(row: Row, linkColumn: number): boolean {
   const { cells } = row;

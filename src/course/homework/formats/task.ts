@@ -33,7 +33,7 @@ export interface PuzzleTask {
 
 /**
  * A lesson's exercise, a whiteboard puzzle or a coding challenge. A challenge includes its starter
- * code, whose presence makes a worker load the sandbox.
+ * code, because a worker loads the code sandbox only if its input contains code.
  */
 export type HomeworkTask = ExerciseTask | PuzzleTask | ChallengeInput;
 
@@ -54,16 +54,18 @@ export const challengeTasks = (): ChallengeInput[] =>
   );
 
 /**
- * Returns true if the challenge's search tests liveness, by ending some runs with a period without
- * faults.
+ * Returns true if the challenge's search for a failing run also tests liveness. To do so, the
+ * search ends some runs with a period without faults.
  */
 const testsLiveness = ({ challenge }: ChallengeInput): boolean =>
   challenge !== 'beat-cap' && CHALLENGE_RULES[challenge].calm !== undefined;
 
 /**
- * Returns the value of the `search` parameter in a task's link. It records which test was set, so
- * that the grades of older homework do not change: 0 for the fixed runs only, 1 to add the search
- * for safety violations, and 2 to test liveness too.
+ * Returns the value of the `search` parameter in a task's link. The value records which test the
+ * teacher set, so that older homework keeps its grades.
+ * - 0: only the fixed runs.
+ * - 1: also a search for safety violations.
+ * - 2: also a test of liveness.
  */
 const searchLevelOf = (task: ChallengeInput): number =>
   !task.search ? 0 : testsLiveness(task) && !task.search.safetyOnly ? 2 : 1;
@@ -73,9 +75,9 @@ export const omittedTestPart = ({ search }: ChallengeInput) =>
   search ? (search.safetyOnly ? 'liveness' : null) : 'search';
 
 /**
- * Returns the challenge with this id, with the test that `level` selects (see `searchLevelOf`). A
- * stage of the Raft course includes the search even at level 0, because those stages were never set
- * without it.
+ * Returns the challenge with the given id. `level` selects its test (see `searchLevelOf`). A stage
+ * of the Raft course includes the search for a failing run even at level 0, because teachers could
+ * never set those stages without the search.
  */
 function challengeTaskById(id: string, level = 0): TaskResult {
   const task = challengeTasks().find(({ challenge }) => challenge === id);

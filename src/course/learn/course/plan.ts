@@ -28,8 +28,8 @@ const ALOUD_MINUTES = 2;
 const SET_OF_TEN_MINUTES = 10;
 
 /**
- * A second interview question for each chapter. The one-week plan asks it in addition to the
- * question with which the chapter ends.
+ * A second interview question for each chapter. Every chapter already ends with one interview
+ * question, and the one-week plan asks both.
  */
 const ALSO_ALOUD: Readonly<Record<CourseChapter['id'], InterviewQuestionId>> = {
   modes: 'both',

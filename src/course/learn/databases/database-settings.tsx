@@ -9,8 +9,9 @@ import { openAnswer } from '../../questions/open.ts';
 import { settingRowsOf } from './rows.ts';
 
 /**
- * Lists a database's consistency settings, with the behaviour of each during a partition. Each row
- * is a description list instead of a table row, so that it keeps its own labels on a narrow screen.
+ * Lists a database's consistency settings, and how each behaves during a partition. Each row is a
+ * description list (`<dl>`) instead of a table row, so that its values still have labels on a
+ * narrow screen.
  */
 export function DatabaseSettings(props: {
   readonly text: DatabaseMessages;

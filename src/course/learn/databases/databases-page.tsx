@@ -81,8 +81,8 @@ function Overview({
   readonly place: DatabasesNavigation;
 }) {
   const { text } = words;
-  // Ignore a setting in the address, because a database without a recording shows all its settings
-  // together.
+  // Use only the database's name from the address, and drop any setting after it. A database
+  // without a recording shows all its settings together.
   const opened = place.name.toLowerCase().split('-')[0]!;
   const leader: PartitionSide = opened === 'majority' ? opened : 'minority';
   const shown = RECORDED_SETTINGS.flatMap((setting) => findRecording(setting, leader) ?? []);

@@ -1,7 +1,7 @@
 /**
- * A chart that compares the recorded histories of real databases. Each database setting has a row,
- * which shows the timelines (lanes) of requests on the minority and the majority side of the
- * partition.
+ * A chart that compares the recorded histories of real databases. Each database setting has one
+ * row. A row shows timelines (lanes) of the requests on both sides of the partition, the minority
+ * and the majority.
  */
 import { Fragment } from 'react';
 import type { CSSProperties } from 'react';
@@ -34,8 +34,8 @@ interface PictureProps {
   readonly settings: readonly RecordedSetting[];
   readonly leader: PartitionSide;
   /**
-   * If given, each row's name is a link to that recording's page, and this is called when the link
-   * is followed.
+   * Called when the user follows a link to a recording's page. The rows' names are links only if
+   * this prop is given.
    */
   readonly onOpen?: (place: string) => void;
 }

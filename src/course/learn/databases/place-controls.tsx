@@ -1,7 +1,9 @@
 /**
- * Navigation within the Real databases page. A place is one view of that page, named in the
- * address: the overview with the leader on a given side, a single recording, or the overview with
- * one database expanded.
+ * Navigation between the views (also called places) of the Real databases page. The address names
+ * the current view, which is one of these:
+ * - The overview, with the leader on a given side of the partition.
+ * - A single recording.
+ * - The overview, with one database expanded.
  */
 import { useEffect, useReducer, useRef } from 'react';
 import type { ReactNode } from 'react';

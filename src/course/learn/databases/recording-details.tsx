@@ -1,6 +1,7 @@
 /**
- * The details with which a sceptical reader can verify a recording of a real database: its history
- * file, the results of repeated runs, its settings, and what the product's documentation promises.
+ * The details that let a sceptical reader verify a recording of a real database. They are the
+ * history file, the results of repeated runs, the settings, and the promises in the database's
+ * documentation.
  */
 import { useState } from 'react';
 import { findFeatureService } from '../../../ui/kit/registry.ts';

@@ -140,8 +140,8 @@ function OffenceSteps({ words: { text }, recording: { offence } }: RecordingProp
 }
 
 /**
- * Maps the anomalies of a simulated model to the matching result of a recording, as `recordingResult`
- * returns it.
+ * Maps the `anomalies` value of a simulated model to the equivalent value of `recordingResult`, so
+ * that a model can be compared with a recording.
  */
 const MODEL_FINDINGS = {
   none: 'none',

@@ -96,8 +96,9 @@ export const findRecording = (
   );
 
 /**
- * Returns the recording that a name from the page's address refers to. The name may omit the
- * leader's side, or both the side and the setting. The first matching recording is then returned.
+ * Returns the recording that `place`, a name from the page's address, refers to. A full name such
+ * as `mongodb-one-minority` gives the database, the setting and the leader's side. For a shorter
+ * name such as `mongodb-one` or `mongodb`, the first matching recording is returned.
  */
 export function findRecordingByName(place: string): Recording | undefined {
   const all = PARTITION_SIDES.flatMap((side) =>

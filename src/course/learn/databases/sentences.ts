@@ -55,8 +55,8 @@ export function recordingHeadline({ text }: RecordingWords, recording: Recording
 }
 
 /**
- * If this recording has no anomaly but the recording with the leader on the opposite side has one,
- * returns that side and its result. Otherwise returns null.
+ * A setting is recorded with the leader on each side of the partition. If only the other recording
+ * has an anomaly, returns that recording's leader side and result. Otherwise returns null.
  */
 function otherPlacementOf(words: RecordingWords, recording: Recording) {
   const side = recording.leader === 'minority' ? 'majority' : 'minority';
@@ -134,8 +134,8 @@ export function describeRepetitions({ text, lanes }: RecordingWords, { runs }: R
 }
 
 /**
- * Explains the cause of the recording's anomaly or, if it has none, how much a clean recording
- * proves.
+ * Explains the cause of the recording's anomaly. If the recording has no anomaly, explains how much
+ * that proves.
  */
 export function explainResult(words: RecordingWords, recording: Recording): string {
   const other = otherPlacementOf(words, recording);

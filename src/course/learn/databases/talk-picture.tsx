@@ -4,8 +4,9 @@ import { RECORDED_SETTINGS, findRecording } from './recordings.ts';
 import { loadRecordingWords } from './text/load.ts';
 
 /**
- * The database settings that each step of the lecture shows: first one setting per database, and
- * then all of MongoDB's. A projector has room for about five rows.
+ * The database settings that each step of the lecture shows. The first step shows one setting per
+ * database, and the second shows all of MongoDB's settings. A projector has room for only about
+ * five rows at a time.
  */
 export const LECTURE_SETTINGS_BY_STEP = [
   RECORDED_SETTINGS.filter(

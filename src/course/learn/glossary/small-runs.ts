@@ -18,8 +18,8 @@ export interface ExampleRun {
 export const secondsToMicros = (count: number): Micros => Math.round(count * 1_000_000);
 
 /**
- * Builds a run of the scenario that the app's opening demo uses: five replicas of a ₹600 wallet,
- * with the leader at the site BKC. `settings` are keyed by path.
+ * Builds a run of the Mumbai scenario, which the app's opening demo also uses. The scenario has
+ * five replicas of a ₹600 wallet, with the leader at the site BKC. `settings` are keyed by path.
  */
 export const mumbaiRun = (
   mode: Mode,

@@ -35,7 +35,8 @@ function TermDialog({ text, term }: GlossaryEntryProps) {
       app.actions.suspendPlayback(false);
     };
   }, [app]);
-  // Clicking a linked term opens another entry and removes the focused link, so focus the new heading.
+  // Focus the heading whenever the entry changes. Clicking a linked term opens another entry, which
+  // removes the link that had the focus.
   useEffect(() => document.getElementById(heading)?.focus(), [heading]);
   return (
     // The click handler only closes the dialog on a backdrop click, whose target is the dialog element.

@@ -1,6 +1,6 @@
 /**
- * The extra elements of a lesson that answers a common question: the short answer under the title,
- * and a link to a full lesson on the topic.
+ * Some lessons answer a common question. They have two extra elements, which are defined here: the
+ * short answer under the title, and a link to a full lesson on the topic.
  */
 import { answerPlayedBy, builtInLesson } from '../../lesson/talks.ts';
 import { sceneOfAnswer } from '../../content/answers/list.ts';

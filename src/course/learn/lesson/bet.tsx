@@ -16,8 +16,8 @@ import type { LessonStepProps } from './step.ts';
 import { NOT_ANNOUNCED } from '../../../ui/kit/announced.ts';
 
 /**
- * How many runs with other seeds must have finished before their results are shown. Agreement among
- * fewer runs means little.
+ * The step is simulated again with other seeds, to see whether it has the same outcome. The results
+ * are shown only after this many runs, because agreement among fewer runs means little.
  */
 const MIN_RUNS_SHOWN = 5;
 
@@ -81,8 +81,8 @@ export function PredictionResult({ textContext, progress, lesson, step }: Lesson
             </button>
           </p>
           {/*
-           * Report how the step turns out with other seeds. The results arrive one by one, so
-           * screen readers do not announce them.
+           * Report how the step turns out with other seeds. This text changes as each result
+           * arrives, so screen readers are told not to announce it.
            */}
           <p className="lesson-seeds" {...NOT_ANNOUNCED}>
             {otherSeedResults &&

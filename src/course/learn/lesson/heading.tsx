@@ -27,22 +27,25 @@ export function LessonHeading(props: LessonStepProps) {
   const { technicalName, plainName } = words.rules[mode];
   const { write } = displayedDataOf(scenario).settings;
   const { writes, reads } = quorumLevelsOfMode(scenario, mode);
-  // Prefer the short W and R notation of the captions, which also fits a phone's heading. It cannot
-  // express a quorum per region, so such levels are written out.
+  // Prefer the short form "W = 3, R = 2", which the captions use and which fits a phone's heading.
+  // That form cannot express a quorum per region, so such consistency levels are written out.
   const quorums = [writes, reads].every(({ where }) => where === 'anywhere')
     ? `W = ${writes.need}, R = ${reads.need}`
     : words.mode.levels({ writes, reads });
   const isBuiltIn = builtInLesson(lesson.id) === lesson;
   const serial = isBuiltIn ? 'conditional write' : write;
   const levels = String(write).endsWith('SERIAL') ? serial : quorums;
-  // If the lesson's chart has a name for this run, as in the lesson on latency, show that name. CP
-  // and AP would mislead there, because they describe behaviour during a partition.
+  // If the lesson's chart has a name for this run, show that name instead of CP or AP. The lesson
+  // on latency is an example. CP and AP would mislead there, because they describe behaviour during
+  // a partition.
   const runName =
     lesson.steps.some(({ figure }) => isBuiltIn && figure?.runs?.includes(mode)) &&
     lessonTextOf(textContext, lesson, mode);
-  // Show the consistency mode only where it applies. A system (a model of a real service) has
-  // strategies instead of modes, and an interactive figure has its own runs. In the proof exercise,
-  // the learner chooses the replies. An answer to a common question names its runs in its diagram.
+  // Hide the consistency mode where it does not apply:
+  // - A system (a model of a real service) has strategies instead of modes.
+  // - An interactive figure has its own runs.
+  // - In the proof exercise, the learner chooses the replies.
+  // - A lesson that answers a common question names its runs in its diagram.
   const hasMode =
     !system &&
     !answerPlayedBy(lesson) &&

@@ -1,6 +1,6 @@
 /**
- * The parts of a lesson's page other than the map and the bottom bar: the view under the map, and
- * the side column with the captions and exercises.
+ * Two parts of a lesson's page: the view under the map, and the side column with the captions and
+ * exercises. The map itself and the bottom bar are rendered elsewhere.
  */
 import { createElement, useEffect } from 'react';
 import { useShallow } from 'zustand/shallow';
@@ -187,8 +187,8 @@ function Refusal({
 }
 
 /**
- * Sets which clients' phones are shown, and their payment amounts, from the requests that the
- * lesson has made so far.
+ * Chooses which clients' phones are shown, and the payment amount on each phone. Both are based on
+ * the requests that the lesson has made so far.
  */
 function usePhones({ lesson, stepIndex }: LessonProgress): void {
   const { screen } = useShell();

@@ -12,9 +12,9 @@ import type { LessonStepProps } from './step.ts';
 import { NOT_ANNOUNCED } from '../../../ui/kit/announced.ts';
 
 /**
- * Shows the clients' phones during a lesson. The phones have all their buttons if a user-written
- * exercise allows requests, or if the scenario has multi-step transactions. Otherwise each client
- * gets a compact row with its latest reply.
+ * Shows the clients' phones during a lesson. Normally each client gets only a compact row with its
+ * latest reply. The phones have all their buttons in two cases: a user-written exercise allows
+ * requests, or the scenario has multi-step transactions.
  */
 export function LessonPhones({
   textContext,

@@ -125,8 +125,8 @@ export function CapProofExercise({ textContext, progress }: LessonStepProps) {
 }
 
 /**
- * A button for one possible reply. The mark of a failed choice is hidden from screen readers, which
- * announce the failure when the reply is chosen.
+ * A button for one possible reply. If the reply has already failed, the button has a mark. The mark
+ * is hidden from screen readers, because they announce the failure when the reply is chosen.
  */
 function ReplyButton(props: {
   readonly label: string;

@@ -31,8 +31,9 @@ export function stepContentKind({ step, progress: { phase, scenes, stepIndex } }
 }
 
 /**
- * Returns true if the current step starts a new run. An answer to a common question may reload the
- * same run at every step, so there it counts as new only if the simulated time goes back.
+ * Returns true if the current step starts a new run. A lesson that answers a common question may
+ * reload the same run at every step. In such a lesson, a run counts as new only if the simulated
+ * time goes back.
  */
 export function isNewRun({ lesson, scenes, stepIndex }: LessonProgress): boolean {
   if (!lesson?.steps[stepIndex]?.restart) return false;
@@ -44,8 +45,8 @@ export const currentMechanismView = ({ lesson, progress }: LessonStepProps) =>
   mechanismAt(lesson, progress.stepIndex);
 
 /**
- * Returns true if the exercise's button for this intervention belongs in a client's phone row. In
- * built-in lessons, each required payment has its button there, and the row has no other controls.
+ * Returns true if the exercise's button for `offer` belongs in the row that shows a client's phone.
+ * In built-in lessons, that row has a button for each required payment, and no other controls.
  */
 export const isPhoneButton = (lesson: Lesson, offer: LessonIntervention): boolean =>
   builtInLesson(lesson.id) === lesson && offer.kind === 'invoke';

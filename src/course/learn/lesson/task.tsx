@@ -39,9 +39,9 @@ const HINT_AFTER_MS = 60_000;
 const MIN_COMBINATIONS_FOR_TRY_ALL = 5;
 
 /**
- * Returns the label of a metric in the exercise's goal. If the learner may only crash replicas,
- * there is no partition, so the size of the largest side is labelled as the number of running
- * replicas.
+ * Returns the label of a metric in the exercise's goal. One metric has a special label. In an
+ * exercise that allows only crashes there is no partition, so the size of the largest side is
+ * labelled as the number of running replicas.
  */
 function goalName(
   { textContext, step }: Pick<LessonStepProps, 'textContext' | 'step'>,
@@ -69,8 +69,8 @@ export function LessonExercise(props: LessonStepProps) {
       cuts.length === 1 && cuts[0]!.fibres.every((fibre) => fibre in summary.cutPositions),
   );
   /**
-   * Returns the action that a button currently performs. A button that crashed a replica now
-   * restarts it, and the button of an exercise's only cut now repairs that cut.
+   * Returns the action that a button performs now, since some buttons toggle. After crashing a
+   * replica, a button restarts it. After making the exercise's only cut, a button repairs that cut.
    */
   const switched = (offer: LessonIntervention): LessonIntervention => {
     if (offer.kind === 'cut' && isCut && (allowed?.includes('heal') ?? true))
@@ -155,9 +155,9 @@ export function LessonExercise(props: LessonStepProps) {
 }
 
 /**
- * Shows the basic instructions that a student needs after opening the exercise directly from a
- * link. On a phone they appear only in homework, because a lesson's longer caption leaves no room
- * for them.
+ * Shows basic instructions for a student who has opened the exercise directly from a link. On a
+ * phone, the instructions appear only in homework. In a lesson, the caption is longer and leaves no
+ * room for them.
  */
 function TaskNotes({ textContext, lesson, step }: LessonStepProps) {
   const { task: text } = textContext.text;
@@ -250,8 +250,8 @@ function GoalLine({
   const { task: text } = textContext.text;
   const [name] = condition;
   const { latestJudgement, shownSolution, stepResults, stepIndex } = progress;
-  // While a solution is shown, do not fall back on the step's own metrics, because they describe a
-  // different run.
+  // While a solution is shown, do not fall back on the metrics in `stepResults`. They describe the
+  // step's own run, and not the solution's run.
   const readings = (latestJudgement ?? (shownSolution ? null : stepResults[stepIndex]))?.readings;
   const value = readings?.[name] ?? null;
   const met = readings !== undefined && isConditionMet(condition, readings);
@@ -292,8 +292,9 @@ function SolutionActions({ textContext, progress, step }: LessonStepProps) {
 }
 
 /**
- * Shows the exercise's goal and focuses it. Until the goal is met, pressing Enter here does not
- * trigger the main button, which would reveal the solution by accident.
+ * Shows the exercise's goal and focuses it. Until the goal is met, Enter does not trigger the
+ * lesson's main button from here. That button reveals the solution, which should not happen by
+ * accident.
  */
 function Goal({ isMet, children }: { readonly isMet: boolean; readonly children: ReactNode }) {
   const entry = useFocusOnMount<HTMLUListElement>();

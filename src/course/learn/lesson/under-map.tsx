@@ -24,8 +24,9 @@ function useAddsToMap(props: LessonStepProps): boolean {
 }
 
 /**
- * Renders the area under the map: the step's figure once the step has played, and otherwise its
- * view of the protocol. If there is neither, it renders nothing and the map takes the space.
+ * Renders the area under the map. It shows the step's figure once the step has played, and
+ * otherwise the step's view of the protocol. If there is neither, nothing is rendered and the map
+ * takes the space.
  */
 export function ViewUnderMap(props: LessonStepProps) {
   const { progress, step } = props;
@@ -34,8 +35,8 @@ export function ViewUnderMap(props: LessonStepProps) {
   const addsToMap = useAddsToMap(props);
   const drawing = phase === 'done' && stepResults[stepIndex]?.drawing;
   const mechanism = currentMechanismView(props) ?? undefined;
-  // A phone has room for either the view or the controls, but not both. It also omits the default
-  // view, and shows only a view that the lesson's author chose.
+  // On a phone there is room for either this view or the exercise's controls, but not both. Phones
+  // also omit the default view, and show a view only if the lesson's author chose it.
   const hasControls =
     step.exercise !== undefined || (stepContentKind(props) === 'bet' && !stepShowsDiagram(props));
   if (!drawing && (!addsToMap || (isCompact && (hasControls || !mechanism)))) return null;

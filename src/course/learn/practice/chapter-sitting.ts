@@ -28,8 +28,9 @@ interface SavedSitting {
 const EDITION = 2;
 
 /**
- * The original topics of the chapters whose topics have since changed. A saved attempt stores only
- * its seed, so an old attempt needs these topics to generate the same questions again.
+ * The original topics of each chapter whose topics have since changed. A saved attempt stores a
+ * seed instead of its questions. An old attempt therefore needs the original topics to generate the
+ * same questions again.
  */
 const FIRST_EDITION: Partial<Record<CourseChapter['id'], ChapterTopics>> = {
   modes: [
@@ -65,8 +66,8 @@ function sittingAt(storage: Storage, chapter: CourseChapter, saved: SavedSitting
       resumeIndexStorageKey(item),
       JSON.stringify({ seed, edition, answers, chosen }),
     );
-    // The chapter's questions count as passed if every second try was right. Each wrong first
-    // answer adds a second try.
+    // Each wrong answer to one of the first `size` questions appends a second try. The learner
+    // passes if all second tries were right.
     const isEarned = answers.slice(size).every(({ isRight }) => isRight);
     if (answers.length === questions.length) markEnded(storage, item, isEarned);
   });

@@ -10,8 +10,8 @@ import { chapterNumberOf } from '../../content/chapters.ts';
 const chapterOf = (id: string): number => chapterNumberOf({ kind: 'lesson', id });
 
 /**
- * Returns the ids of the lessons that practice questions may assume as known: the lessons of the
- * first chapter, and every lesson that the learner has reached the end of.
+ * Returns the ids of the lessons that practice questions may assume the learner knows. These are
+ * the first chapter's lessons, plus any lesson that the learner has played to its end.
  */
 export function useKnownLessonIds(): string[] {
   const { storage } = useShell().app;

@@ -11,8 +11,8 @@ import { FIRST_REQUEST_AT, sceneEndTime, requestsEndTime, runOfScene } from './s
 import type { PracticeScene } from './scene.ts';
 
 /**
- * The playback speeds, in simulated seconds per real second. A request takes up to two real
- * seconds, and so does the convergence after a repair.
+ * The playback speeds, in simulated seconds per real second. At these speeds, a request takes up to
+ * two real seconds. So does the replicas' convergence after a repair.
  */
 const REQUEST_SPEED = 0.15;
 const REPAIR_SPEED = 1.5;
@@ -25,8 +25,9 @@ export class QuestionPlayback {
   }
 
   /**
-   * Shows the scene just before its first request. The `answer` prompt keeps the map from marking
-   * the replicas that would refuse, which would give away the answer.
+   * Shows the scene just before its first request. The map would normally mark the replicas that
+   * are going to refuse, and so give away the answer. Setting the prompt to `answer` switches those
+   * marks off.
    */
   ask(scene: PracticeScene): void {
     this.perform([

@@ -56,8 +56,8 @@ export const practiceShareContent = (): ShareablePageContent => ({
 export function PracticePage() {
   const [text, words] = usePanelChunk(load) ?? [];
   const { app, language, screen } = useShell();
-  // Use the default texts here. The app's current texts have the units and names of whichever
-  // system is open behind this page.
+  // Use the default texts here. The app's current texts would use the units and names of the
+  // simulated system that is open behind this page.
   const shell = useMemo(
     () => words && { app, language, screen, words },
     [app, language, screen, words],
@@ -169,8 +169,8 @@ const EXAMPLE: PracticeScene = {
 };
 
 /**
- * Shows the picture on the start page. If the next set begins with a `kind` of question that the
- * learner missed, it shows an example of that kind.
+ * Shows the picture on the start page. If the learner missed a `kind` of question and the next set
+ * begins with it, the picture is an example of that kind.
  */
 function Example({
   text,

@@ -183,12 +183,12 @@ function Result(
   const { question, wording, chosen, played, right } = props;
   const { sitting: text } = wording.text;
   const labelOf = (option: QuestionOption) => ({ answer: option.label(wording) });
-  // Offer to play another option for comparison: first the right option, and after that the option
-  // that follows it.
+  // Offer to play another option's run for comparison. Offer the right option, unless its run is
+  // the one on screen. In that case, offer the option after it.
   const { options } = question;
   const other = played === right ? options[(options.indexOf(right) + 1) % options.length]! : right;
-  // If the run on screen belongs to a wrong option, put its explanation above the right answer.
-  // Below it, the explanation would seem to describe the right answer.
+  // If the run on screen belongs to a wrong option, put the run's explanation above the right
+  // answer. If the explanation came after the right answer, it would seem to describe that answer.
   const explainsMistake = chosen !== right && played.scene !== right.scene;
   const mistake = chosen === right ? undefined : chosen.mistake?.(wording);
   const whyRight = explainsMistake && played === chosen && question.whyRight?.(wording);

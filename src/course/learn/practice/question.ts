@@ -41,15 +41,15 @@ export interface PracticeQuestion {
    */
   readonly chooses?: 'mode' | 'quorums';
   /**
-   * The situation to show before the learner answers, if the options' own scenes would give away
-   * the answer.
+   * The situation to show before the learner answers. Set only if the options' own scenes would
+   * give away the answer.
    */
   readonly shown?: PracticeScene;
   /** The id of the lesson that teaches the question's topic. */
   readonly lesson: string;
   /**
-   * The kind of question and the mode to ask about after a wrong answer. It is set if another
-   * question of the same kind would only repeat this question.
+   * The question to ask after a wrong answer, given as its kind and its consistency mode. Set only
+   * if another question of the same kind would merely repeat this one.
    */
   readonly secondTry?: readonly ['majority' | 'repair' | 'merge', 'cp' | 'ap'];
   readonly options: readonly QuestionOption[];
@@ -78,7 +78,7 @@ export interface PracticeQuestion {
 export type QuestionGenerator = (random: SeededRandom) => PracticeQuestion;
 
 /**
- * Returns, for each option, the input of the worker task `lessonReadings`, which simulates the
+ * Returns one input for the worker task `lessonReadings` per option. That task simulates the
  * option's run and measures it.
  */
 export const measurementTasksOf = ({ options, measures = [] }: PracticeQuestion) =>

@@ -90,8 +90,8 @@ export function QuestionSceneView({
 
 /**
  * Simplifies the map for a practice question. The sides of a partition are marked only by colour,
- * because a phone has no room for their labels, and their sizes are listed below the map. A replica
- * is marked as refusing only after it has actually refused a request.
+ * because a phone has no room for their labels. The sizes of the sides are listed below the map
+ * instead. A replica is marked as refusing only after it has actually refused a request.
  */
 function plainModel(
   { tags }: PracticeMessages,
@@ -129,8 +129,8 @@ function plainModel(
 }
 
 /**
- * Returns map tags that say that messages can still pass through the site of a crashed replica.
- * Without them, the replicas beyond that site would look unreachable.
+ * Returns map tags for the sites of crashed replicas. A tag says that messages can still pass
+ * through the site. Without it, the replicas beyond the site would look unreachable.
  */
 const passingTags = (
   { tags }: PracticeMessages,
@@ -219,9 +219,9 @@ const confirmedSum = (summary: State['summary'], acts: readonly SceneRequest[]):
   );
 
 /**
- * Returns the note beside a person, which gives the number of running replicas that the person can
- * reach. After the partition has healed, it instead gives the value that the person's side held
- * before.
+ * Returns the note beside a person. During the partition, the note says how many running replicas
+ * the person can reach. After the partition has healed, it gives the value that the person's side
+ * held before the heal.
  */
 function sideNote(
   { text: { tags }, scene }: SceneProps,

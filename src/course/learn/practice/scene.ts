@@ -52,8 +52,8 @@ export interface PracticeScene {
   /** The host whose clock is ahead. */
   readonly fastClock?: string;
   /**
-   * The host that is made the leader. It is set only if the question is about the leader, because
-   * the map then marks the leader.
+   * The host that is made the leader. Setting it also marks the leader on the map, so it is set
+   * only if the question is about the leader.
    */
   readonly leader?: string;
   readonly acts: readonly SceneRequest[];
@@ -70,14 +70,16 @@ export interface PracticeScene {
 
 /**
  * A site that layouts avoid, because the map is too crowded there on a phone. A person's marker at
- * Worli would cover the nearby cuts, and so would the replicas' labels if Worli alone were cut off.
+ * Worli would cover the nearby cuts. If Worli alone were cut off, the replicas' labels would cover
+ * those cuts too.
  */
 const CROWDED_SITE = 'worli';
 const PIN_HOSTS = HOSTS.filter((host) => host !== CROWDED_SITE);
 
 /**
- * Returns true if a side of the partition would be hard to recognise on the map: Worli alone, or a
- * side that is connected only across the harbour and so curves around BKC.
+ * Returns true if a side of the partition would be hard to recognise on the map. One such side is
+ * the site Worli alone. The others are connected only across the harbour, so they curve around the
+ * site BKC.
  */
 const isHardToSee = (side: readonly string[]): boolean =>
   side.join() === CROWDED_SITE ||
@@ -87,8 +89,8 @@ function layoutsOf(fibres: readonly string[]): PartitionLayout[] {
   const sides = partitionSidesOf(mumbai, fibres).map(({ hosts }) => hosts);
   const isNeeded = ({ a, b }: { a: string; b: string }) =>
     !sides.some((side) => side.includes(a) && side.includes(b));
-  // Reject cuts that make more than three sides. Also reject cuts that include a cable within a
-  // side, because that cable would look as if it mattered.
+  // Reject a set of cuts that creates more than three sides. Also reject one that cuts a cable
+  // between two replicas of the same side. Such a cut would look important but have no effect.
   if (sides.length > 3 || mumbai.fibres.filter(isNeeded).length < fibres.length) return [];
   if (sides.some(isHardToSee)) return [];
   return PIN_HOSTS.flatMap((asha) =>
@@ -137,8 +139,8 @@ const FAULTS_AT: Micros = 1_000_000;
  */
 export const FIRST_REQUEST_AT: Micros = 4_000_000;
 /**
- * The time allowed for each request. It is longer than the slowest request takes, including its
- * replication to the other replicas.
+ * The time allowed for each request. It is enough for the slowest request to finish and to reach
+ * the other replicas.
  */
 const REQUEST_DURATION: Micros = 300_000;
 const CONVERGENCE: Micros = 3_000_000;

@@ -1,11 +1,11 @@
 /**
  * Generates sets of practice questions. A question is identified by its kind and a seed, and is
- * generated again from them whenever it is needed. To "draw" means to generate at random from a
- * seed.
+ * generated again from those two whenever it is needed. In this file, to "draw" means to generate
+ * at random from a seed.
  *
- * A published link identifies a set by a number, which is the seed of its questions. So the
- * questions that a number generates must never change, including the second tries that follow wrong
- * answers.
+ * A published link identifies a set by a number, which is the seed of the set's questions. So a
+ * number must always generate the same questions. This includes the "second tries", which are the
+ * extra questions that follow wrong answers.
  */
 import { SeededRandom } from '../../../engine/internal.ts';
 import {
@@ -28,9 +28,11 @@ import type { QuestionGenerator, PracticeQuestion } from './question.ts';
 import { PRACTICE_CLIENTS, sideSizeOf } from './scene.ts';
 
 /**
- * The generator of each kind of question, in the order in which a set on the whole course asks
- * them. Add a new kind at the end. The random numbers of the kinds that are not in `NUMBERED_KINDS`
- * depend on their order here, and saved attempts depend on those numbers.
+ * The generator of each kind of question. A set that covers the whole course asks the kinds in this
+ * order.
+ *
+ * Add new kinds only at the end. If a kind is not in `NUMBERED_KINDS`, its position here determines
+ * its random numbers. Saved attempts rely on those numbers staying the same.
  */
 export const QUESTION_GENERATORS = {
   majority: drawMajorityQuestion,
@@ -55,7 +57,7 @@ export const QUESTION_KINDS = Object.keys(QUESTION_GENERATORS) as QuestionKind[]
 
 /**
  * The kinds of question in a numbered set (`?practice=NUMBER`). Never change this list, because its
- * length and order determine the questions of every number.
+ * length and order determine which questions each number generates.
  */
 const NUMBERED_KINDS = [
   'majority',
@@ -84,8 +86,8 @@ export const QUESTIONS_PER_SET = 10;
 const ALWAYS_ASKED: readonly NumberedKind[] = ['majority', 'product'];
 
 /**
- * Picks ten of `kinds` at random, and returns a question of each. The kinds in `missed` are
- * preferred and come first.
+ * Picks ten of `kinds` at random, and returns one question of each picked kind. The kinds in
+ * `missed` are preferred, and come first in the result.
  */
 function chooseKinds<Name extends string>(
   seed: number,
@@ -152,8 +154,8 @@ export function setNumberFromQuery(search: string): number | null | 'damaged' {
 }
 
 /**
- * Returns another question of the same kind. Its seed is above all set numbers, so it is not one of
- * a numbered set's ten questions.
+ * Returns another question of the same kind. The new seed is greater than any set number, so the
+ * question is not among the ten questions of any numbered set.
  */
 export const withNextSeed = ({ kind, seed }: QuestionRef): QuestionRef => ({
   kind,
@@ -161,8 +163,8 @@ export const withNextSeed = ({ kind, seed }: QuestionRef): QuestionRef => ({
 });
 
 /**
- * Returns the question's topic: the id of its lesson, followed by its consistency mode or by the
- * setting that the learner has to choose.
+ * Returns the question's topic. The topic starts with the id of the question's lesson. After that
+ * comes the question's consistency mode, or the setting that the learner has to choose.
  */
 export function questionTopic(ref: QuestionRef): string {
   const question = drawQuestion(ref);
@@ -170,9 +172,9 @@ export function questionTopic(ref: QuestionRef): string {
 }
 
 /**
- * The maximum number of questions to generate in a search. Even the rarest topic occurs in one of
- * six questions, so the limit only ends searches that cannot succeed, as for a stored topic that
- * the kind does not have.
+ * The maximum number of questions to generate while searching for a suitable one. Even the rarest
+ * topic occurs in one of six questions, so only a search that cannot succeed reaches this limit. An
+ * example is a search for a stored topic that this kind of question never has.
  */
 const MOST_DRAWS = 200;
 
@@ -190,8 +192,8 @@ export const findQuestionOnTopic = (ref: QuestionRef, topic = ''): QuestionRef =
   firstFrom(ref, (tried) => questionTopic(tried).startsWith(topic)) ?? ref;
 
 /**
- * Returns a key for the facts from which the learner has to reason. Questions that differ only in
- * amounts or place names have the same key.
+ * Returns a key for the question's premises, which are the facts that the learner needs for the
+ * answer. Questions that differ only in amounts or place names have the same key.
  */
 function premisesOf(ref: QuestionRef): string {
   const { setting, data, layout, leader, fastClock, crashed, cutAfter, retryId } =
@@ -206,8 +208,9 @@ function premisesOf(ref: QuestionRef): string {
 }
 
 /**
- * Returns the question to ask after a wrong answer to `missed`. It has the same lesson and mode. If
- * possible, its premises differ from those of every question in `asked`.
+ * Returns the question to ask after a wrong answer to `missed`. The new question has the same
+ * lesson and consistency mode as `missed`. If possible, its premises differ from those of every
+ * question in `asked`.
  */
 export function followUpQuestion(missed: QuestionRef, asked: readonly QuestionRef[]): QuestionRef {
   const { lesson, secondTry } = drawQuestion(missed);
@@ -235,17 +238,17 @@ export const drawChapterSet = (
   );
 
 /**
- * Returns a key that is equal for questions that would feel like repeats. A question on choosing a
- * product's mode is the same whichever cables are cut, so it is identified by its `secondTry`,
- * which is unique to the product.
+ * Returns a key that is equal for questions that would feel like repeats. Most questions use their
+ * premises as the key. A question on choosing a product's mode is the same whichever cables are
+ * cut. It uses its `secondTry` instead, which is unique to the product.
  */
 const situationOf = (ref: QuestionRef): string =>
   drawQuestion(ref).secondTry?.join() ?? premisesOf(ref);
 
 /**
  * Returns a set that begins with `missed`, and is filled up with questions on the given `lessons`.
- * The first lessons have fewer than ten kinds of question, so a kind may occur again with different
- * premises.
+ * The course's first lessons have fewer than ten kinds of question between them. A kind may
+ * therefore occur more than once, with different premises.
  */
 export function drawSetForLessons(
   seed: number,

@@ -36,7 +36,8 @@ export interface QuizAttempt {
 export function withAnswer(sitting: QuizAttempt, answer: QuizAnswer): QuizAttempt {
   const { questions, answers, size, setNumber } = sitting;
   const asked = questions[answers.length]!;
-  // A numbered set uses `withNextSeed`, because a published link must keep giving the same second tries.
+  // In a numbered set, the second try comes from `withNextSeed`, because a published link must
+  // always give the same second tries.
   const retry = () =>
     setNumber === null ? followUpQuestion(asked, questions) : withNextSeed(asked);
   const comesBack = !answer.isRight && answers.length < size;

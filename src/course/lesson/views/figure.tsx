@@ -179,15 +179,15 @@ function Grid({ textContext, hosts, rows }: DrawingProps<'grid'>) {
 }
 
 /**
- * The smallest latency, in µs, that a full-length bar may represent. It keeps a single fast run
- * from filling the width and looking slow.
+ * A full-length bar represents at least this latency, in µs. Without this minimum, the bar of a
+ * single fast run would fill the width and look slow.
  */
 const MIN_BAR_SCALE = 75_000;
 
 /**
- * Draws each run's median write latency as a bar. A user's own lesson that compares runs also shows
- * anomaly counts and the PACELC formula. Built-in lessons omit those, because their later steps
- * cover them with interactive figures.
+ * Draws each run's median write latency as a bar. If a user-written lesson compares runs, the
+ * figure also shows anomaly counts and the PACELC formula. Built-in lessons omit both, because they
+ * cover these topics later, with interactive figures.
  */
 function Bars({
   textContext,

@@ -18,8 +18,9 @@ export interface LessonTextProps {
 export function useLessonTextContext(): LessonTextContext | null {
   const { words, language } = useShell();
   const isAnswer = useApp(isPlayingAnswer);
-  // Once the texts of the answers to common questions were needed, keep using them. An answer's
-  // scene stays on screen until the next lesson has rendered, and still needs its captions.
+  // Lessons that answer common questions need extra texts. Keep those texts even after such a
+  // lesson closes. Its scene stays on screen until the next lesson has rendered, and still needs
+  // its captions.
   const [hasAnswers, setHasAnswers] = useState(isAnswer);
   if (isAnswer && !hasAnswers) setHasAnswers(true);
   const loaded = usePanelChunk(hasAnswers ? loadLessonTextWithAnswers : loadLessonText);

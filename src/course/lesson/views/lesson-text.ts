@@ -26,7 +26,10 @@ export interface LessonTextContext {
   readonly language: Language;
 }
 
-/** Returns a lesson text in the reader's language, else in the first language that has it, else null. */
+/**
+ * Returns one of a lesson's texts in the reader's language. If that translation is missing, the
+ * first language that has the text is used. Returns null if no language has it.
+ */
 export function lessonTextOf(
   context: LessonTextContext,
   lesson: Lesson,

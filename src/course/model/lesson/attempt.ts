@@ -12,7 +12,10 @@ import { LessonEvaluator } from './walk.ts';
 
 export interface AttemptResult {
   readonly isSolved: boolean;
-  /** The first checked time at which the goal held or, if it never did, the last time checked. */
+  /**
+   * The time of the first check at which the goal held. If the goal never held, the time of the
+   * last check.
+   */
   readonly at: Micros;
   readonly readings: LessonReadings;
 }

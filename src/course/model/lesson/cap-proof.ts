@@ -1,8 +1,10 @@
 /**
- * The CAP proof (Gilbert and Lynch 2002, theorem 1) as an exercise. The learner chooses what two partitioned
- * replicas reply in two executions ("worlds"): one with a payment at the first replica and one without. In both,
- * the second replica is then asked for the balance. Each execution is simulated with those replies and checked for
- * linearizability.
+ * The CAP proof (Gilbert and Lynch 2002, theorem 1) as an exercise.
+ *
+ * The proof has two partitioned replicas and two executions ("worlds"). In one execution the first
+ * replica receives a payment, and in the other it does not. In both, the second replica is then
+ * asked for the balance. The learner chooses what the replicas reply. Each execution is simulated
+ * with those replies, and checked for linearizability.
  */
 import type { Micros } from '../../../engine/model.ts';
 import { findProofRequests, isConsistentAndAvailable } from './proof-world.ts';
@@ -26,7 +28,10 @@ export interface ProofSetup {
 export interface ProofReplies {
   /** In the CAP proof exercise, whether the replica that gets the payment accepts it or refuses it. */
   readonly confirms: boolean;
-  /** The balance returned by the replica that is cut off from the payment, or null if it refuses the read. */
+  /**
+   * The balance that the second replica returns to the read, or null if it refuses. This replica is
+   * cut off from the one that gets the payment.
+   */
   readonly replyValue: number | null;
 }
 
@@ -103,9 +108,11 @@ export const checkAllProofReplies = (setup: ProofSetup): readonly ProofAttempt[]
     }));
 
 /**
- * Counts the answers to the CAP proof exercise that are consistent and available both with and
- * without the payment. If `hears` is true, the replica that serves the read can learn of the
- * payment, so its reply may differ between the two executions.
+ * Counts the answers to the CAP proof exercise that are consistent and available in both
+ * executions, the one with the payment and the one without.
+ *
+ * If `hears` is true, the replica that serves the read can learn of the payment. Its reply may then
+ * differ between the two executions.
  */
 export function countSoundReplies(setup: ProofSetup, hears: boolean): number {
   const all = checkAllProofReplies(setup);

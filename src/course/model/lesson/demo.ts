@@ -57,8 +57,8 @@ export interface RecordedDemo {
 
 /**
  * Converts a recorded demo to a lesson. `nameOf` returns the caption to show while a step plays,
- * before its result appears. If it returns '', the page generates a caption from the step's
- * actions.
+ * before the step's result appears. If `nameOf` returns '', the page generates a caption from the
+ * step's actions.
  */
 export function lessonOfDemo(
   demo: RecordedDemo,
@@ -124,8 +124,8 @@ export const scenesOfDemo = (demo: RecordedDemo): readonly Scene[] =>
   scenesOf(lessonOfDemo(demo, 'en', () => ''));
 
 /**
- * Returns false if a step ends after the simulation's time limit, or has an invalid run, for
- * example because it needs a mode that is not available at that step.
+ * Returns false if any step ends after the simulation's time limit or has an invalid run. A run is
+ * invalid, for example, if it needs a mode that is not available at that step.
  */
 export const isPlayableDemo = (demo: RecordedDemo): boolean =>
   scenesOfDemo(demo).every(({ run, until }) => until <= LIMITS.played && resolveScenario(run).ok);

@@ -1,9 +1,10 @@
 /**
- * Computes the data for the figures in lesson steps, such as a row of boxes that follows a write,
- * or a grid of quorums.
+ * Computes the data for the figures in lesson steps. Examples are a row of boxes that traces a
+ * write, and a grid of quorums.
  *
- * There is one function for each kind of figure, which reads a simulated run. The result is plain
- * data that a worker can send to the page, and its `as` field selects the component that draws it.
+ * Each kind of figure has one function, which reads a simulated run. The function returns plain
+ * data, so that a worker can send it to the page. The data's `as` field selects the component that
+ * draws it.
  */
 
 import type { OperationRecord } from '../../../engine/history/history.ts';
@@ -153,7 +154,8 @@ function quorums(seen: ObservedRun): FigureData {
   )
     return reachableReplicas(seen);
   const hosts = hostsOf(seen);
-  // Replay with protocol events on: the diagram needs the replicas that acknowledged each write.
+  // Replay the run while recording protocol events, because the diagram needs to know which
+  // replicas acknowledged each write.
   const noted = createSimulation(
     { ...seen.simulation.run, interventions: [...seen.interventions] },
     { notes: true },
@@ -253,8 +255,8 @@ function newest(seen: ObservedRun): FigureData {
 }
 
 /**
- * Builds a diagram with one row per run. Each row shows the path from the paying client to the reading client, or to
- * the leader if there is no read.
+ * Builds a diagram with one row per run. Each row shows the path from the paying client to the
+ * reading client. If the run has no read, the path ends at the leader.
  */
 function paths(runs: readonly ObservedRun[]): FigureData {
   const [payer] = runs.flatMap(manualPaymentsIn);

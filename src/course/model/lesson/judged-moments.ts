@@ -3,20 +3,20 @@ import type { Run } from '../../../engine/scenario/types.ts';
 import { LIMITS } from '../../../engine/validation/limits.ts';
 
 /**
- * The delays after an action at which the goal is checked: when a quick reply has arrived, when a
- * client has timed out, and when the replicas have converged.
+ * The goal is checked at each of these delays after an action. By the first, a quick reply has
+ * arrived. By the second, a client has timed out. By the third, the replicas have converged.
  */
 const DELAYS: readonly Micros[] = [200_000, 1_200_000, 5_000_000];
 /**
- * The number of most recent actions around which the goal is checked. It is limited because each
- * check reads the whole history.
+ * The goal is checked around only this many of the latest actions, because each check has to read
+ * the whole history.
  */
 const ACTIONS_CHECKED = 20;
 
 /**
- * Returns the sorted times at which to check whether a submitted run meets an exercise's goal. The
- * playhead in a shared link may be before or after the time of success, so the times around the
- * last actions are included too.
+ * Returns the sorted times at which to check whether a submitted run meets an exercise's goal.
+ * Checking only at the playhead in the shared link is not enough, because the goal may hold earlier
+ * or later. So the times around the last actions are included too.
  */
 export function goalCheckTimes(start: Micros, run: Run, playhead: Micros): Micros[] {
   const aroundActions = run.interventions

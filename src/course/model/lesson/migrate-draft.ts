@@ -36,8 +36,8 @@ const goal = v.object({
 });
 
 /**
- * A prediction question. `feedback` is keyed by each option's condition, with its parts joined by
- * commas.
+ * A prediction question. `feedback` has a text for each option. Its key is the option's condition,
+ * with the condition's parts joined by commas.
  */
 const question = v.object({ reading, question: text, feedback: v.record(v.string(), text) });
 

@@ -58,8 +58,9 @@ function candidaciesOf(seen: ObservedRun) {
 const ENDS_A_FAULT: readonly string[] = ['crash', 'restart', 'heal', 'takeover'];
 
 /**
- * Counts the replicas that had a client's latest write, in their log or as a stored version, when
- * that write finished. Returns null if the client has made no write.
+ * Counts the replicas that had a client's latest write at the time the write finished. A replica
+ * has the write if it is in the replica's log or among its stored versions. Returns null if the
+ * client has made no write.
  */
 function copiesOf(seen: ObservedRun, client: string): number | null {
   const { simulation, history, service, key } = seen;

@@ -1,10 +1,13 @@
 /**
- * Validates an untrusted lesson file.
+ * Validates an untrusted lesson file. Nothing here throws or runs a simulation.
  *
- * The file is first migrated from older formats and checked against a schema, which also limits its
- * size. Each step is then checked for contradictory fields and times, for an invalid run, and for
- * references to texts, clients, services or metrics that do not exist. The first problem is
- * returned with the path of its field. Nothing here throws or runs a simulation.
+ * The file is first migrated from older formats. It is then checked against a schema, which also
+ * limits its size. Finally, each step is checked for:
+ * - Contradictory fields and times.
+ * - An invalid run.
+ * - References to texts, clients, services or metrics that do not exist.
+ *
+ * The first problem found is returned, with the path of its field.
  */
 import * as v from 'valibot';
 import {

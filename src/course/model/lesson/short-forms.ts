@@ -21,8 +21,8 @@ import { countSoundReplies, proofSetupIn } from './cap-proof.ts';
 import type { ProofSetup } from './cap-proof.ts';
 
 /**
- * A snapshot of a simulation, restricted to the service that a lesson displays, from which metrics
- * and figures are computed.
+ * A snapshot of a simulation, from which a lesson's metrics and figures are computed. It covers
+ * only the service that the lesson displays.
  */
 export interface ObservedRun extends ScenarioFocus {
   readonly simulation: Simulation;
@@ -141,8 +141,8 @@ function read(
       const stakes = findProofSetup(seen, left);
       return stakes && countSoundReplies(stakes, isWhole());
     }
-    // Counts the violations of invariant `id`. Without a partition, even a brief disagreement between replicas counts
-    // against the convergence invariant.
+    // Counts the violations of the invariant `id`. For the convergence invariant, even a brief
+    // disagreement between replicas counts as a violation if there is no partition.
     case 'broken':
       return countInvariantBreaches(
         id as InvariantName,

@@ -59,9 +59,9 @@ export const textKeysOfStep = ({
   ].filter((name) => name !== undefined);
 
 /**
- * Checks that a prediction question has one of its two valid forms. Either every option has
- * conditions, so that the simulation decides the answer, or every option has a label and the author
- * gives `answer`.
+ * Checks that a prediction question has one of two valid forms. In the first, every option has
+ * conditions, and the simulation decides the answer. In the second, every option has a label, and
+ * the author gives `answer`.
  */
 function checkBet({ question, options, answer }: Bet): ValidationFailure | null {
   for (const [index, { label, if: tests }] of options.entries()) {
@@ -135,8 +135,8 @@ function checkNames(
 }
 
 /**
- * Checks that the clients and actions which an exercise names exist and are allowed, and that a CAP
- * proof has the requests it needs.
+ * Checks that an exercise names only clients and actions that exist and are allowed. For a CAP
+ * proof exercise, also checks that the run has the requests that the proof needs.
  */
 function checkExerciseActions(
   { exercise }: LessonStep,
@@ -165,8 +165,8 @@ function checkExerciseActions(
 }
 
 /**
- * Validates a lesson step's run. For an exercise, also validates the run with the offered interventions, and with each
- * combination of settings.
+ * Validates a lesson step's run. For an exercise, it also validates variations of the run: one with
+ * the interventions of the exercise's buttons added, and one for each combination of settings.
  */
 function checkRuns({ exercise }: LessonStep, { run: own, until }: Scene): Parsed<Scenario> {
   const offered = (exercise?.buttons ?? []).map((button) => ({ ...button, at: until + 1 }));

@@ -19,8 +19,8 @@ export interface ClaimCheck {
  */
 const MAX_OUTLIER_FRACTION = 0.03;
 /**
- * With at least this many runs, the mean must lie in the claim's separate range for the mean, if it
- * has one.
+ * A claim may also give a range for the mean of all runs. That range is checked only if there are
+ * at least this many runs.
  */
 const MIN_RUNS_FOR_MEAN = 100;
 

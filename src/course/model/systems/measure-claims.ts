@@ -49,8 +49,8 @@ function crashLeader(
 }
 
 /**
- * Returns how far to advance a simulation before passing it to `valueOf` to measure `claim` (an expected result). This
- * lets several claims share one simulation.
+ * Returns the time up to which a simulation can be advanced before `valueOf` takes over to measure
+ * `claim`. Several claims can then share the simulation of that first part.
  */
 function startOf(system: SystemRecord, claim: Claim): number {
   const { at = Infinity } = claim;

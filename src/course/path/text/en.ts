@@ -6,8 +6,8 @@ export const en = {
   optional: 'optional, harder',
   unsolved: 'a question or task is left',
   /**
-   * The reasons why an item is not ticked although the learner reached its end. Lessons use the
-   * `unsolved` text instead.
+   * For each kind of item, why it is not ticked although the learner reached its end. Lessons use
+   * the `unsolved` text instead.
    */
   left: {
     system: 'no prediction was made',

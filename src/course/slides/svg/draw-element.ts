@@ -2,10 +2,12 @@
  * Redraws any DOM subtree as plain SVG shapes and text, because slide programs do not render
  * `foreignObject`.
  *
- * The browser has already done the layout, so each element is measured and drawn at its viewport
- * coordinates with its computed style. SVG has no z-index, so stacking is emulated: positioned
- * elements are collected as layers of their nearest stacking context, sorted by z-index, and
- * wrapped in the clip paths of the ancestors that they were lifted out of.
+ * The browser has already done the layout. So each element is only measured, and then drawn at its
+ * viewport coordinates with its computed style.
+ *
+ * SVG has no z-index, so stacking is emulated. Each positioned element is moved out of its
+ * ancestors, and becomes a layer of its nearest stacking context. The layers are sorted by z-index.
+ * Each layer is wrapped in the clip paths of the ancestors that it was moved out of.
  */
 import { drawBox, boxOutlinePath, clipPolygonPath } from './box.ts';
 import type { CssBox } from './box.ts';
@@ -27,7 +29,7 @@ interface Context {
   readonly canvases: ReadonlyMap<Element, string>;
   /** The positioned elements of the nearest stacking context, in document order. */
   readonly layers: Layer[];
-  /** The clip paths between that stacking context and the element. */
+  /** The clip paths of the ancestors between the nearest stacking context and the element. */
   readonly clips: readonly string[];
   /** The boxes of all ancestors that hide their overflow. */
   readonly viewports: readonly DOMRect[];
@@ -154,8 +156,8 @@ function drawTransformed(element: Styled, matrix: DOMMatrix, context: Context): 
 }
 
 /**
- * Returns the element's SVG markup. A positioned element, or one that forms a stacking context, is
- * added to `context.layers` instead, and '' is returned.
+ * Returns the element's SVG markup. If the element is positioned or forms a stacking context, its
+ * markup is added to `context.layers` instead, and the function returns ''.
  */
 function draw(element: Styled, context: Context): string {
   const style = getComputedStyle(element);

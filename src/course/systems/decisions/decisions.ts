@@ -15,9 +15,9 @@ export function decisionsOf(run: Run): Decision[] {
 }
 
 /**
- * Returns a run of the system's complete scripted scenario, or null if `run` already is that. In
- * free play the scripted faults are removed, so the operators' decisions, which respond to those
- * faults, would make no sense.
+ * Returns a run of the system's complete scripted scenario, or null if `run` is already such a run.
+ * The operators' decisions need this run, because they respond to the scripted faults. Free play
+ * removes those faults, so the decisions would make no sense there.
  */
 export function fullScenarioRunOf(run: Run): Run | null {
   const scenario = baseScenarioOf(run.scenario);

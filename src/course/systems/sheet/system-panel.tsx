@@ -19,8 +19,9 @@ interface Props {
 }
 
 /**
- * Returns the name of the system's initial strategy, or of its mode if no strategy matches. The mode's name can
- * mislead: "asynchronous replication" is simulated with a Raft mode.
+ * Returns the name of the system's initial strategy. If no strategy matches, it falls back to the
+ * name of the consistency mode. The strategy is preferred because the mode can mislead. For
+ * example, "asynchronous replication" is simulated with a Raft mode.
  */
 function firstChoice(shell: ShellContext, record: SystemRecord): string {
   const { scenario } = record;

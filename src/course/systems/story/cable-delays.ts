@@ -3,14 +3,14 @@ import type { Scenario, SystemRecord } from '../../../engine/internal.ts';
 import type { StoryMessages } from './text/en.ts';
 
 /**
- * The one-way delay from which a cable is labelled as slow. It is several times the delay across
- * India, so the cable's length on the map cannot explain it.
+ * A cable is labelled as slow if its one-way delay is at least this long. This is several times the
+ * delay across India, so a user could not guess it from the cable's length on the map.
  */
 const SLOW_MS = 100;
 
 /**
- * Returns map labels with the one-way delay of each cable that is slow, or whose delay differs
- * between the system's main demos. Returns undefined if there is no such cable.
+ * Returns map labels that show cables' one-way delays. A cable gets a label if it is slow, or if
+ * its delay differs between the system's main demos. Returns undefined if no cable gets a label.
  */
 export function cableDelayLabels(
   text: StoryMessages,

@@ -4,9 +4,9 @@ import { useApp } from '../../../ui/kit/context.ts';
 import { useStory } from './use-story.ts';
 
 /**
- * Counts down the seconds until the demo's events begin. Free play starts earlier than the demo,
- * and in some systems nothing happens until then. Only systems that have a `countdown` text show
- * this.
+ * In free play, counts down the seconds until the demo's events begin. Free play starts earlier
+ * than the demo does, and in some systems nothing happens during that gap. The countdown is shown
+ * only if the system has a `countdown` text.
  */
 export function Countdown() {
   const { demo, message } = useStory();

@@ -1,6 +1,6 @@
 /**
- * The side column of a system's page while its demos play. It shows the prediction question, or the
- * current demo's steps and conclusion, and the table of results.
+ * The side column of a system's page while its demos play. It shows either the prediction question
+ * or the current demo's steps and conclusion. It also shows the table of results.
  */
 import type { DemoMoment } from '../../../engine/internal.ts';
 import { fillMetricTemplate } from '../../../ui/text/readings.ts';
@@ -34,8 +34,9 @@ export function DemoColumn({ text }: StoryProps) {
     );
   const setting =
     message(`chapter.${chapter?.id}.setting`) ?? message('setting') ?? message('summary') ?? '';
-  // Hide the description of the setting when predicting a later strategy. That question says what
-  // has changed, which the description would contradict.
+  // Hide the chapter's introductory text (`setting`) during a prediction for any demo but the
+  // chapter's first. Such a question says what has changed, and the introduction would contradict
+  // it.
   const isAskedAgain = isPredicting && !isFirstDemoOfChapter(system, demo!);
   return (
     <>

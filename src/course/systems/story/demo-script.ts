@@ -19,8 +19,8 @@ export interface PlannedDemo {
  */
 const READING_MS = 2500;
 /**
- * The wall-clock seconds from one step to the next: the usual target, and the maximum if the demo
- * asks for a particular speed.
+ * How many real seconds it takes to play from one step to the next. `usual` is the normal target.
+ * `most` is the limit for a demo that asks for a particular speed.
  */
 const SECONDS_BETWEEN = { usual: 3, most: 6 };
 const SPEEDS = [1 / 100, 1 / 40, 1 / 20, 1 / 10, 1 / 4, 1 / 2, 1, 2, 4, 10, 20];
@@ -81,8 +81,9 @@ export function demoScript(
   const moments = demoMomentsOf(plan);
   const steps = moments.map(({ at, run, speed }, index): ScriptStep => {
     const previous = moments[index - 1];
-    // If the step uses a different run, jump straight to its moment. Playing up to it would leave
-    // the previous caption over a run that it does not describe.
+    // If the step uses a different run than the previous step, jump straight to the step's moment.
+    // While playing up to that moment, the previous caption would be shown over a run that it does
+    // not describe.
     const from =
       previous && previous.run !== run
         ? at

@@ -1,6 +1,6 @@
 /**
- * A system's "Your turn" exercise. The learner picks one of several options, and each option that
- * has been tried shows whether it meets the goal and what it costs.
+ * A system's "Your turn" exercise, in which the learner picks one of several options. Once an
+ * option has been tried, the column shows whether it meets the goal and what it costs.
  */
 import { useId } from 'react';
 import { fillMetricTemplate } from '../../../ui/text/readings.ts';

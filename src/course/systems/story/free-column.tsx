@@ -1,7 +1,7 @@
 /**
- * The side column of free play, in which the user experiments with a system after a demo. It shows
- * the system's meters, and a table that compares every strategy under the user's own faults and
- * requests.
+ * The side column of free play, in which the user experiments with a system after a demo. The
+ * column shows the system's meters and a table. The table compares how every strategy handles the
+ * user's own faults and requests.
  */
 import { useMemo } from 'react';
 import { choiceControlForView } from '../../../app/run/choices.ts';

@@ -32,16 +32,18 @@ export function SystemMechanismPane({ text }: StoryProps) {
       </div>
     );
   const mechanism = isDemoView ? (demo?.mechanism ?? system.mechanism) : undefined;
-  // Hide the diagram at the opening question if it would give away the prediction, or would count
-  // requests from long before the first demo starts.
+  // Hide the diagram at the opening question in two cases. If the question asks for a prediction,
+  // the diagram would give away the answer. If the first demo starts much later, the diagram would
+  // count requests from long before that demo.
   const isTooEarly =
     isAtQuestion && (system.prediction !== undefined || (demo?.from ?? 0) > LATEST_QUESTION_TIME);
-  // Default to the map in free play, where the user cuts cables on it, and at the question. Also
-  // prefer it to a diagram of the replicas' values, which the map's labels already show.
+  // Show the map by default at the question, and in free play, where the user cuts cables on it.
+  // Also prefer the map to a diagram of the replicas' values, because the map's labels already show
+  // those values.
   const prefersMap = isFree || isAtQuestion || (mechanism?.view ?? 'values') === 'values';
   const showsMap = isCovered || (choice.scene === scene ? choice.showsMap : prefersMap);
-  // Use the smaller size at the question and while Faults or Inspect is open, because those need
-  // the map.
+  // Use the smaller diagram at the question, and while the Faults or Inspect panel is open. The
+  // user needs the map at those times.
   const largeSize = isAtQuestion || isCovered ? 'tall' : 'large';
   const wideSize = mechanism?.large ? largeSize : undefined;
   const hasSwitch = isCompact && !isTooEarly && !isAtSummary && !isCovered;

@@ -24,8 +24,8 @@ export function Prediction({ text }: StoryProps) {
 }
 
 /**
- * Returns the prediction with the right and the chosen option, once the demo that answers it has
- * reached its ending. Otherwise returns null.
+ * Returns the prediction question, together with its right option and the option that the user
+ * chose. Returns null until the demo that answers the question has reached its ending.
  */
 export function usePredictionResult() {
   const { system, current, predicted, isAtSummary, isAtExercise } = useStory();

@@ -24,8 +24,9 @@ export const optionalDemosByChapter = (system: SystemRecord) =>
     .filter(({ demos }) => demos.length > 0);
 
 /**
- * Returns the demo that follows `demo`, or the first demo if it is null. Returns undefined after
- * the last main demo or a chapter's last optional demo, where the summary comes next.
+ * Returns the demo that follows `demo`. If `demo` is null, returns the first demo. Returns
+ * undefined if the summary comes next, which it does after the last main demo and after a chapter's
+ * last optional demo.
  */
 export function demoAfter(system: SystemRecord, demo: Demo | null): Demo | undefined {
   const isIt = ({ id }: Demo): boolean => id === demo?.id;

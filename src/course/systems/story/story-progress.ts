@@ -48,8 +48,8 @@ export function recordProgress(app: App, source: Source, demo: Demo): void {
   const main = mainDemos(system);
   const place = main.findIndex(({ id }) => id === demo.id) + 1;
   if (!item || app.player.isStepping) return;
-  // The system counts as finished only if the learner has answered at least one prediction, or
-  // none is asked.
+  // If the system's main demos ask for predictions, the system counts as finished only once the
+  // learner has answered at least one.
   const asks = main.some((mainDemo) => predictionBefore(system, mainDemo));
   const isEarned = !asks || readProgressMark(app.storage, predictedStorageKey(item)) !== null;
   if (place === main.length) markEnded(app.storage, item, isEarned);

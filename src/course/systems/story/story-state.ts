@@ -11,8 +11,8 @@ export interface StoryState {
    */
   readonly source: Omit<DemoInput, 'demo'> | null;
   /**
-   * True while the question screen is shown. It precedes the first demo, and any later demo that
-   * starts a chapter or asks for a prediction.
+   * True while the question screen is shown. That screen precedes the first demo. It also precedes
+   * any later demo that starts a chapter or asks for a prediction.
    */
   readonly isAtQuestion: boolean;
   /**
@@ -20,8 +20,8 @@ export interface StoryState {
    */
   readonly isPredicting: boolean;
   /**
-   * The option that the user chose, by question key. It is null if they have seen the question
-   * without answering.
+   * The option that the user chose for each prediction question, keyed by the question's key. The
+   * value is null if the user has seen the question but not answered it.
    */
   readonly predicted: Readonly<Record<string, number | null>>;
   /** True while the summary is shown instead of the last demo's ending. */
@@ -32,8 +32,8 @@ export interface StoryState {
   readonly pending: Demo | null;
   readonly current: PlannedDemo | null;
   /**
-   * The demo that was started most recently. Free play keeps its table columns and its mechanism
-   * diagram.
+   * The demo that was started most recently. Free play continues to use this demo's table columns
+   * and mechanism diagram.
    */
   readonly latest: Demo | null;
   /** The demos that were played to their end, by id. */

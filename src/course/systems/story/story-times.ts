@@ -18,8 +18,9 @@ const LEAD_IN = 3_000_000;
 export const LATEST_QUESTION_TIME = 6_000_000;
 
 /**
- * Returns the simulated time at which the opening question is shown. This is just before the first
- * demo starts, so that leaders have been elected, but no later than `LATEST_QUESTION_TIME`.
+ * Returns the simulated time at which the opening question is shown. It is just before the first
+ * demo starts, by which time the leaders have been elected. The result is capped at
+ * `LATEST_QUESTION_TIME`.
  */
 export const questionTime = (first: Demo | undefined): number =>
   Math.max(SCENARIO_START_TIME, Math.min(LATEST_QUESTION_TIME, (first?.from ?? 0) - 1000));

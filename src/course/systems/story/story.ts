@@ -2,13 +2,13 @@
  * The controller of a system's page. It leads the user through the system's "story": an opening
  * question with an optional prediction, the demos, a summary, and an exercise.
  *
- * Each demo is first simulated in a worker, which yields its plan (the time and values of each
- * step), and is then handed to the player as a script. The next demo is planned ahead. If the user
- * changes the run, the script stops and the page is in free play.
+ * Each demo is first simulated in a worker. This yields the demo's plan, which has the time and
+ * values of each step. The plan is then handed to the player as a script, and the next demo is
+ * planned in advance. If the user changes the run, the script stops and the page is in free play.
  *
- * The app's run is the source of truth. Links, Undo and the browser's history replace it without
- * going through this class, so the class subscribes to the app's store and updates or closes its
- * own state to match.
+ * The app's run is the source of truth. Links, Undo and the browser's history can replace that run
+ * without going through this class. So the class subscribes to the app's store, and updates or
+ * closes its own state to match.
  */
 import { createStore } from 'zustand/vanilla';
 import type { App } from '../../../app/state/app.ts';
@@ -113,7 +113,7 @@ class Story {
 
   /**
    * Loads a system's story. Call this whenever the system, its prices or the seed may have changed.
-   * A run that the user has not changed starts at the opening question.
+   * If the user has not changed the run, the story starts at the opening question.
    */
   open({ record, base, text }: OpenSystem): void {
     const { run, lock, playhead, playing, sharedRun, guided } = this.app.store.getState();
@@ -319,8 +319,9 @@ class Story {
   }
 
   /**
-   * Starts free play, paused. It uses the run of the option chosen in the exercise, or else the
-   * latest demo's run without its scripted actions.
+   * Starts free play, with playback paused. If the user chose an option in the exercise, free play
+   * uses that option's run. Otherwise it uses the latest demo's run, without the demo's scripted
+   * actions.
    */
   tryYourself(): void {
     const { actions, player } = this.app;
@@ -357,15 +358,17 @@ class Story {
     const { actions } = this.app;
     actions.seekAndPause(questionTime(first));
     focusOnQuestion(this.app, this.store.getState().source!.system, first);
-    // Hide the banner of a shared link, which would cover the main button and lead to free play.
+    // Hide the banner that a shared link shows. The banner would cover the main button, and would
+    // lead the user to free play.
     this.app.store.setState({ sharedRun: null });
     this.store.setState({ isAtQuestion: true, isPredicting: false });
     this.withPlan(first);
   }
 
   /**
-   * Resumes a demo after a link was opened or the page was reloaded, which restores only a run and
-   * a time. If that run equals a demo's run, the demo continues from that time.
+   * Resumes a demo after a link was opened or the page was reloaded. Those restore only a run and a
+   * time, and not the demo. If the restored run equals a demo's run, that demo continues from the
+   * restored time.
    */
   private resume(source: Omit<DemoInput, 'demo'>): void {
     const { store } = this.app;
@@ -397,8 +400,8 @@ class Story {
         if (!asksFirst) seekDemoTime(this.app, plan, playhead);
       });
     };
-    // A demo whose steps change the mode cannot be ruled out by its initial setup, so its plan must
-    // be checked too.
+    // A demo normally matches only if its initial setup does. But a demo's steps may change the
+    // mode, so such a demo remains a candidate until its plan has been checked.
     const mayMatch = (demo: Demo): boolean =>
       isEqualIgnoringKeyOrder(setup, playableRun(source.system, source, demo)) ||
       demo.steps.some(({ action }) => action?.kind === 'mode');
@@ -437,8 +440,8 @@ class Story {
     store.setState({ isAtQuestion: asksFirst, isPredicting: false });
     if (asksFirst && !isFirstDemoOfChapter(system, demo)) this.predict(null);
     const next = demoAfter(system, demo);
-    // Start the exercise's background runs. Wait if this is a chapter's first demo and more demos
-    // follow, so that the runs do not compete with it for CPU.
+    // Start simulating the exercise's options in the background. If this is a chapter's first demo
+    // and more demos follow, leave that to a later demo, so that this one gets the CPU.
     if (!next || !isFirstDemoOfChapter(system, demo)) this.trials.measure(store.getState().source!);
     // Refill the table's rows for the demos that the learner watched before a reload.
     const seen = demosWatchedBefore(app, store.getState().source!);

@@ -22,8 +22,9 @@ export function SystemSummary({ text }: StoryProps) {
     demos.some((demo) => isMainDemo(system, demo) || watched.has(demo.id)),
   );
   const further = optionalDemosByChapter(system);
-  // A wide screen starts with the last demo's chapter, because the map still shows that demo. A
-  // phone has no map here, and starts with the first chapter, which answers the opening question.
+  // On a wide screen, start with the last demo's chapter, because the map still shows that demo. On
+  // a phone the map is hidden here, so start with the first chapter, which answers the opening
+  // question.
   const [shown, setShown] = useState(
     useBreakpoint('compact')
       ? 0
@@ -40,8 +41,8 @@ export function SystemSummary({ text }: StoryProps) {
   );
   const offerOf = ({ id, titleKey }: (typeof chapters)[number], first: Demo): string => {
     if (!isFirstDemoOfChapter(system, first)) return message(`demo.${first.id}`) ?? first.id;
-    // If only one chapter is offered, there is room for its question, which is more informative
-    // than its title.
+    // If only one chapter is offered, there is room to label it with its question. The question is
+    // more informative than the chapter's title.
     return (further.length === 1 && message(`chapter.${id}.question`)) || message(titleKey) || id;
   };
   const place = message('cap');

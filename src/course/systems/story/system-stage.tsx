@@ -95,8 +95,8 @@ function Heading({ text }: StoryProps) {
   const name = (!isBorrowed && message('name')) || system.scenario.name;
   const { words } = useShell();
   const { origin, close } = useSystemExit();
-  // Leave chapters with only optional demos out of the count until one of them is open, so that the
-  // main sequence does not look longer than it is.
+  // Count a chapter that has only optional demos only while one of its demos is open. Otherwise the
+  // sequence of main demos would look longer than it is.
   const chapters = chaptersOf(system).filter(
     ({ demos }) =>
       !isMainDemo(system, demo!) || demos.some((chapterDemo) => isMainDemo(system, chapterDemo)),

@@ -12,8 +12,9 @@ import { useIsDemoServiceShown, useStory } from './use-story.ts';
 const STORY_TEXT_KEY = /^(question|setting|answer|chapter|demo|say|end)\b/;
 
 /**
- * Returns the map's label for the leader: the system's own word if it defines one, or else `term`
- * if its captions use that word. Returns null if they never mention a leader.
+ * Returns the map's label for the leader. If the system defines its own word for a leader, that
+ * word is used. Otherwise the label is `term`, provided that the system's captions use `term`. If
+ * they do not, returns null.
  */
 function leaderNameIn(text: Readonly<Record<string, string>>, term: string): string | null {
   const isUsed = Object.entries(text).some(
@@ -24,8 +25,8 @@ function leaderNameIn(text: Readonly<Record<string, string>>, term: string): str
 
 /**
  * Simplifies the map to the machines and clients that the current demo is about. Free play keeps
- * the simplified map, except while Faults or Inspect is open, or when the user views data that the
- * demo did not show.
+ * the simplified map too, with two exceptions: the Faults or Inspect panel is open, or the user
+ * views data that the demo did not show.
  */
 export function useStoryMap(text: StoryMessages | null): void {
   const { system: opened, screen, words } = useShell();

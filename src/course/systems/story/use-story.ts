@@ -44,8 +44,8 @@ export function useStory() {
 
 /**
  * Returns how to leave the system's page. `origin` is the page that Close returns to, if any, and
- * `close` goes there. `courseItem` is set if the system was opened from the course, which then
- * continues after it.
+ * `close` goes there. `courseItem` is set if the system was opened from the course. In that case,
+ * the course continues after the system.
  */
 export function useSystemExit() {
   const { app } = useShell();
@@ -73,8 +73,8 @@ export function useIsDemoServiceShown(): boolean {
 const NOT_STARTED = { plan: null, step: -1, isAtEnd: false, isBetweenSteps: false };
 
 /**
- * Returns the step of the playing demo that the picture on screen has reached, and a formatter for
- * the demo's times.
+ * Returns the playing demo's current step, judged by the picture on screen. Also returns a function
+ * that formats the demo's times.
  */
 export function useDemoProgress() {
   const { current, system } = useStory();

@@ -103,9 +103,9 @@ function useDemos(text: StoryMessages): Strategy[] {
 }
 
 /**
- * Returns the rows to compare, which are usually the options of the system's strategy control. In
- * some chapters the demos differ in something else, such as a circuit breaker. After such a
- * chapter, its demos are returned instead.
+ * Returns the rows to compare in free play. Usually they are the options of the system's strategy
+ * control. But in some chapters, the demos differ in something other than the strategy, such as a
+ * circuit breaker. After such a chapter, the rows are that chapter's demos.
  */
 export function useStrategies(text: StoryMessages, choices: ChoiceControl): readonly Strategy[] {
   const { chapter, latest } = useStory();

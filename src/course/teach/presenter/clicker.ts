@@ -12,8 +12,9 @@ type PresenterShell = Pick<ShellContext, 'app' | 'screen'>;
 const page = document.documentElement;
 
 /**
- * An attribute of `<html>` that is set once the presenter has advanced with a key or a remote, and
- * stays set until the presentation ends. The playground then hides its Next button.
+ * The name of an attribute of `<html>`. It is set when the presenter first advances with a key or a
+ * remote, and stays set until the presentation ends. While it is set, the playground hides its Next
+ * button.
  */
 const HAS_CLICKER = 'data-has-clicker';
 
@@ -41,7 +42,8 @@ async function startAgain({ store, actions }: App): Promise<void> {
   const { guided, lock, language } = store.getState();
   actions.restart();
   const { again } = await loadPresenterMessages(language);
-  // Offer Undo, except in the opening or a read-only shared run, where a restart loses none of the user's work.
+  // Offer Undo only if the restart can lose the user's work. It cannot in the opening sequence, or
+  // in a read-only shared run.
   const undo = !inOpening({ guided }) && lock === 'none' ? ({ action: 'undo' } as const) : {};
   store.setState({ notice: { key: 'told', parameters: { story: again }, ...undo } });
 }
@@ -93,8 +95,9 @@ export function listenToClicker(shell: PresenterShell, leave: () => void): () =>
       return screen.getState().isDrawingCut || panel !== null || on('.term-dialog');
     return !singleKeys || on('dialog:not(.end-card), .page');
   };
-  // Ignore a key press made before a prediction question appeared. On a slow machine the presenter
-  // may press twice, and the second press would skip a question that nobody has seen.
+  // Ignore a key press that was made before the current prediction question appeared. On a slow
+  // machine the presenter may press twice, and the second press would skip the question before
+  // anyone has seen it.
   let askedAt = 0;
   const stopWatching = store.subscribe((now, before) => {
     if (isAsking(now) && !isAsking(before)) askedAt = new Event('asked').timeStamp;

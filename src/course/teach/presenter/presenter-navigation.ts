@@ -1,7 +1,7 @@
 /**
- * Implements Next and Back in presenter view. While a script plays, they are passed to the player.
- * Otherwise they step through the run's events. After the last event, Next announces a suggested
- * action, such as cutting a cable, and a second press performs it.
+ * Implements Next and Back in presenter view. While a script plays, both are passed on to the
+ * player. Otherwise they step through the run's events. After the last event, one press of Next
+ * announces a suggested action, such as cutting a cable. A second press performs that action.
  */
 import { createStore } from 'zustand/vanilla';
 import { hadNetworkFault } from '../../../app/run/fault-status.ts';
@@ -61,7 +61,8 @@ export function latencyComparisonOf(
   const voted = isConsensusMode(currentMode(state));
   // The tunable mode is not part of the CP versus AP comparison.
   if (isTunableMode(currentMode(state))) return null;
-  // `previousLatency` was measured before the mode switch. If `now` is the same value, the new mode has no measurement yet.
+  // `previousLatency` was measured before the mode switch. If `now` still has that value, no
+  // latency has been measured in the new mode yet.
   if (
     previousLatency === null ||
     now === null ||

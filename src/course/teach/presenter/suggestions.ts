@@ -1,6 +1,9 @@
 /**
- * Decides which action presenter view suggests next. The order is: a payment and a partition in
- * each mode, a repair, the app's opening sequence, and then the built-in systems.
+ * Decides which action presenter view suggests next. The suggestions come in this order:
+ * - A payment and a partition, in each consistency mode.
+ * - A repair.
+ * - The app's opening sequence.
+ * - The built-in systems.
  */
 import { hasAnyFault } from '../../../app/run/fault-status.ts';
 import { BUILT_IN_SYSTEMS } from '../../content/systems/index.ts';

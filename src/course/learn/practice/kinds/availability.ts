@@ -1,7 +1,7 @@
 /**
- * Generates practice questions about availability and latency. Each generator first picks the
- * intended answer at random, and then a situation that produces it, so that no answer is right more
- * often than the others.
+ * Generates practice questions about availability and latency. Each generator first picks the right
+ * answer at random, and then picks a situation that produces this answer. That way, every answer is
+ * right equally often.
  */
 import { shuffled } from '../question.ts';
 import type { QuestionGenerator, QuestionOption } from '../question.ts';

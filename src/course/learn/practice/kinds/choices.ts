@@ -24,8 +24,8 @@ import {
 } from './parts.ts';
 
 /**
- * Generates a question that asks for an R and W with which, during a partition, a payment succeeds
- * and no read is stale.
+ * Generates a question that asks the learner to choose the quorum sizes R and W. During a
+ * partition, the sizes must let a payment succeed and allow no stale read.
  */
 export const drawChooseQuorumsQuestion: QuestionGenerator = (random) => {
   const { first: payer, second: reader, initial, firstAmount } = randomWalletSetup(random);
@@ -115,9 +115,9 @@ const PRODUCTS: readonly Product[] = [
 ];
 
 /**
- * The kind of question and the mode to ask about after a wrong answer, for each product. Repeating
- * the question would be pointless once its answer is known, so the learner instead predicts what
- * the right mode does.
+ * For each product, the question to ask after a wrong answer, given as its kind and its consistency
+ * mode. Repeating the original question would be pointless once its answer is known. So the learner
+ * instead predicts how the right mode behaves.
  */
 const SECOND_TRIES = {
   wallet: ['repair', 'cp'],
@@ -138,8 +138,8 @@ export const drawChooseModeQuestion: QuestionGenerator = (random) => {
       id: setting.mode,
       label: () => setting.mode.toUpperCase(),
       gloss: ({ text }) => text.modes[setting.mode],
-      // Heal the partition in the metro's AP run, because a fare is lost only when the two sides
-      // merge.
+      // For the product `metro` under AP, heal the partition. A fare is lost only when the two
+      // sides merge.
       scene: { ...rest, setting, layout, repairs: id === 'metro' && setting === AP_SETTING },
       if: goal,
     })),

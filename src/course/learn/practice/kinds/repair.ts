@@ -31,8 +31,8 @@ const named = ({ nameOf }: QuestionTextContext, wallet: Wallet) => ({
 });
 
 /**
- * The feedback for choosing the sum of both sides' changes, which is the most common wrong answer
- * under last write wins.
+ * The feedback for a learner who adds up the changes of both sides. Under last write wins, that is
+ * the most common wrong answer.
  */
 const NO_SUM = { mistake: ({ text }: QuestionTextContext) => text.repair.noSum };
 
@@ -88,9 +88,9 @@ export const drawRepairQuestion: QuestionGenerator = (random) => {
 };
 
 /**
- * Generates the same question as `repair`, but so that each option is right equally often. In
- * `repair`, the lost payment is nearly always the first payment. That generator cannot be changed,
- * because published links depend on the questions that it generates.
+ * Generates the same question as `drawRepairQuestion`, but each option is right equally often. In
+ * `drawRepairQuestion`, the lost payment is nearly always the first one. That function cannot be
+ * changed, because published links depend on the questions that it generates.
  */
 export const drawLostWriteQuestion: QuestionGenerator = (random) => {
   const wallet = randomWalletSetup(random);

@@ -7,11 +7,11 @@ import { CP_SETTING, randomWalletSetup, paymentBy } from './parts.ts';
 
 const LEADER = 'bkc';
 /**
- * A delay after the request, in µs, at which the payment is still on its way to the leader. Every
- * other replica is one cable away from the leader, and a cable takes about 20 ms.
+ * This long after a payment is requested, in µs, it is still on its way to the leader. Every
+ * follower is one cable away from the leader, and a cable takes about 20 ms.
  */
 const ON_THE_CABLE = 10_000;
-/** A delay after the request, in µs, at which the payment has already reached the leader. */
+/** This long after a payment is requested, in µs, it has already reached the leader. */
 const AT_THE_LEADER = 40_000;
 
 function drawInterrupted(random: SeededRandom, how: Pick<PracticeScene, 'cutAfter' | 'retryId'>) {

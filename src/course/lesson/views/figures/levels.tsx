@@ -3,8 +3,8 @@ import { QuorumGrid } from '../../../../ui/quorum-grid/quorum-grid.tsx';
 import type { DrawingProps } from './props.ts';
 
 /**
- * Draws a grid that shows, for each read and write quorum size, whose payments succeed and whether
- * the history is linearizable.
+ * Draws a grid with one cell for each pair of read and write quorum sizes. A cell shows whose
+ * payments succeed, and whether the history is linearizable.
  */
 export function QuorumLevelsFigure({ textContext: { words, text }, rows }: DrawingProps<'levels'>) {
   const { levels } = text.figures;

@@ -1,7 +1,7 @@
 /**
- * Shows that a follower cannot tell a crashed leader from a partitioned one, by drawing both cases
- * ("worlds") as space-time diagrams side by side. Time runs downwards. All positions are
- * percentages, so the DOM need not be measured.
+ * Shows that a follower cannot tell a crashed leader from a partitioned one. The two cases
+ * ("worlds") are drawn side by side as space-time diagrams, in which time runs downwards. All
+ * positions are percentages, so the DOM need not be measured.
  */
 import { duration } from '../../../../ui/text/format.ts';
 import { shortPlaceName } from '../../../../ui/text/names.ts';

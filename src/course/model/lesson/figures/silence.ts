@@ -3,8 +3,9 @@
  * partitioned one.
  *
  * The given run has one of these two faults. It is replayed to record the leader's heartbeats to a
- * follower. A twin run is then simulated with the other fault, timed so that the follower should
- * receive exactly the same heartbeats. `isAlike` reports whether it really did.
+ * follower. Then a "twin" run is simulated with the other fault. That fault is timed with the aim
+ * that the follower receives exactly the same heartbeats. `isAlike` reports whether the heartbeats
+ * really were the same.
  */
 import type { Flight } from '../../../../engine/kernel/ports.ts';
 import { contactedHostOf, replicasByHost } from '../../../../engine/mechanism/source.ts';
@@ -33,7 +34,10 @@ interface SilentWorld {
 
 export interface SilentLeaderData {
   readonly leader: string;
-  /** The first replica to time out on the paying client's side of the fault. */
+  /**
+   * Among the replicas that the paying client can still reach, the one whose election timer expires
+   * first.
+   */
   readonly follower: string;
   /** The number of replicas that the follower can no longer reach. */
   readonly silentCount: number;
@@ -68,9 +72,8 @@ function record(seen: ObservedRun, interventions: readonly Intervention[], fault
 }
 
 /**
- * Returns the faults for the twin run: crashes in place of a cut, or a cut in place of a crash.
- * They are timed so that the follower's last heartbeat in the original run is also its last one in
- * the twin.
+ * Returns the faults for the twin run: crashes in place of a cut, or a cut in place of a crash. The
+ * faults are timed so that the follower receives the same last heartbeat in both runs.
  */
 function otherFault(
   { simulation: { scenario } }: ObservedRun,

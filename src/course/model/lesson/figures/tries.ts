@@ -1,6 +1,6 @@
 /**
- * Computes the lesson figure that lists each attempt of a client to send a payment: its id, how the
- * leader handled it, and the reply.
+ * Computes the lesson figure that lists a client's attempts to send a payment. For each attempt,
+ * the figure shows the request id, how the leader handled the request, and the reply.
  */
 import type { RunObserver } from '../../../../engine/kernel/ports.ts';
 import type { OperationId, Outcome } from '../../../../engine/model.ts';
@@ -66,8 +66,8 @@ export function paymentAttemptsFigureData(seen: ObservedRun): PaymentAttemptsDat
         arrived.idsSeen ??= simulation.inside(to)!.operations.filter((id) => id !== 0);
     },
     stepped(_, slot) {
-      // Ignore the steps that replicas take before the first attempt. Some happen inside the
-      // constructor, before `simulation` is assigned.
+      // Ignore the steps that replicas take before the first attempt. Some of those steps happen
+      // inside the simulation's constructor, when the variable `simulation` is not yet assigned.
       if (tries.length === 0) return;
       const held = simulation.held(slot, seen.key);
       const debited = latest(held?.id);

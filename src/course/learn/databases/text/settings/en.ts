@@ -41,8 +41,8 @@ export const en = {
       'On our Paxos: both pay at once, and both payments count. Then Asha is cut off, and refused.',
   },
   /**
-   * Notes for settings whose recording (with the leader cut off) differs from the simulated model.
-   * A test checks each note against the recording's file.
+   * Notes for the settings that behave differently in their recording (with the leader cut off)
+   * than in the simulated model. A test checks each note against the recording's file.
    */
   unlikeModel: {
     'mongodb-majority':

@@ -16,6 +16,7 @@ function after(first: string, micros: number): string {
   return first.endsWith(`\u00a0${unit}`) ? number : `${number}\u00a0${unit}`;
 }
 
+/** Returns a function that builds a sentence comparing the write latency under CP and under AP. */
 export const latencyCostFormatter =
   ({ changeSingular }: Pick<ValueNouns, 'changeSingular'>) =>
   ({ cpLatency, apLatency, wasPartitioned }: LatencyComparison): string => {
