@@ -1,5 +1,5 @@
 import type { Run } from '../engine/internal.ts';
-import { readTrafficOff, writeTraffic } from './persistence/saved.ts';
+import { readTrafficOff, writeTrafficLevel } from './persistence/saved.ts';
 import { OPENING_SEED } from './run/first-run.ts';
 import { STANDARD_SETTINGS, blankRun } from './run/initial.ts';
 import { trafficChanges, withLightTraffic } from './run/traffic.ts';
@@ -24,6 +24,6 @@ export function chooseTraffic(
   replays: Pick<RunReplacer, 'changeSettings'>,
   tab: Storage,
 ): void {
-  if (isPlayground(run)) writeTraffic(tab, level);
+  if (isPlayground(run)) writeTrafficLevel(tab, level);
   replays.changeSettings(trafficChanges(run, level), undefined, false);
 }

@@ -35,7 +35,7 @@ const INDENT = ' '.repeat(14);
 const timed = (at: number, sentence: string, isMarked = false): string =>
   `${isMarked ? '>' : ' '} ${(at / 1e6).toFixed(3).padStart(6)} s  ${sentence}`;
 
-export function passLines(
+export function passedTestLines(
   language: Language,
   { runCount, coverage }: Extract<ChallengeResult, { kind: 'passed' }>,
 ): string[] {

@@ -12,7 +12,7 @@ import { CLI_WORDS } from './text/index.ts';
 import type { CliWords } from './text/index.ts';
 import { protocolProblemText, protocolWarningText } from '../ui/text/protocol-problem.ts';
 import { microsToMs } from './milliseconds.ts';
-import { CODE_TEXT, failureLines, passLines } from './protocol-test-text.ts';
+import { CODE_TEXT, failureLines, passedTestLines } from './protocol-test-text.ts';
 import { linkLines } from './link-lines.ts';
 import { createTaskRunner } from './tasks.ts';
 import { UsageError, forTerminal, showProgress } from './usage.ts';
@@ -93,7 +93,7 @@ export async function testProtocol(
     return { ...ending, text: `${JSON.stringify(report)}\n` };
   }
   const lines = [
-    ...(result.kind === 'passed' ? passLines(language, result) : []),
+    ...(result.kind === 'passed' ? passedTestLines(language, result) : []),
     ...(failing
       ? [...(await failureLines(language, failing, failure)), '', ...linkLines(link, words)]
       : []),

@@ -169,7 +169,7 @@ export function readTrafficOff(tab: Storage): boolean {
   }
 }
 
-export function writeTraffic(tab: Storage, level: TrafficLevel): void {
+export function writeTrafficLevel(tab: Storage, level: TrafficLevel): void {
   try {
     tab.setItem(TRAFFIC_KEY, level);
   } catch {

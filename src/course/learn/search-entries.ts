@@ -14,7 +14,7 @@ import { loadCheckerMessages } from '../../ui/consistency/text/load.ts';
 import { MODEL_TERMS } from '../../ui/consistency/text/terms.ts';
 import { GLOSSARY_TERMS } from '../../ui/text/glossary-terms.ts';
 import type { Language } from '../../ui/text/load.ts';
-import { firstSentence, withoutPlaceholders } from '../../ui/kit/search-entry.ts';
+import { leadingSentences, withoutPlaceholders } from '../../ui/kit/search-entry.ts';
 import type { SearchEntry, SearchPart } from '../../ui/kit/search-entry.ts';
 import { stripEssayMarkup } from '../essay/prose.tsx';
 import { loadEssayText } from '../essay/text/load.ts';
@@ -94,7 +94,7 @@ async function lessonEntries(language: Language): Promise<SearchEntry[]> {
       kind: 'interview',
       id,
       title: question!,
-      summary: firstSentence(answer!),
+      summary: leadingSentences(answer!),
       text: [answer!],
       open: ({ app }) => openPageAt(app, 'interview', id),
     })),
@@ -115,7 +115,7 @@ async function termEntries(language: Language): Promise<SearchEntry[]> {
       title,
       // Split a name such as “Consistency, linearizable” into separate aliases.
       aliases: [gloss, ...title.split(/[,;(]/).filter((name) => name.length > 3 && name !== title)],
-      summary: firstSentence(definition),
+      summary: leadingSentences(definition),
       text: [definition],
       open: ({ app }) => openPageAt(app, 'glossary', term),
     };
@@ -191,7 +191,7 @@ async function databaseEntries(language: Language): Promise<SearchEntry[]> {
     kind: 'page',
     id: WALLET_VIEW_NAME,
     title: recorded.wallet.title,
-    summary: firstSentence(recorded.wallet.advice),
+    summary: leadingSentences(recorded.wallet.advice),
     open: ({ app }) => openPageAt(app, 'databases', WALLET_VIEW_NAME),
   };
   return [page, wallet, ...databases];

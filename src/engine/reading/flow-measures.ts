@@ -9,37 +9,47 @@ import type { Micros } from '../model.ts';
 import { flowStateOf } from '../money/flow-state.ts';
 import { moneyTotalsOf } from '../money/money.ts';
 import { matchesNamePattern, selectOperations } from './select.ts';
-import { counted, finished, longest, msSince, result } from './measure-helpers.ts';
+import {
+  countResultOf,
+  selectFinishedOperations,
+  longestTimeResult,
+  msSince,
+  toReadingResult,
+} from './measure-helpers.ts';
 import type { MeasureFunctions } from './measure-helpers.ts';
 
 export const FLOW_MEASURES = {
   inProgress: (run, filter) =>
-    counted(selectOperations(run, filter).filter(flowStateOf(run).isOpen)),
+    countResultOf(selectOperations(run, filter).filter(flowStateOf(run).isOpen)),
   pending(run, filter) {
     const { flows } = run;
-    return counted(finished(run, filter).filter(({ id }) => flows?.inquiry(id)?.outcome === null));
+    return countResultOf(
+      selectFinishedOperations(run, filter).filter(
+        ({ id }) => flows?.inquiry(id)?.outcome === null,
+      ),
+    );
   },
   resolutionTime(run, filter) {
-    const last = finished(run, filter).at(-1);
+    const last = selectFinishedOperations(run, filter).at(-1);
     const inquiry = last && run.flows?.inquiry(last.id);
     const knownAt = inquiry?.outcome ? inquiry.seen!.at : (last?.finishedAt ?? NaN);
-    return longest(last ? [last] : [], ({ invokedAt }) => knownAt - invokedAt);
+    return longestTimeResult(last ? [last] : [], ({ invokedAt }) => knownAt - invokedAt);
   },
   notificationDelay(run, filter) {
     const { flows } = run;
     const resolved = selectOperations(run, filter).filter(({ id }) => flows?.inquiry(id)?.outcome);
-    return longest(resolved, ({ id, finishedAt }) => {
+    return longestTimeResult(resolved, ({ id, finishedAt }) => {
       const endedAt = Math.max(finishedAt, ...flows!.way(id).map(({ answer }) => answer?.at ?? 0));
       return Math.max(0, flows!.inquiry(id)!.seen!.at - endedAt);
     });
   },
   prepared(run, filter) {
     const money = moneyTotalsOf(run);
-    if (!money) return result(null);
+    if (!money) return toReadingResult(null);
     const votes = ({ id }: OperationRecord): number =>
       money.posted(id).ready.filter((bank) => matchesNamePattern(filter.participant, bank)).length;
     const inDoubt = selectOperations(run, filter).filter(votes);
-    return result(sum(inDoubt.map(votes)), inDoubt);
+    return toReadingResult(sum(inDoubt.map(votes)), inDoubt);
   },
   completionTime(run, filter) {
     const { flows } = run;
@@ -52,7 +62,7 @@ export const FLOW_MEASURES = {
       (record) => !isOpen(record) && endOf(record) > 0,
     );
     const [last] = ended.sort((a, b) => endOf(b) - endOf(a));
-    if (!last) return result(null);
-    return result(msSince(run, filter.since ?? last.invokedAt, endOf(last)), [last]);
+    if (!last) return toReadingResult(null);
+    return toReadingResult(msSince(run, filter.since ?? last.invokedAt, endOf(last)), [last]);
   },
 } satisfies Partial<MeasureFunctions>;

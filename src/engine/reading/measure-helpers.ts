@@ -22,24 +22,27 @@ export type MeasureFunctions = {
 };
 
 /** Creates a measure's result from its value and the operations behind that value. */
-export const result = (value: number | null, operations: Operations = []): ReadingResult => ({
+export const toReadingResult = (
+  value: number | null,
+  operations: Operations = [],
+): ReadingResult => ({
   value,
   operations: operations.map(({ id }) => id),
 });
 /** Creates a measure's result whose value is the number of `operations`. */
-export const counted = (operations: Operations): ReadingResult =>
-  result(operations.length, operations);
+export const countResultOf = (operations: Operations): ReadingResult =>
+  toReadingResult(operations.length, operations);
 
 /**
  * Returns the longest time among the operations, in milliseconds, and the operation that took it.
  */
-export function longest(
+export function longestTimeResult(
   all: Operations,
   timeOfOne: (record: OperationRecord) => Micros,
 ): ReadingResult {
-  if (all.length === 0) return result(null);
+  if (all.length === 0) return toReadingResult(null);
   const worst = all.reduce((a, b) => (timeOfOne(b) > timeOfOne(a) ? b : a));
-  return result(timeOfOne(worst) / 1000, [worst]);
+  return toReadingResult(timeOfOne(worst) / 1000, [worst]);
 }
 
 /**
@@ -51,11 +54,11 @@ export function msSince(run: Simulation, since: Moment, time: Micros | null): nu
   return time === null || start > run.now ? null : (time - start) / 1000;
 }
 
-export const finished = (run: Simulation, filter: OperationFilter): Operations =>
+export const selectFinishedOperations = (run: Simulation, filter: OperationFilter): Operations =>
   selectOperations(run, filter).filter(({ outcome }) => outcome !== null);
 
 /** Returns the operations that match `filter` and have one of the `ids`. */
-export const among = (
+export const selectOperationsWithIds = (
   run: Simulation,
   filter: OperationFilter,
   ids: readonly number[],

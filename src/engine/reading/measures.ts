@@ -44,7 +44,14 @@ import {
 import type { DiscrepancyFilter, OperationFilter, KeyFilter, MeasureName } from './types.ts';
 import type { MeasureParameters, ReplicaFilter, ReadingResult } from './types.ts';
 import { FLOW_MEASURES } from './flow-measures.ts';
-import { among, counted, finished, longest, msSince, result } from './measure-helpers.ts';
+import {
+  selectOperationsWithIds,
+  countResultOf,
+  selectFinishedOperations,
+  longestTimeResult,
+  msSince,
+  toReadingResult,
+} from './measure-helpers.ts';
 import type { MeasureFunctions, Operations } from './measure-helpers.ts';
 
 const kindsOf = createKindLookupFactory(DATA_KINDS);
@@ -71,7 +78,7 @@ const ifChecked =
     const isChecked = all.some(({ service, op }) =>
       isRegisterKey(run.scenario.services[service]!, op.key),
     );
-    return isChecked || all.length === 0 ? measure(run, filter) : result(null);
+    return isChecked || all.length === 0 ? measure(run, filter) : toReadingResult(null);
   };
 
 const ageOf = (read: OperationRecord): Micros => read.invokedAt - (dataFreshAt(read) ?? NaN);
@@ -80,7 +87,7 @@ function lostWrites(run: Simulation, filter: MeasureParameters['lostWrites']): O
   const lost = run.requests.lostWrites.filter(({ cause }) =>
     matchesNamePattern(filter.cause, cause),
   );
-  return among(
+  return selectOperationsWithIds(
     run,
     filter,
     lost.map(({ version }) => version),
@@ -153,7 +160,7 @@ function posted(run: Simulation, filter: OperationFilter): Operations {
   const taken = accountBooksOf(run).flatMap(({ postings }) =>
     [...postings].flatMap(([id, { status }]) => (status === 'taken' ? [id] : [])),
   );
-  return among(run, filter, taken);
+  return selectOperationsWithIds(run, filter, taken);
 }
 
 /** The measures that work only if the simulation was created with the `measured` option. */
@@ -179,43 +186,47 @@ export const MEASURES_NEEDING_OBSERVERS: readonly MeasureName[] = [
 /** The function that computes each measure. */
 export const MEASURES: MeasureFunctions = {
   ...FAILOVER_MEASURES,
-  requests: (run, filter) => counted(finished(run, filter)),
-  ok: (run, filter) => counted(finished(run, filter).filter(({ outcome }) => outcome === 'ok')),
-  unanswered: (run, filter) => counted(finished(run, filter).filter((record) => !isServed(record))),
+  requests: (run, filter) => countResultOf(selectFinishedOperations(run, filter)),
+  ok: (run, filter) =>
+    countResultOf(selectFinishedOperations(run, filter).filter(({ outcome }) => outcome === 'ok')),
+  unanswered: (run, filter) =>
+    countResultOf(selectFinishedOperations(run, filter).filter((record) => !isServed(record))),
   availability(run, filter) {
-    const all = finished(run, filter);
+    const all = selectFinishedOperations(run, filter);
     const yes = all.filter(isServed);
-    return result(all.length === 0 ? null : yes.length / all.length, yes);
+    return toReadingResult(all.length === 0 ? null : yes.length / all.length, yes);
   },
   amount(run, filter) {
-    const payments = finished(run, filter).filter((record) => paymentAmountOf(record) !== 0);
-    return result(sum(payments.map(paymentAmountOf)), payments);
+    const payments = selectFinishedOperations(run, filter).filter(
+      (record) => paymentAmountOf(record) !== 0,
+    );
+    return toReadingResult(sum(payments.map(paymentAmountOf)), payments);
   },
   keys(run, filter) {
     const all = selectOperations(run, filter);
-    return result(new Set(all.map(({ service, op }) => `${service}/${op.key}`)).size, all);
+    return toReadingResult(new Set(all.map(({ service, op }) => `${service}/${op.key}`)).size, all);
   },
   latency(run, filter) {
-    const ok = finished(run, filter).filter(({ outcome }) => outcome === 'ok');
+    const ok = selectFinishedOperations(run, filter).filter(({ outcome }) => outcome === 'ok');
     const time = nearestRankQuantile(
       Float64Array.from(ok, latencyOf).sort(),
       filter.percentile / 100,
     );
-    return longest(
+    return longestTimeResult(
       ok.filter((record) => latencyOf(record) === time),
       latencyOf,
     );
   },
   age: (run, filter) =>
-    longest(
-      finished(run, filter).filter((record) => dataFreshAt(record) !== undefined),
+    longestTimeResult(
+      selectFinishedOperations(run, filter).filter((record) => dataFreshAt(record) !== undefined),
       ageOf,
     ),
 
-  staleReads: ifChecked((run, filter) => counted(stale(run, filter).reads)),
+  staleReads: ifChecked((run, filter) => countResultOf(stale(run, filter).reads)),
   staleness: ifChecked((run, filter) => {
     const { reads, by } = stale(run, filter);
-    return reads.length === 0 ? result(0) : longest(reads, by);
+    return reads.length === 0 ? toReadingResult(0) : longestTimeResult(reads, by);
   }),
   ageViolations(run, filter) {
     // A reply that states an age promises only this: any newer write was confirmed at most that
@@ -226,7 +237,7 @@ export const MEASURES: MeasureFunctions = {
       const isChecked = isRegisterKey(run.scenario.services[read.service]!, read.op.key);
       return isChecked && k > 0 && t > ageOf(read);
     };
-    return counted(selectOperations(run, filter).filter(isOlder));
+    return countResultOf(selectOperations(run, filter).filter(isOlder));
   },
   violations: ifChecked((run, filter) => {
     const selected = new Set(selectOperations(run, filter).map(({ id }) => id));
@@ -236,75 +247,80 @@ export const MEASURES: MeasureFunctions = {
   }),
   regressions(run, filter) {
     const highest = new Map<string, number>();
-    const lower = finished(run, filter).filter(({ client, service, op, outcome, seen }) => {
-      if (op.f !== 'read' || outcome !== 'ok' || typeof seen?.data !== 'number') return false;
-      const name = `${client} ${service}/${op.key}`;
-      const before = highest.get(name) ?? -Infinity;
-      highest.set(name, Math.max(before, seen.data));
-      return seen.data < before;
-    });
-    return counted(lower);
+    const lower = selectFinishedOperations(run, filter).filter(
+      ({ client, service, op, outcome, seen }) => {
+        if (op.f !== 'read' || outcome !== 'ok' || typeof seen?.data !== 'number') return false;
+        const name = `${client} ${service}/${op.key}`;
+        const before = highest.get(name) ?? -Infinity;
+        highest.set(name, Math.max(before, seen.data));
+        return seen.data < before;
+      },
+    );
+    return countResultOf(lower);
   },
   ...READ_VALUE_MEASURES,
-  lostWrites: (run, filter) => counted(lostWrites(run, filter)),
-  atRisk: (run, filter) => counted(withResult(run, finished(run, filter), 'atRisk')),
-  erased: (run, filter) => counted(withResult(run, lostWrites(run, filter), 'lost')),
+  lostWrites: (run, filter) => countResultOf(lostWrites(run, filter)),
+  atRisk: (run, filter) =>
+    countResultOf(withResult(run, selectFinishedOperations(run, filter), 'atRisk')),
+  erased: (run, filter) => countResultOf(withResult(run, lostWrites(run, filter), 'lost')),
   violatingAnswers(run, filter) {
     const { violations } = run.measures();
     const ids = violations.flatMap((violation) =>
       violation.kind === 'fork' ? violation.versions : [violation.blame],
     );
-    return counted(among(run, filter, ids));
+    return countResultOf(selectOperationsWithIds(run, filter, ids));
   },
-  lostMerges: (run, { service }) => result(run.measures({ service, has: () => true }).lost ?? 0),
+  lostMerges: (run, { service }) =>
+    toReadingResult(run.measures({ service, has: () => true }).lost ?? 0),
 
-  open: (run, filter) => counted(selectOperations(run, filter).filter(({ outcome }) => !outcome)),
+  open: (run, filter) =>
+    countResultOf(selectOperations(run, filter).filter(({ outcome }) => !outcome)),
   sites(run, filter) {
     const all = selectOperations(run, filter);
-    return result(new Set(all.map(({ place }) => place)).size, all);
+    return toReadingResult(new Set(all.map(({ place }) => place)).size, all);
   },
   lastRead(run, filter) {
     const last = selectOperations(run, { ...filter, operation: 'read' }).slice(-1);
-    return result(last[0]?.seen?.data ?? null, last);
+    return toReadingResult(last[0]?.seen?.data ?? null, last);
   },
   lastLatency(run, filter) {
     const last = selectOperations(run, filter).at(-1);
-    return longest(last?.outcome ? [last] : [], latencyOf);
+    return longestTimeResult(last?.outcome ? [last] : [], latencyOf);
   },
 
-  displayed: (run, at) => result(displayedValueAt(run, at, at.host)?.data ?? null),
+  displayed: (run, at) => toReadingResult(displayedValueAt(run, at, at.host)?.data ?? null),
   missedWrites(run, { service, key, host }) {
     const shown = displayedValueAt(run, { service, key }, host);
     const writes = selectOperations(run, { service, key, operation: 'write' });
-    if (!shown) return result(null);
-    return counted(writes.slice(writes.findIndex(({ id }) => id === shown.id) + 1));
+    if (!shown) return toReadingResult(null);
+    return countResultOf(writes.slice(writes.findIndex(({ id }) => id === shown.id) + 1));
   },
-  debited: (run, account) => result(amountDebitedByClient(run, account)),
+  debited: (run, account) => toReadingResult(amountDebitedByClient(run, account)),
   readable(run, { service, key }) {
     const running = runningReplicas(run, service);
     const statuses = running.length > 0 ? run.readStatuses(service, key) : [];
-    return result(running.filter(({ replica }) => statuses[replica.slot]).length);
+    return toReadingResult(running.filter(({ replica }) => statuses[replica.slot]).length);
   },
-  blocks: (run, { service, forked }) => result(countBlocks(run, service, forked)),
+  blocks: (run, { service, forked }) => toReadingResult(countBlocks(run, service, forked)),
   largestSide(run, { service }) {
     const running = runningReplicas(run, service).map(({ host }) => host);
     const sides = partitionSidesOfSimulation(run).map(({ hosts }) =>
       hosts.filter((id) => running.includes(id)),
     );
-    return result(Math.max(...sides.map(({ length }) => length)));
+    return toReadingResult(Math.max(...sides.map(({ length }) => length)));
   },
 
   ...FLOW_MEASURES,
 
   stored(run, filter) {
     const keys = convergedValuesOf(run, filter);
-    return result(keys && sum(keys.map(({ value }) => value)));
+    return toReadingResult(keys && sum(keys.map(({ value }) => value)));
   },
   siblings(run, filter) {
     const counts = contents(run, filter).map(({ shown }) =>
       shown?.as === 'versions' ? shown.items.length : 1,
     );
-    return result(counts.length === 0 ? null : counts.reduce((a, b) => Math.max(a, b)));
+    return toReadingResult(counts.length === 0 ? null : counts.reduce((a, b) => Math.max(a, b)));
   },
   replicas(run, { holding, containing = [], ...filter }) {
     const alike = contents(run, filter).filter(({ data, shown }) => {
@@ -312,24 +328,24 @@ export const MEASURES: MeasureFunctions = {
       if (!containing.every((part) => text?.includes(part))) return false;
       return typeof holding === 'object' ? text === holding.join('\n') : (holding ?? data) === data;
     });
-    return result(alike.length);
+    return toReadingResult(alike.length);
   },
 
-  posted: (run, filter) => counted(posted(run, filter)),
+  posted: (run, filter) => countResultOf(posted(run, filter)),
   repeatedDebits(run, filter) {
     const debitedOnce = new Set<number>();
     const repeated = posted(run, filter).filter(({ id }) => {
       const request = run.firstTry(id) ?? id;
       return debitedOnce.has(request) || !debitedOnce.add(request);
     });
-    return counted(repeated);
+    return countResultOf(repeated);
   },
   waiting(run, { service }) {
-    if (service === undefined) return result(run.congestion.waiting);
+    if (service === undefined) return toReadingResult(run.congestion.waiting);
     const isSelected = run.scenario.clients.map((client) =>
       matchesNamePattern(service, client.service),
     );
-    return result(run.requests.queued.filter(({ client }) => isSelected[client]).length);
+    return toReadingResult(run.requests.queued.filter(({ client }) => isSelected[client]).length);
   },
   discrepancies(run, filter) {
     const { found, operations } = findDiscrepancies(run, filter);
@@ -339,7 +355,7 @@ export const MEASURES: MeasureFunctions = {
     const { found, operations } = findDiscrepancies(run, filter);
     return { value: totalRupeesOf(found), operations };
   },
-  covered: (run, filter) => result(reconcile(run, accounts(run, filter)).covered),
+  covered: (run, filter) => toReadingResult(reconcile(run, accounts(run, filter)).covered),
   postingDelay(run, filter) {
     const { found, operations } = findDiscrepancies(run, { ...filter, kind: 'late' });
     const delays = found.map(({ paidAt, payments }) => (paidAt! - payments[0]!.at) / 1000);
@@ -348,21 +364,21 @@ export const MEASURES: MeasureFunctions = {
       operations,
     };
   },
-  moneyCreated: (run) => result(moneyTotalsOf(run)?.made ?? null),
-  moneyInTransit: (run) => result(moneyTotalsOf(run)?.onTheWay ?? null),
+  moneyCreated: (run) => toReadingResult(moneyTotalsOf(run)?.made ?? null),
+  moneyInTransit: (run) => toReadingResult(moneyTotalsOf(run)?.onTheWay ?? null),
   cancelledCreditSpent(run) {
     const money = moneyTotalsOf(run);
-    return result(money && sum(money.spentCredits.map(({ rupees }) => rupees)));
+    return toReadingResult(money && sum(money.spentCredits.map(({ rupees }) => rupees)));
   },
   breaches(run, { invariant }) {
     const found = evaluateInvariants(run, run.measures(), null).find(
       ({ name }) => name === invariant,
     );
-    return result(found?.breaches ?? null);
+    return toReadingResult(found?.breaches ?? null);
   },
 
   policyChanges: (run, filter) =>
-    result(
+    toReadingResult(
       sum(
         policyChangesByReplica(run, filter).map(
           ({ changes }) => deliberatePolicyChanges(changes).length,
@@ -370,12 +386,14 @@ export const MEASURES: MeasureFunctions = {
       ),
     ),
   policyOscillations: (run, filter) =>
-    result(
+    toReadingResult(
       sum(policyChangesByReplica(run, filter).map(({ changes }) => countOscillations(changes))),
     ),
-  policyVerdicts: (companion, given, own) => result(countPolicyVerdicts(own, companion, given)),
+  policyVerdicts: (companion, given, own) =>
+    toReadingResult(countPolicyVerdicts(own, companion, given)),
 
-  convergenceTime: (run, { since }) => result(msSince(run, since, run.measures().convergedAt)),
-  partitionTime: (run) => result(partitionTime(run) / 1000),
-  elapsed: (run, { since }) => result(msSince(run, since, run.now)),
+  convergenceTime: (run, { since }) =>
+    toReadingResult(msSince(run, since, run.measures().convergedAt)),
+  partitionTime: (run) => toReadingResult(partitionTime(run) / 1000),
+  elapsed: (run, { since }) => toReadingResult(msSince(run, since, run.now)),
 };

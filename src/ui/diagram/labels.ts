@@ -8,7 +8,7 @@ import type { DiagramRequest, ValueMark, Micros, ShownValue } from '../../engine
 import type { Messages } from '../text/en.ts';
 import { duration, list, formatSimTime } from '../text/format.ts';
 import { nameOrId, personName, placeName, shortPlaceName } from '../text/names.ts';
-import { signText } from '../kit/value-text.ts';
+import { replicaLabelValueText } from '../kit/value-text.ts';
 import {
   requestedAmountOf,
   operationResultText,
@@ -108,7 +108,7 @@ function valueText(
 ): string {
   if (data === null) return '–';
   if (isPlain(context, key)) return plainText(context, key, data);
-  return signText(
+  return replicaLabelValueText(
     messagesForRequest(context.words, { service, op: { f: 'read', key } }),
     display,
     data,

@@ -74,7 +74,7 @@ const SHORTEST_SUMMARY = 60;
 /**
  * Returns the start of `text`, up to the first sentence end after `SHORTEST_SUMMARY` characters.
  */
-export function firstSentence(text: string): string {
+export function leadingSentences(text: string): string {
   const end = text.slice(SHORTEST_SUMMARY).search(/[.?।]\s/);
   return end < 0 ? text : text.slice(0, SHORTEST_SUMMARY + end + 1);
 }

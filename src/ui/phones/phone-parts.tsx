@@ -9,7 +9,7 @@ import type { PhoneState, State } from '../../app/state/state.ts';
 import { personInitial, personName } from '../text/names.ts';
 import { useApp, useShell, useMessages } from '../kit/context.ts';
 import { hasFlows } from '../wording/has-flows.ts';
-import { displayValueText, signText } from '../kit/value-text.ts';
+import { displayValueText, replicaLabelValueText } from '../kit/value-text.ts';
 import {
   ageText,
   isUnanswered,
@@ -252,7 +252,7 @@ export function PhoneBalance({
       {displayValue ? (
         <>
           <span className="only-wide">{reply}</span>
-          <span className="only-phone">{signText(words, displayValue, balance)}</span>
+          <span className="only-phone">{replicaLabelValueText(words, displayValue, balance)}</span>
         </>
       ) : (
         reply

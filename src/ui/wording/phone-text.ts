@@ -13,7 +13,7 @@ import type {
 import { upperFirst } from '../text/datatypes/record.ts';
 import type { Messages } from '../text/en.ts';
 import { placeName, shortPlaceName } from '../text/names.ts';
-import { signText } from '../kit/value-text.ts';
+import { replicaLabelValueText } from '../kit/value-text.ts';
 import type { OutcomeMarkKind } from '../kit/icons/icons.tsx';
 
 export interface PhoneResultText {
@@ -147,7 +147,7 @@ export function operationResultText(
       return ticket(
         'checked',
         text.checked,
-        balance === null ? text.absent : signText(words, shown, balance),
+        balance === null ? text.absent : replicaLabelValueText(words, shown, balance),
       );
     case 'declined':
       return ticket(

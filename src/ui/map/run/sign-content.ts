@@ -1,7 +1,7 @@
 /** Builds the text that a replica's label on the map shows below its name. */
 import type { State } from '../../../app/state/state.ts';
 import type { Messages } from '../../text/en.ts';
-import { displayValueText, signText } from '../../kit/value-text.ts';
+import { displayValueText, replicaLabelValueText } from '../../kit/value-text.ts';
 import type { SignModel } from '../render/map-model.ts';
 
 /** Dummy text that sets the width of a replica's value label, so that the width does not depend on what clients write. */
@@ -25,7 +25,9 @@ export function signContentOf(
 } {
   const sees = storedValue ?? initial ?? 0;
   const whole = displayValues?.[slot];
-  const amount = whole ? signText(words, whole, sees) : words.map.answer({ amount: sees });
+  const amount = whole
+    ? replicaLabelValueText(words, whole, sees)
+    : words.map.answer({ amount: sees });
   const readStatus = readStatuses[slot];
   // True if the replica is up but would refuse a read. Its label then says "Wait" instead of a value.
   const isDark = readStatus === null && !isDown;
