@@ -141,7 +141,8 @@ export class ViolationCauseTracker {
   }
 
   /**
-   * Records that a service switched protocol. Its consistency violations are then no longer assumed to be Raft bugs.
+   * Records that a service switched protocol. Normally, a consistency violation in a Raft service
+   * is blamed on a bug. After a switch, the other protocol may have caused it instead.
    */
   onProtocolSwitch(service: number): void {
     this.servicesWithoutConsensus = new Set([

@@ -17,8 +17,8 @@ import type { Micros, VersionId } from '../model.ts';
 type CarrierStatus = 'flying' | 'arrived' | 'beaten' | LossReason;
 
 /**
- * The time that a message spent waiting at its destination, because a `hold` fault held it back or
- * its host was paused.
+ * Records why a message is waiting at its destination, and since when. Either a `hold` fault holds
+ * the message back, or the destination's host is paused.
  */
 export interface DeliveryWait {
   readonly reason: 'held' | 'paused';

@@ -227,8 +227,9 @@ export function adjustableFields(data: unknown, found = new Set<string>()): Read
  * that disables it.
  */
 export function unusedFieldWarnings(run: Run): readonly ScenarioWarning[] {
-  // Ignore `asShipped` and `hedgedRequests`, because they fill in settings that the user never
-  // wrote.
+  // Two switches expand into many settings: `asShipped` applies a real database's defaults, and
+  // `hedgedRequests` turns on hedging. Leave them out, so that the warnings name only settings that
+  // the user wrote.
   const written = scenarioAsSaved({
     ...run,
     settings: run.settings.filter(

@@ -15,8 +15,8 @@ function LoadingIndicator() {
 }
 
 /**
- * Shows a loading indicator on the empty map until the run's code has arrived. After that, the
- * replay shows its own progress bar.
+ * Shows a loading indicator on the empty map while the worker downloads the simulator. Once the
+ * simulation has started, the indicator gives way to the simulation's own progress bar.
  */
 export function MapLoadingIndicator() {
   const { isPrerendering, isTextLoading } = useShell();

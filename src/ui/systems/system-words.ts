@@ -22,9 +22,10 @@ import { kilometresAt } from './track-position.ts';
 type System = NonNullable<ShellContext['system']>;
 
 /**
- * In some services, clients write the current time as their value, at least under one of the
- * strategies. For such a service, returns a function that formats the value as a position or a time
- * of day. Returns undefined for any other service.
+ * Returns a formatter for a service whose values are timestamps, or undefined for any other
+ * service. Its clients write the current time, in the scenario itself or in one of its strategies.
+ * If the system tracks a vehicle, a timestamp is shown as the vehicle's position at that time.
+ * Otherwise it is shown as a time of day.
  */
 function timeFormat({ record }: System, { clients, strategies = {} }: Scenario, service: string) {
   const holdsTime =

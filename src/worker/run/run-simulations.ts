@@ -84,8 +84,9 @@ export class RunSimulations {
   displayAt(time: Micros, isRewound: boolean): void {
     const keyframe = this.keyframes.latestAtOrBefore(time);
     const ahead = keyframe.now - this.displayed.now;
-    // Clones share the keyframe's history. Once the keyframe is far ahead, clone it again: replaying would store a
-    // second copy of the same operations.
+    // A clone shares its keyframe's history in memory. But when the displayed clone simulates on,
+    // it records operations that later keyframes have recorded too. To free those duplicates, start
+    // again from a newer keyframe once there are many of them.
     const hasTooManyUnshared =
       ahead > 0 && keyframe.operations.length > this.sharedOperationCount + MAX_UNSHARED_OPERATIONS;
     if (this.displayed.now > time || ahead > MIN_SEEK_FOR_CLONE || hasTooManyUnshared) {

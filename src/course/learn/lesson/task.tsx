@@ -39,9 +39,9 @@ const HINT_AFTER_MS = 60_000;
 const MIN_COMBINATIONS_FOR_TRY_ALL = 5;
 
 /**
- * Returns the label of a metric in the exercise's goal. One metric has a special label. In an
- * exercise that allows only crashes there is no partition, so the size of the largest side is
- * labelled as the number of running replicas.
+ * Returns the label of a metric in the exercise's goal. The metric `largestSide` has a special
+ * label in an exercise that allows only crashes. The network cannot split there, so the largest
+ * side is simply the running replicas.
  */
 function goalName(
   { textContext, step }: Pick<LessonStepProps, 'textContext' | 'step'>,

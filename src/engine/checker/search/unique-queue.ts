@@ -108,8 +108,9 @@ function hasOrder({ elements, emptyDequeues, pendingDequeues }: QueueHistory): b
   const full = fullTimes(elements);
   return emptyDequeues.every(({ call, end }) =>
     // For each dequeue that found the queue empty, look for a moment during that dequeue when the
-    // queue could have been empty. Search forwards from the dequeue's start. Also search from the
-    // start of each dequeue with an unknown outcome that began meanwhile.
+    // queue could have been empty. Search forwards from the dequeue's start. A dequeue with an
+    // unknown outcome may have removed the last element, so search from the start of each of those
+    // too.
     [call, ...pendingDequeues.filter((other) => other > call && other < end)].some((at) => {
       const over = full.find((time) => time.call <= at && at < time.end)?.end ?? at;
       return over < end && canRemoveLeftovers(over + 0.5);

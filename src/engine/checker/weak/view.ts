@@ -47,8 +47,9 @@ export class SessionView {
     const { sessionOf, positionInSession } = this.chains;
     const sharedClock = this.causalOrder.clockOf(by);
     const clock = new Int32Array(sharedClock.length);
-    // An edge's clock includes the clocks of all edges that come before it. So start with the newest
-    // edges, and skip any edge that ends at a transaction which their clocks already cover.
+    // Merge the clock of every added edge that comes before the transaction. If edge A comes before
+    // edge B, then B's clock already includes A's. Going from the newest edge to the oldest
+    // therefore lets us skip most of the merges.
     for (let i = this.addedEdges.length - 1; i >= 0; i--) {
       const added = this.addedEdges[i]!;
       const { to } = added.edge;

@@ -397,7 +397,10 @@ export interface DynamoState {
   undelivered: readonly UndeliveredVersion[];
   /** For each key, the version that each replica is known to hold. Tracked only for data types that need it. */
   readonly knownPeerVersions: Map<Key, readonly (DynamoVersion | null)[]>;
-  /** For each peer, the time up to which all its writes have arrived here, on the local monotonic clock. */
+  /**
+   * For each peer, a time on this replica's monotonic clock. This replica has every write that the
+   * peer held at that time.
+   */
   readonly receivedUpTo: Micros[];
   /**
    * The latest writes that this replica has seen from each client, kept so that a retried write gets its original

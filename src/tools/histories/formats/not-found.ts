@@ -15,9 +15,9 @@ export function keysReportedNotFound(
 ): ReadonlySet<string | null> {
   const absent = new Set<string | null>();
   if (notFoundIndexes.size === 0) return absent;
-  // `existing` has the keys that are known to exist, each with the kind of operation that showed
-  // it. `before` has an entry for each process: the value that `existing` had for the key when the
-  // process invoked its current operation.
+  // `existing` has the keys that are known to exist so far, each with the kind of operation that
+  // showed it. A "not found" is suspicious only if the key already existed when the read began. So
+  // at each invocation, `before` notes for that process what was known about the key.
   const existing = new Map<string | null, 'write' | 'read'>();
   const before = new Map<number | string, 'write' | 'read' | undefined>();
   events.forEach(({ process, type, f, key, value }, at) => {

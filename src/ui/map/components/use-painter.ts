@@ -202,8 +202,9 @@ const createPainter = (
     const next = [content, layout, palette, reducedMotion];
     if (next.every((input, i) => input === inputs[i])) return;
     inputs = next;
-    // Remember when a message's label was last painted. Messages stay on their routes, so a small
-    // canvas is enough for them. Labels extend further, and need a canvas as large as the map.
+    // Messages stay on their routes, so a small canvas is enough for them. Labels extend further,
+    // and need a canvas as large as the map. Note when a label was last painted, so that the canvas
+    // shrinks again only after a period without labels.
     if (labelledDots.length > 0 || dots.some(({ label }) => label !== null)) labelledAt = now;
     const ctx = prepareCanvas(
       canvas,

@@ -71,7 +71,7 @@ export type MapState = Pick<
   readonly storyMap?: StoryMapSettings | null;
   readonly isCompared?: boolean;
   readonly isElectionOnly?: boolean;
-  /** True to show election terms only during an election. Screen readers always get them. */
+  /** True to hide election terms, except during an election. Screen readers always get them. */
   readonly hidesProtocol?: boolean;
 };
 
