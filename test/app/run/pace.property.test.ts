@@ -115,7 +115,7 @@ test('a playback speed that the user chose is never adjusted automatically', () 
   expect(pace).toEqual(chosen);
 });
 
-test('`lastChange` returns the time of the most recent link cut or heal, and ignores client operations', () => {
+test('`lastChangeTime` returns the time of the most recent link cut or heal, and ignores client operations', () => {
   const interventions: Intervention[] = [
     { kind: 'cut', at: 10, fibres: ['harbour'] },
     { kind: 'invoke', at: 20, client: 'asha', request: { kind: 'check', key: 'wallet' } },

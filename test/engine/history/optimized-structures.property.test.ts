@@ -26,7 +26,7 @@ const idOf = (clients: number, ordinals: number) =>
   fc.tuple(fc.nat(clients), fc.nat(ordinals)).map(([client, at]) => operationId(client, at));
 const KIND = fc.constantFrom('put', 'put', 'put', 'drop', 'clone');
 
-test('`ByOperation`, a table keyed by operation id, behaves like a Map, with independent clones', async () => {
+test('`OperationMap`, a table keyed by operation id, behaves like a Map, with independent clones', async () => {
   const command = fc.record({ kind: KIND, on: fc.nat(4), id: idOf(20, 40) });
   await forAll(50, fc.array(command, { maxLength: 80, size: 'max' }), (commands) => {
     const all = [{ kept: new OperationMap<number>(), model: new Map<number, number>() }];
@@ -128,7 +128,7 @@ test('the deduplication table keeps each client’s 16 latest writes, and a retr
   });
 });
 
-test('`timerOf` returns the right timer name for each operation id, even when two ids collide in its cache', () => {
+test('`operationTimerName` returns the right timer name for each operation id, even when two ids collide in its cache', () => {
   const ids = [operationId(0, 0), operationId(0, 1), operationId(256, 1), operationId(0, 1)];
   expect(ids.map(operationTimerName)).toEqual(ids.map((id) => `operation/${id}`));
 });

@@ -108,7 +108,7 @@ test('inspecting a crashed replica returns undefined', () => {
 });
 
 test.each<Mode>(['cp', 'ap'])(
-  '`lineOfNote` builds the same entry for a protocol event as the event log does (mode %s)',
+  '`noteToEventLogLine` builds the same entry for a protocol event as the event log does (mode %s)',
   (mode) => {
     const run = runOf({ scenario: 'mumbai-island-cut', mode });
     const simulation = simulated(run, CUT_OFF + 5_000_000, { notes: true });

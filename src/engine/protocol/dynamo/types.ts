@@ -399,7 +399,7 @@ export interface DynamoState {
   readonly knownPeerVersions: Map<Key, readonly (DynamoVersion | null)[]>;
   /**
    * For each peer, a time on this replica's monotonic clock. This replica has every write that the
-   * peer held at that time.
+   * peer had made by then.
    */
   readonly receivedUpTo: Micros[];
   /**

@@ -69,7 +69,7 @@ function worstIn({ operations, marked }: Marks): Found | null {
 
 /**
  * Returns an example of the most serious anomaly in a recording, or null if it has none. `text`
- * must be a recording that `figuresOfRecording` accepts.
+ * must be a recording that `measureRecording` accepts.
  */
 export function findAnomalyExample(text: string): Offence | null {
   const reader = new HistoryFileReader({ name: 'recording', format: 'jsonl', model: null });
