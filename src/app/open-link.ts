@@ -130,6 +130,7 @@ function showBanner({ linkRestore, store, ports }: LinkOpenerDeps): void {
   });
 }
 
+/** Closes the banner of a shared run. If `play` is set, also starts playing the shared part. */
 export function dismissSharedBanner({ store, session }: LinkOpenerDeps, play: boolean): void {
   if (play) session.seek(playbackStart(store.getState()));
   store.setState({ sharedRun: null, ...(play && { playing: true }) });

@@ -16,6 +16,7 @@ import type {
 } from '../../engine/internal.ts';
 import type { SettingChange } from '../state/state.ts';
 
+/** A service's default configuration, either in this app or in the real database. */
 export interface ServiceDefaults {
   readonly model: ServiceModelCard;
   /**

@@ -4,6 +4,7 @@
  */
 import type { RunCheckpoint } from '../../worker/shared/messages.ts';
 
+/** Remembers the runs to fall back to if the current run crashes. */
 export class FallbackRuns {
   /** Up to two checkpoints: one taken before this run was loaded, and one before the last intervention. */
   private checkpoints: readonly RunCheckpoint[] = [];

@@ -3,6 +3,7 @@ import type { Run } from '../../engine/internal.ts';
 import { quorumSizesOf } from '../../worker/shared/groups.ts';
 import { mainServiceOf } from './main-service.ts';
 
+/** A run's consistency levels and its number of background clients. */
 export interface TunableValues {
   readonly levels: ReturnType<typeof quorumSizesOf>;
   /** The number of background clients. */

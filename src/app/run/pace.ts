@@ -129,6 +129,7 @@ export function electionSpeed(
   return 1 / Math.ceil((TIMEOUT_SECONDS * 1e6) / electionTimeoutMin);
 }
 
+/** Returns a string that is equal for runs with the same mode and settings. */
 export const modeAndSettingsKey = ({ mode, settings }: Run): string =>
   JSON.stringify([mode, settings]);
 

@@ -51,6 +51,7 @@ export interface PrefetchedSnapshot {
   readonly lookahead: Lookahead;
 }
 
+/** The main thread's view of a run that a worker simulates. */
 export class RunView {
   /** The connection to the displayed run's worker. `switchTo` replaces it with a prefetched run's connection. */
   client: EngineClient;

@@ -22,6 +22,7 @@ function withStandardRaft(scenario: Run['scenario']): Run['scenario'] {
   return { ...standard, timeline: standard.timeline.filter(isStandard) };
 }
 
+/** Returns the run without the settings and interventions that weaken standard Raft. */
 export const withStandardCp = (run: Run): Run => ({
   ...run,
   scenario: withStandardRaft(run.scenario),

@@ -66,6 +66,7 @@ export function resolveStoredPanelId(id: string): PanelId | null {
 /** Returns the panel that contains the tab `id`. If `id` is not a tab, returns `id` itself. */
 export const panelContainingTab = (id: PanelId): PanelId => panels.get(id)?.id ?? id;
 
+/** Returns true if the panel shows a single run, rather than all of the compared runs. */
 export const isPerRunPanel = (id: PanelId | null): boolean =>
   panelDescriptorOf(id).ofOneRun === true;
 export const isModeless = (id: PanelId | null): boolean => panelDescriptorOf(id).modeless === true;

@@ -10,6 +10,7 @@ import {
 
 const AMOUNTS = { asha: 400, ravi: 300 };
 
+/** The script of the opening's double spend, in which a client pays on each side of a partition. */
 export const DOUBLE_SPEND = {
   amounts: AMOUNTS,
   cutFibres: ISLAND_FIBRES,

@@ -120,6 +120,7 @@ export function useModeName(mode: Mode | undefined): string | undefined {
   return optionLabel(shell, choices, option).name;
 }
 
+/** The display name of one of the compared runs. */
 export interface RunName {
   readonly name: string;
   /** Extra text beside the run's name. Undefined if the mode alone names the run. */

@@ -115,6 +115,7 @@ export interface StoryMapSettings {
   readonly fitAtlas?: (atlas: MapAtlas, scenario: Scenario) => MapAtlas;
 }
 
+/** The delay tag to show on each cable, by cable id. */
 export type CableDelays = Readonly<
   Record<string, { readonly tag: string; readonly isSlow: boolean }>
 >;

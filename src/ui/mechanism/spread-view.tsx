@@ -56,6 +56,7 @@ function Reads({ labels, snapshot: { rows } }: Props) {
   });
 }
 
+/** Shows how far one write has spread among the replicas. */
 export function WriteSpreadView({ labels, snapshot }: Props) {
   const { text, custom } = labels;
   const { write, rows } = snapshot;

@@ -24,6 +24,7 @@ import type { DivergedBalances } from './split.ts';
 
 type Outcomes = RunSummary['outcomes'];
 
+/** The anomaly to explain: a lost write, a violation or an anomalous request. */
 export interface ExplanationSubject {
   /**
    * The lost write to explain. If it is set, `violation` is a violation that involves this write.

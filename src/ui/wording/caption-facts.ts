@@ -72,6 +72,7 @@ export const availabilitySinceLatestFault = ({
 }: Pick<CaptionedRun, 'summary'>): Availability =>
   sumAvailability(summary.series.filter(({ at }) => at >= summary.faultsChangedAt));
 
+/** Returns true if the fault that the dashboard's time window covers has ended. */
 export const isRepaired = ({ summary: { outcomes } }: Pick<CaptionedRun, 'summary'>): boolean =>
   outcomes.window.kind === 'fault' && outcomes.window.until !== null;
 

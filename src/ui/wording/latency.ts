@@ -25,6 +25,7 @@ export interface LatencySample {
 /** With more places than this, the note counts the requests instead of naming the places. */
 const MAX_NAMES = 2;
 
+/** Returns a note that the map's cables are slower than real ones, or null if they are not. */
 export function slowedCablesText(words: Messages, scenario: Scenario): string | null {
   const times = cableSlowdownOf(scenario);
   return times === null ? null : words.latencyNotes.slowed({ times });

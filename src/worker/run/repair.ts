@@ -13,6 +13,7 @@ import { outcomeScopeOf } from './run-figures.ts';
 const DISPLAY_DURATION: Micros = 15_000_000;
 const MAX_EXAMPLES = 3;
 
+/** Returns the sides of the latest partition if it has just been repaired. */
 export function repairedSidesOf(
   simulation: Simulation,
   scenario: Scenario,

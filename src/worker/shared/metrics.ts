@@ -67,6 +67,7 @@ export interface Metrics extends DashboardFigures, Pick<Measures, 'agree' | 'sam
   readonly wentBelowZero: boolean;
 }
 
+/** Names and colours the sides of each period, and orders them as on the map. */
 export function shownPeriods(scenario: Scenario, periods: Measures['periods']): ShownPeriod[] {
   return withNamedSides(scenario, periods).map((period) => {
     // Order the sides smallest first, as on the map.

@@ -14,6 +14,7 @@ interface Props {
   readonly request: ListedRequest;
 }
 
+/** Returns true if the request has a violation or an anomalous outcome to explain. */
 export const canExplain = ({ outcome, violation }: ListedRequest): boolean =>
   violation !== undefined || ANOMALY_OUTCOMES.some((anomaly) => anomaly === outcome);
 

@@ -91,6 +91,7 @@ function Modes({
   );
 }
 
+/** Draws the figure of a story's step, if it has one: two balances, modes or answers. */
 export function StepFigure({
   wording,
   narrated,

@@ -23,6 +23,7 @@ export interface FaultSpan {
   readonly until: Micros;
 }
 
+/** A number of requests that failed, got a wrong answer or were lost, with the faults to blame. */
 export interface Harm {
   readonly kind: 'failed' | 'wrong' | 'lost';
   readonly count: number;
@@ -79,6 +80,7 @@ export function faultsOf(state: State): FaultSpan[] {
 const firstNonEmpty = (...choices: FaultSpan[][]): FaultSpan[] =>
   choices.find(({ length }) => length > 0) ?? [];
 
+/** Lists the harm done to the run's requests, each with the faults that may have caused it. */
 export function attributeHarms(state: State): Harm[] {
   const { series, violations, lostWrites, operations } = state.summary;
   const faults = faultsOf(state);

@@ -11,6 +11,7 @@ export const LONG_QUEUE_LENGTH = 24;
 /** The total width of the queue's boxes, as a multiple of the font size. */
 export const QUEUE_WIDTH_EM = 2.8;
 
+/** Draws a replica's request queue on the map as a row of boxes. */
 export const QueueTag = memo(function QueueTag(props: {
   readonly rect: Rect;
   readonly queueLength: number;

@@ -29,6 +29,7 @@ const SYMBOLS: Readonly<Record<ClientOutcome, string>> = {
   none: '',
 };
 
+/** Draws a customer on the map as a small person, styled by the outcome of their last request. */
 export const CustomerFigure = memo(function CustomerFigure(
   props: Point & {
     readonly width: number;

@@ -114,6 +114,7 @@ function Pointer({ layout, counter, rect, labels }: CounterProps) {
   );
 }
 
+/** Draws a count on the map as a row of dots, some of which are filled. */
 export function MapCounter(props: CounterProps & { readonly className?: string }) {
   const { layout, counter, rect, className = 'map-counter' } = props;
   const { unitPx } = layout;

@@ -153,6 +153,7 @@ export interface TagModel extends TagShape {
   readonly label?: string;
 }
 
+/** Texts of different lengths for one label. */
 export interface LabelVariants {
   readonly full: string;
   readonly brief: string;

@@ -13,6 +13,7 @@ export const cablesCutClause = (n: number): string =>
 
 /** The location of the replicas that a consistency level waits for. */
 export type QuorumLocation = 'anywhere' | 'own-region' | 'every-region';
+/** Which kinds of request can be served. */
 export type PossibleOperations = 'both' | 'read' | 'write' | 'neither';
 
 export interface QuorumSizeParams {
