@@ -8,6 +8,7 @@ import { clientOf } from '../model.ts';
 import type { ClientId, OperationId, VersionId } from '../model.ts';
 import type { VersionCluster } from './zones.ts';
 
+/** What the checker keeps of a version that it no longer tracks, such as an overwritten one. */
 export interface RetiredVersion {
   readonly version: VersionId;
   /**

@@ -191,6 +191,10 @@ function firstBadOf(
   return judgeLinearizable(before, options).firstBad ?? firstBad;
 }
 
+/**
+ * Converts an anomaly to a counterexample. Returns null if it has no cycle and is too large to
+ * show.
+ */
 export function witnessOf({ operations, edges }: IsolationAnomaly): Witness | null {
   if (edges.length === 0 && operations.length > MAX_TRANSACTIONS_TO_SHOW) return null;
   return {

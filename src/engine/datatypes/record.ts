@@ -69,6 +69,7 @@ export interface ChangeContext {
   readonly others?: readonly (Content | null)[];
 }
 
+/** A replica, and the other replicas that it can reach. */
 export interface ReachablePeers {
   readonly replica: ReplicaId;
   readonly replicaCount: number;

@@ -136,6 +136,7 @@ export class KeyedRandom {
   }
 }
 
+/** Maps a random `draw` in [0, 1) to an integer from `min` to `max`, inclusive. */
 export function uniformInteger(min: number, max: number, draw: number): number {
   return min + Math.floor(draw * (max - min + 1));
 }

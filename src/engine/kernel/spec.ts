@@ -199,6 +199,7 @@ export interface ResolvedMessageIntervention {
   readonly duration: Micros;
 }
 
+/** The current message loss and extra latency of a network link (a fibre). */
 export interface FibreCondition {
   /**
    * The probability that a message entering the link is lost. It does not include the extra loss

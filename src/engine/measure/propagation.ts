@@ -25,6 +25,7 @@ export interface DeliveryWait {
   readonly since: Micros;
 }
 
+/** A message that carries a version from one replica to another. */
 export interface CarrierMessage {
   readonly messageId: number;
   readonly from: Slot;

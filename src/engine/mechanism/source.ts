@@ -16,6 +16,7 @@ import type { Simulation } from '../simulation/simulation.ts';
 import { MAX_VIEW_ROWS } from './types.ts';
 import type { MechanismFilter } from './types.ts';
 
+/** The data from which a view of the system's internals (a `Mechanism`) is computed. */
 export interface MechanismSource {
   readonly simulation: Simulation;
   /** The service that the page is showing. */

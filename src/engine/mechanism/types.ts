@@ -59,6 +59,7 @@ export interface LaneFilter extends MechanismFilter {
   readonly id: string;
 }
 
+/** Configures the view that draws requests in rows (lanes). */
 export interface LanesMechanism extends Named, MechanismFilter {
   readonly view: 'lanes';
   /**
@@ -72,6 +73,7 @@ export interface LanesMechanism extends Named, MechanismFilter {
   readonly span?: Micros;
 }
 
+/** Configures the view of the value that each replica holds. */
 export interface ValuesMechanism extends Named {
   readonly view: 'values';
   readonly hosts?: readonly string[];
@@ -142,6 +144,7 @@ interface OrderMechanism extends Named {
   readonly span?: Micros;
 }
 
+/** The configuration of a view that shows a system's internals, such as its log or its queue. */
 export type Mechanism =
   | LoadMechanism
   | WaitsMechanism

@@ -36,6 +36,7 @@ const POSTING_STATUSES: Readonly<Record<string, PostingState['status']>> = {
   queued: 'open',
 };
 
+/** One account's balance, and the status of each payment in its ledger. */
 export interface AccountBook {
   readonly paymentMethod: PaymentMethod;
   readonly homeService: string;

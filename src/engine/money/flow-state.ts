@@ -18,6 +18,7 @@ import { convergedContent } from './balances.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { dataKindLookupFor } from '../scenario/built-in-kinds.ts';
 
+/** The effect that one call of a multi-step payment had on the called service. */
 export interface CallEffect {
   /**
    * What the called service did, even if its reply was lost. It is `unknown` if all replicas of

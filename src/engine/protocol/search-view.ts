@@ -31,6 +31,7 @@ export interface SearchViewContext {
  */
 type FieldView = (value: never, context: SearchViewContext) => unknown;
 
+/** Defines how the search for bugs compares replica states, to skip states that it has seen. */
 export interface SearchView {
   /**
    * The function to apply to each field, by field name. It applies to fields of that name at any

@@ -34,6 +34,7 @@ interface CaseOperation {
   readonly amount: number;
 }
 
+/** One item behind a metric's value, such as a single overdraft. */
 export interface MetricCase {
   readonly service: string;
   readonly key: Key;

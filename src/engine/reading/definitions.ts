@@ -22,6 +22,7 @@ export const FAILOVER_READINGS: Readings = {
   splitBrainTime: { measure: 'splitBrainTime', unit: 'ms' },
 };
 
+/** Returns the measurements from which a metric (a reading) is computed. */
 export const measurementsIn = (reading: ReadingOperand): readonly Measurement[] => {
   if (typeof reading === 'number') return [];
   return 'op' in reading ? reading.of.flatMap(measurementsIn) : [reading];

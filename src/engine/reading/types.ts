@@ -168,6 +168,7 @@ export type Measurement = {
   [M in MeasureName]: { readonly measure: M } & RerunOptions & MeasureParameters[M];
 }[MeasureName];
 
+/** A metric: either one measurement of a run, or an arithmetic combination of metrics. */
 export type Reading =
   | Measurement
   | {
@@ -185,6 +186,7 @@ export type ReadingOperand = Reading | number;
 
 export const READING_UNITS = ['count', 'share', 'ms', 'rupees', 'metres'] as const;
 
+/** A metric with the unit in which it is displayed. */
 export type NamedReading = Reading & {
   /** The metric's unit. It affects only how the value is displayed, not how it is computed. */
   readonly unit: (typeof READING_UNITS)[number];
@@ -192,8 +194,10 @@ export type NamedReading = Reading & {
   readonly price?: number;
 };
 
+/** Metrics by name. */
 export type Readings = Readonly<Record<string, NamedReading>>;
 
+/** A metric's value, and the operations behind that value. */
 export interface ReadingResult {
   /**
    * The measured value, or null if there is nothing to measure, such as the latency of zero

@@ -94,6 +94,9 @@ export function transfersToKeepLeaders(
   });
 }
 
+/**
+ * Returns the run with `offset` added to its seed, and with `transfers` among its interventions.
+ */
 export const withSeedOffset = (
   run: Run,
   offset: number,

@@ -13,6 +13,7 @@ export const BOARD_SCENARIO_NAME = 'whiteboard';
  */
 export const BOARD_START_MICROS: Micros = 1000;
 
+/** Returns true if the run is a whiteboard run, which the user steps through by hand. */
 export const isBoardRun = ({ scenario }: Pick<Run, 'scenario'>): boolean =>
   typeof scenario === 'object' &&
   scenario.name === BOARD_SCENARIO_NAME &&

@@ -34,6 +34,7 @@ const refusesWrites = (service: ServiceSettings, key: Key): boolean =>
 export const isRegisterKey = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
   !isCrdtKey(service, key) && dataKindLookupFor(service)(key).storedResult === undefined;
 
+/** Returns what a read of `content` shows: the items of a structured value, or else its number. */
 export function readResultOf(
   service: Pick<ServiceSettings, 'keys'>,
   key: Key,

@@ -348,6 +348,7 @@ export interface Scenario {
   labels?: BoardLabels;
 }
 
+/** The title, names and value labels that a whiteboard scenario displays. */
 export interface BoardLabels {
   title?: string;
   /** The display names of clients, replicas and keys, by id. */
@@ -557,6 +558,7 @@ export interface StatisticsWindow {
   until?: Micros;
 }
 
+/** The service, key and time window that the page displays. */
 export interface ShownData extends ScenarioFocus {
   /**
    * The time window that the displayed statistics cover, once that window has begun. The default is

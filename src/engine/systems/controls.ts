@@ -16,6 +16,7 @@ export interface Slider {
   readonly steps: readonly { readonly id: string; readonly settings: readonly Setting[] }[];
 }
 
+/** One metric in a results table, with the conditions that it should meet. */
 export interface ScoreboardRow {
   readonly reading: string;
   /**

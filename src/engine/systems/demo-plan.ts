@@ -33,6 +33,7 @@ export interface DemoInput extends Pick<Run, 'scenario' | 'seed'> {
   readonly text: SystemText;
 }
 
+/** What a demo shows at one point in time: the run, its captions and its metrics. */
 export interface DemoMoment {
   readonly at: Micros;
   /**

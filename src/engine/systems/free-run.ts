@@ -36,6 +36,7 @@ const SCRIPTED = new Set([
  */
 const MOST_SETTINGS = 16;
 
+/** A run for the user to experiment with, and a fault to try on it. */
 export interface FreePlayRun {
   readonly run: Run;
   /**

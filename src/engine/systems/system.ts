@@ -125,5 +125,6 @@ export interface SystemRecord extends SystemStory, SystemControls {
   readonly text?: Partial<Record<Language, SystemText>>;
 }
 
+/** Returns the system's scenario, without its scripted timeline if `freePlay` is set. */
 export const startingScenario = ({ scenario, freePlay }: SystemRecord): Scenario =>
   freePlay ? { ...scenario, timeline: [] } : scenario;

@@ -24,6 +24,7 @@ export const withMissingFields = (
 
 type Fill = (item: UnknownFields) => UnknownFields;
 
+/** Applies `fill` to `data` if it is an object. Returns any other value unchanged. */
 export const fillIfObject = (data: unknown, fill: Fill): unknown =>
   isRecordObject(data) ? fill(data) : data;
 

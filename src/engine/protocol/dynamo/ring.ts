@@ -57,6 +57,7 @@ export interface PreferenceList {
   readonly isOwner: readonly boolean[];
 }
 
+/** Returns all replicas in ring order, starting at the hash of `key`. */
 export function preferenceOrder(ring: Ring, key: Key): readonly ReplicaId[] {
   const from = hashText32(key);
   const ahead = ring.virtualNodes.filter(({ at }) => at >= from);

@@ -56,6 +56,7 @@ const dueAt = ({ call, startedAt, nextAttemptAt, isTimeoutRecorded }: OutboundCa
     ? nextAttemptAt
     : Math.min(nextAttemptAt, startedAt + call.patience);
 
+/** Returns the fields that identify a call between services in the event log's notes. */
 export const callNoteFields = ({ id, service, change }: ServiceCall) => ({
   id: parentOperation(id),
   call: id,

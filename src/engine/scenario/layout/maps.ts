@@ -76,4 +76,5 @@ export const possibleMachinesIn = ({ hasRacks }: LayoutMap, place: string): stri
   `${place}-3`,
 ];
 
+/** Returns the id of the network link that connects a machine's rack. */
 export const rackLinkOf = (machine: string): string => `${machine}-link`;
