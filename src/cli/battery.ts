@@ -129,6 +129,7 @@ function plainLines(
   ];
 }
 
+/** The `battery` command, which runs the standard failure tests on a scenario. */
 export const batteryCommand = defineCommand(BATTERY_DEFINITION, runBattery);
 
 async function runBattery({

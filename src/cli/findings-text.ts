@@ -90,6 +90,7 @@ export const findingRows = (report: RunReport, words: CliWords): Row[] => [
   ...splitBrainRows(report, words),
 ];
 
+/** Returns a row for each default of the real database that the simulator cannot reproduce. */
 export function unsupportedDefaultRows(
   { notAsShipped = [] }: Findings,
   { findings }: CliWords,

@@ -19,6 +19,7 @@ export interface CommandResult {
   readonly stderr: string | null;
 }
 
+/** Returns what a user types to invoke `command`, for usage lines and examples. */
 export type CommandPrefix = (command: string) => string;
 
 export const npmRunPrefix: CommandPrefix = (command) => `npm run --silent ${command} --`;

@@ -8,6 +8,7 @@ import type { BoardView } from './model/viewer.ts';
 import { actionsCompletingChoice, cutsBetweenReplicas } from './choice.ts';
 import type { PendingChoice } from './choice.ts';
 
+/** A line that the user has drawn on the whiteboard's diagram. */
 export interface Stroke {
   /**
    * The position across the lanes at which the stroke begins. The first lane is at 0, the second at

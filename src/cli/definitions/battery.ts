@@ -9,6 +9,7 @@ import {
 } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
 
+/** The arguments and help of `battery`, the command that runs the standard failure tests. */
 export const BATTERY_DEFINITION = {
   name: 'battery',
   argument: SCENARIO_ARGUMENT,

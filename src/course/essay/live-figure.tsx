@@ -8,6 +8,7 @@ export interface LiveFigureProps {
   readonly figure: EssayFigure;
 }
 
+/** Renders a figure of the essay: either a simulated run or an interactive diagram. */
 export function LiveFigure({ host, figure }: LiveFigureProps) {
   if ('address' in figure) return <Figure host={host} address={figure.address} />;
   return (

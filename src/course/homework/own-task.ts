@@ -30,8 +30,10 @@ import { taskAddress } from './formats/task.ts';
 import type { ExerciseTask } from './formats/task.ts';
 import type { PageTaskRunner } from '../../worker/tasks/client.ts';
 
+/** The run from which a teacher creates a homework task. */
 export type TeacherRun = Pick<State, 'run' | 'scenario' | 'playhead'>;
 
+/** The kinds of action that a homework task can allow students to take. */
 export const TASK_PERMISSIONS = ['phones', 'cuts', 'crashes', 'mode'] as const;
 type Permission = (typeof TASK_PERMISSIONS)[number];
 
@@ -50,6 +52,7 @@ export interface TaskDraft {
   readonly maxActions: number | null;
 }
 
+/** The reason why a teacher's run cannot be turned into a homework task. */
 export type OwnTaskProblem = 'unsolved' | 'trivial' | 'tooManyActions' | 'tooLong' | 'failed';
 
 export const EMPTY_TASK_DRAFT: TaskDraft = {

@@ -8,6 +8,7 @@ import type { TaskWorkerFactory } from '../../engine/internal.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import { openTaskWorker } from '../../worker/tasks/open-worker.ts';
 
+/** Loads an interactive figure's results for every combination of its parameter values. */
 export type DialTableLoader = (id: DialId) => Promise<DialResultTable>;
 
 /**

@@ -15,6 +15,7 @@ const STEPS: Readonly<Record<string, DialId>> = {
   'sunny/afterwards': 'distance',
 };
 
+/** Returns the id of the interactive figure (dial) that a lesson step shows, if any. */
 export const dialForStep = (lesson: Lesson, stepIndex: number): DialId | undefined =>
   builtInLesson(lesson.id) === lesson
     ? STEPS[`${lesson.id}/${lesson.steps[stepIndex]?.caption}`]

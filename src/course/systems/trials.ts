@@ -61,6 +61,7 @@ export function exerciseStatusOf(
   };
 }
 
+/** Simulates each option of a system's exercise, and tracks which ones the learner has tried. */
 export class ExerciseTrials {
   readonly store = createStore<TrialsState>(() => UNTRIED);
   private readonly runner = createTaskRunner({ maxWorkers: 1 });

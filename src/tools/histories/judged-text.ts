@@ -4,6 +4,7 @@ import type { HistoryIoMessages } from '../../ui/text/history-io/en.ts';
 type Verdict = 'ok' | 'violated' | 'unknown';
 type Level = keyof HistoryIoMessages['judged']['levels'];
 
+/** The fields of a checked history that are needed to describe its verdict. */
 export interface JudgedHistoryLike {
   readonly judgement: {
     readonly model: string;

@@ -29,6 +29,7 @@ interface ModeOrder extends Pick<BoardSettings, 'mode' | 'source'> {
   readonly faults: readonly BoardAction[];
 }
 
+/** What a whiteboard remembers of its steps from before a search or a change of settings. */
 export interface BoardMemory {
   /**
    * The requests as they were before the latest search or change of settings. Some of them may no

@@ -96,6 +96,7 @@ export const waitingFlights = (simulation: Simulation): readonly Flight[] =>
     .filter(({ status }) => status === 'waiting')
     .sort((a, b) => a.sentAt - b.sentAt || a.to - b.to);
 
+/** Returns what prevents a message's delivery: a cut, a crash, or null for nothing. */
 export function deliveryBlocker(
   simulation: Simulation,
   { route, from, to }: Flight,
@@ -106,6 +107,7 @@ export function deliveryBlocker(
   return simulation.replicas[to]!.up ? null : 'crash';
 }
 
+/** Returns the undelivered messages that no partition or crash currently blocks. */
 export const deliverableFlights = (simulation: Simulation): readonly Flight[] =>
   waitingFlights(simulation).filter((flight) => !deliveryBlocker(simulation, flight));
 

@@ -69,6 +69,7 @@ function wordFor(value: string | null): string {
   return value.trim() === '' ? `"${value}"` : value;
 }
 
+/** Converts a history to a target for the whiteboard's search, or reports why it does not fit. */
 export function fitHistoryToBoard(history: TextbookHistory): FittedHistory {
   const { operations } = history;
   const processes = history.processes.filter((name) =>

@@ -119,6 +119,7 @@ function Rows({ target, history, labels, text }: Shared & { readonly target: Tar
   );
 }
 
+/** Shows, for each replication protocol, whether it can produce the history. */
 export function SystemAnswerList({ history }: { readonly history: TextbookHistory }) {
   const text = usePanelChunk(loadSystemRowsText);
   const titleId = useId();

@@ -79,6 +79,7 @@ const CHANGES: Readonly<Record<string, Readonly<Record<string, LessonStep>>>> = 
 
 export const guidedSceneId = (scene: string): string => `${scene}${SUFFIX}`;
 
+/** The versions of the classic scenes that add prediction questions. */
 export const GUIDED_SCENES: readonly Lesson[] = CLASSIC_SCENES.filter(({ id }) => CHANGES[id]).map(
   (scene) => ({
     ...scene,

@@ -74,10 +74,14 @@ export const DIALS = {
   ]),
 };
 
+/** The id of a dial, which is an interactive figure whose parameters the reader adjusts. */
 export type DialId = keyof typeof DIALS;
+/** One value for each parameter of the interactive figure `Id`. */
 export type DialPosition<Id extends DialId> = (typeof DIALS)[Id]['stops'][number];
+/** The parameter values of any interactive figure, keyed by parameter name. */
 export type AnyDialPosition = PositionOn<Axes>;
 
+/** Returns the adjustable parameters of an interactive figure, each with its possible values. */
 export const dialAxes = (id: DialId): Axes => DIALS[id].axes;
 
 /** Returns a string that identifies the position among the dial's positions. */

@@ -188,12 +188,14 @@ const RUNS: { [Id in DialId]: (position: DialPosition<Id>) => DialRun[] } = {
     ),
 };
 
+/** Returns the runs that an interactive figure (a dial) shows for these parameter values. */
 export const dialRuns = (id: DialId, position: AnyDialPosition): DialRun[] =>
   RUNS[id](position as never);
 
 /** The results of a dial's runs at every position, keyed by `dialPositionKey`. */
 export type DialResultTable = Readonly<Record<string, readonly DialResult[]>>;
 
+/** Simulates an interactive figure (a dial) for every combination of its parameter values. */
 export const measureDial = (id: DialId): DialResultTable =>
   Object.fromEntries(
     dialPositions(id).map((position) => [

@@ -34,6 +34,7 @@ export interface StoryMove {
   readonly at?: Micros;
 }
 
+/** The script of a story, which is a lesson that is played on the whiteboard. */
 export interface StoryScript {
   readonly settings: Partial<BoardSettings>;
   readonly key?: string;

@@ -30,6 +30,7 @@ function costsOf(result: DialResult) {
   };
 }
 
+/** The interactive figure in which the reader changes the cable delay between the replicas. */
 export function DistanceDial({ dial }: DialViewProps<'distance'>) {
   const { distance: text, protocols } = dial.host.dialText;
   const { cable } = dial.position;

@@ -48,6 +48,7 @@ function Grid({ dial }: DialViewProps<'overlap'>) {
   );
 }
 
+/** The interactive figure about the overlap of read and write quorums. */
 export function OverlapDial({ dial }: DialViewProps<'overlap'>) {
   const { host, position } = dial;
   const text = host.dialText.overlap;

@@ -22,6 +22,7 @@ import { DialTimelineRowNames, DialTimeline } from './timeline.tsx';
 const READER = 'nariman-point';
 const REPLIES = DIALS.proof.axes.reply.filter((reply) => reply !== 'none');
 
+/** The interactive figure about the proof of the CAP theorem. */
 export function ProofDial({ dial }: DialViewProps<'proof'>) {
   const { host, results } = dial;
   const text = host.dialText.proof;

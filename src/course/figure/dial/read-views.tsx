@@ -69,6 +69,7 @@ function DraggedRead(props: {
   );
 }
 
+/** The interactive figure in which the reader moves a read of a single replica in time. */
 export function OneCopyDial({ dial }: DialViewProps<'one-copy'>) {
   const text = dial.host.dialText.oneCopy;
   const result = dial.results[0]!;
@@ -90,6 +91,7 @@ export function OneCopyDial({ dial }: DialViewProps<'one-copy'>) {
   );
 }
 
+/** The interactive figure in which the reader moves a read in time, under CP or AP. */
 export function StaleReadDial({ dial }: DialViewProps<'stale-read'>) {
   const { dialText: text } = dial.host;
   const result = dial.results[0]!;

@@ -43,6 +43,7 @@ function paymentsLine(
     : text.stale({ value: replyBalanceText(asha) });
 }
 
+/** The interactive figure about payments on the two sides of a partition. */
 export function PaymentsDial({ dial }: DialViewProps<'payments'>) {
   const { host, position } = dial;
   const { dialText: text } = host;

@@ -25,6 +25,7 @@ function mergeIntoSegments(outcomes: readonly DialOutcome[]) {
   return segments;
 }
 
+/** A slider for one parameter (`axis`) of an interactive figure. */
 export function DialSlider(props: {
   readonly dial: Dial;
   readonly axis: string;

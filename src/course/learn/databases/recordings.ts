@@ -107,6 +107,7 @@ export function findRecordingByName(place: string): Recording | undefined {
   return all.find(({ id }) => `${id}-`.toLowerCase().startsWith(`${place.toLowerCase()}-`));
 }
 
+/** Returns the timeline lanes of a recording for one side of the partition. */
 export const lanesOfSide = ({ lanes }: Recording, side: PartitionSide): LanePair =>
   lanes.pairs.find(({ name }) => name === side)!;
 

@@ -16,6 +16,7 @@ import type { Intervention, Run } from '../../../engine/scenario/types.ts';
 
 type Invocation = Extract<Intervention, { kind: 'invoke' }>;
 
+/** The run on which the CAP proof exercise is based, with its payment and its read (`check`). */
 export interface ProofSetup {
   readonly run: Run;
   readonly until: Micros;
@@ -25,6 +26,7 @@ export interface ProofSetup {
   readonly balances: readonly number[];
 }
 
+/** How the two replicas reply in one answer to the CAP proof exercise. */
 export interface ProofReplies {
   /** In the CAP proof exercise, whether the replica that gets the payment accepts it or refuses it. */
   readonly confirms: boolean;

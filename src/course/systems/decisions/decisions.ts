@@ -3,6 +3,7 @@ import { baseScenarioOf, scenarioAsSaved } from '../../../engine/internal.ts';
 import type { Micros, Run, Scenario } from '../../../engine/internal.ts';
 import type { SettingChange } from '../../../app/state/state.ts';
 
+/** An entry of a scenario's timeline that stands for an operator's decision. */
 export type Decision = Scenario['timeline'][number] & { readonly id: string; readonly by: string };
 
 const isDecision = (entry: Scenario['timeline'][number]): entry is Decision =>

@@ -28,5 +28,6 @@ export const questionTime = (first: Demo | undefined): number =>
 export const freePlayStartTime = ({ from }: Demo): number =>
   Math.min(from, Math.max(SCENARIO_START_TIME, from - LEAD_IN));
 
+/** Returns true if the playhead is at the scenario's start or at the opening question. */
 export const isAtSystemStart = (system: SystemRecord, playhead: number): boolean =>
   playhead <= SCENARIO_START_TIME || playhead === questionTime(demoAfter(system, null));

@@ -6,6 +6,7 @@
 import type { BuiltHistory } from './built-history.ts';
 import type { Explanation } from '../../../formats/history/explain.ts';
 
+/** Adds to each operation the event numbers and times that it has in the imported file. */
 export function withFilePositions(
   explanation: Explanation,
   { eventNumbers, timing }: BuiltHistory,

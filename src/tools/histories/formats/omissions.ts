@@ -34,6 +34,7 @@ const COMMON_WORDS = new RegExp(
  */
 const STACK_FRAMES = /^\s+\.\.\. \d+ (?:more|common frames omitted)\s*$/;
 
+/** Returns true for a line, such as "...", that marks an omitted part of a pasted history. */
 export function isOmissionMark(line: string): boolean {
   if (line.length > MARK_LENGTH_MAX || STACK_FRAMES.test(line)) return false;
   // `grep` prints two dashes between the parts that it shows.

@@ -21,6 +21,7 @@ const SUBJECTS_OF: Record<RaftProperty, readonly RaftSubject[]> = {
   'state-machine-safety': ['commit'],
 };
 
+/** Tracks which Raft safety properties the runs of a search have exercised. */
 export class PropertyCoverage {
   /**
    * The number of runs that ended at a violation which the challenge does not count as a failure.

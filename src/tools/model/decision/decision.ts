@@ -33,6 +33,7 @@ export type FailureKind =
   | 'slow'
   | 'storm'
   | 'siteLost';
+/** Any kind of failure other than `none`. */
 export type ActualFailureKind = Exclude<FailureKind, 'none'>;
 
 /**

@@ -14,6 +14,7 @@ import type { Recommendation } from './recommend.ts';
 import { assessLevel } from './standing.ts';
 import type { LevelRanking } from './standing.ts';
 
+/** A change of consistency level or of inputs that helped in simulation. */
 export interface Remedy {
   readonly level: DecisionLevel;
   /**

@@ -22,6 +22,7 @@ export interface AlternativeRun {
 
 type Harm = 'unanswered' | 'inconsistent';
 
+/** An alternative configuration that reduced an incident's harm in simulation. */
 export interface Advice extends AlternativeRun, Readonly<Record<Harm, number>> {
   readonly helps: Harm;
   /**

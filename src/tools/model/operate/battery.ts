@@ -160,6 +160,7 @@ const crashes = (
     { kind: 'restart', at: to, host },
   ]);
 
+/** Plans the standard set of failure tests (the battery) for a run's system. */
 export function planBattery(given: Run): BatteryPlan {
   const quiet = faultFreeRunOf(given);
   const start = trafficStartOf(quiet.scenario);

@@ -9,6 +9,7 @@ import type { ClientId, Micros, OperationId } from '../../../engine/model.ts';
 import { outcomeCounterFor } from '../../../engine/analysis/outcomes.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 
+/** A request that a client was scheduled to send, whether or not it was sent. */
 export interface DueRequest {
   readonly request: AnyRequest;
   readonly state: 'answered' | 'unanswered' | 'waiting';

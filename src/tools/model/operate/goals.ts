@@ -6,6 +6,7 @@ import type { IncidentReport } from './incident.ts';
 import type { TimedRun } from '../../../engine/scenario/types.ts';
 
 export const BREAK_GOALS = ['violation', 'lost-write', 'outage'] as const;
+/** The kind of harm that the search for harmful faults tries to cause. */
 export type BreakGoal = (typeof BREAK_GOALS)[number];
 
 /** Minimum duration of an outage, long enough that an ordinary failover does not count. */
@@ -34,6 +35,7 @@ export interface BreakFault {
   readonly to: Micros;
 }
 
+/** A run in which the search's injected faults caused the harm that it looked for. */
 export interface BreakFinding extends TimedRun {
   /** The simulated time at which the map best shows the failure that was found. */
   readonly showAt: Micros;
@@ -44,6 +46,7 @@ export interface BreakFinding extends TimedRun {
   readonly outcome?: FailureOutcome;
 }
 
+/** The progress of a search for harmful faults. */
 export interface BreakProgress {
   readonly runsTried: number;
   /** The smallest counterexample found so far; null if none. */

@@ -10,6 +10,7 @@ import { lastAtOrBefore } from './connectivity.ts';
 import { siteServiceKeyOf } from './demand.ts';
 import type { DueRequest } from './demand.ts';
 
+/** A period in which a site's requests to a service got no answer. */
 export interface Stall {
   /** The first request of the stall, which identifies the site and the service. */
   readonly request: DueRequest['request'];

@@ -20,6 +20,7 @@ export const BATTERY_TESTS = [
 ] as const;
 type BatteryTest = (typeof BATTERY_TESTS)[number];
 
+/** One run of the battery, which is the standard set of failure tests. */
 export interface BatteryCase extends TimedRun {
   /** The failure that this test run injects, such as a one-way partition or a leader crash. */
   readonly test: BatteryTest | 'one-way' | 'leader-crash' | 'restart' | 'load' | 'site-loss';
@@ -28,6 +29,7 @@ export interface BatteryCase extends TimedRun {
   readonly split?: MinorityPartition;
 }
 
+/** The runs that make up the battery, which is the standard set of failure tests. */
 export interface BatteryPlan {
   readonly cases: readonly BatteryCase[];
   /** When the injected failures begin (`from`) and are repaired (`to`). */
@@ -48,6 +50,7 @@ export interface BatteryPlan {
 const VERDICTS = ['broken', 'not-promised', 'kept', 'untested'] as const;
 export type BatteryVerdict = (typeof VERDICTS)[number];
 
+/** A failure test's run together with its incident report and verdict. */
 export interface BatteryRun extends BatteryCase {
   readonly incident: IncidentReport;
   readonly verdict: BatteryVerdict;

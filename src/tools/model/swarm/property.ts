@@ -16,6 +16,7 @@ export interface SwarmObservation {
   readonly broken: ReadonlySet<string>;
 }
 
+/** The configuration and faults of a random run, which decide the properties that must hold. */
 export interface SwarmConditions {
   readonly scenario: Scenario;
   readonly service: ResolvedService;

@@ -39,6 +39,7 @@ import {
 import { survivalWordingIn } from './wording.ts';
 import type { OperateWording } from './wording.ts';
 
+/** The results of the battery, which is the standard set of failure tests. */
 export interface BatteryResult {
   readonly plan: BatteryPlan;
   /** The battery's runs. The list is empty until all of them have finished. */

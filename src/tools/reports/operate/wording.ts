@@ -28,6 +28,7 @@ import type { OperateMessages } from '../../test-layout/text/operate/en.ts';
 import { failureCaseText } from '../survival.ts';
 import type { SurvivalWording } from '../survival.ts';
 
+/** The texts and display names for incident reports and failure tests. */
 export interface OperateWording {
   readonly messages: OperateMessages;
   /** Returns the display name for an id. The kind `place` covers sites, hosts and regions. */

@@ -23,6 +23,7 @@ import { perApp } from '../../../app/state/per-app.ts';
 import { autosaveTargets } from './targets.ts';
 import { createTaskRunner } from '../../../worker/tasks/client.ts';
 
+/** The state of the incident monitor and of the failure tests for the open run. */
 export interface OperateState {
   readonly thresholds: AlertThresholds;
   readonly targets: KpiTargets;
@@ -132,6 +133,7 @@ const INITIAL: OperateState = {
   watched: null,
 };
 
+/** Returns the app's controller for the incident monitor and the failure tests. */
 export const getOperateController = perApp((app) => {
   const store = createStore(() => INITIAL);
   return { store, openTargets: autosaveTargets(app, store), follow: () => followRun(app, store) };

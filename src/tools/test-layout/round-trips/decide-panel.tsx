@@ -32,6 +32,7 @@ import { loadDecisionFromUrl, useDecisionGrid } from './use-decision-grid.ts';
 import { DetailSections } from './detail-sections.tsx';
 import './decide.css';
 
+/** The page that compares consistency levels for the user's data centres. */
 export function DecidePanel() {
   const text = usePanelChunk(loadDecide);
   const strings = usePanelChunk(loadGrid);

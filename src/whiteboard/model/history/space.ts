@@ -27,6 +27,7 @@ import { TargetProgressTracker } from './progress.ts';
 import { mayBegin, toRequestAction } from './target.ts';
 import type { TargetHistory } from './target.ts';
 
+/** A state of the search for a run that reproduces a target history. */
 export interface TargetState extends SearchState {
   /**
    * The replica that each client is fixed to, packed into three bits per client. Replicas are

@@ -54,6 +54,7 @@ const partNumbered = (id: number): Part => ({
   hash: [mixHash(0x243f6a88, id), mixHash(0x13198a2e, -id)],
 });
 
+/** One replica's state, as part of a state of the search. */
 export interface ReplicaPart extends Part {
   readonly isUp: boolean;
   /** An id for the replica's stored data. Replicas that store the same data have the same id. */
@@ -63,6 +64,7 @@ export interface ReplicaPart extends Part {
   readonly awaits: ReadonlySet<number>;
 }
 
+/** One undelivered message, as part of a state of the search. */
 export interface MessagePart extends Part {
   readonly from: number;
   readonly to: number;
@@ -86,6 +88,7 @@ export interface MessagePart extends Part {
  */
 export type RankedTimes = number[];
 
+/** Interns the replica states and messages of which the search's states consist. */
 export class StatePartTable {
   /**
    * The total length of all interned strings, which accounts for most of the memory that the parts

@@ -31,6 +31,7 @@ export function pathEvents(path: SearchPath): SearchEvent[] {
   return events.reverse();
 }
 
+/** Returns the undelivered message that a search event refers to, if any. */
 export const flightOfEvent = (
   { simulation }: BoardSimulation,
   event: SearchEvent,
