@@ -155,8 +155,8 @@ class Application implements App {
       if (now.panel !== before.panel || isHopByHop(now) !== isHopByHop(before))
         this.session.setSubscriptions(now);
       if (now.isOutOfView !== before.isOutOfView) this.followView();
-      // A reload restores the state from the URL, and saving is what updates the URL. So request a
-      // save as soon as one of the fields in the URL changes.
+      // Request a save as soon as a field that appears in the URL changes. Saving updates the URL,
+      // which must be current because a reload restores the state from it.
       if (FIELDS_IN_URL.some((field) => now[field] !== before[field]))
         this.hasUnsavedChanges = true;
       if (currentLessonPlace(now) !== currentLessonPlace(before)) this.hasUnsavedChanges = true;
@@ -180,8 +180,8 @@ class Application implements App {
 
   /** Runs the frame loop only while the app is started, has a worker and is visible. */
   private followView(): void {
-    // Keep the loop off while the worker's start is postponed. Otherwise the watchdog would treat
-    // the missing replies as a hang.
+    // Keep the loop off until the worker is allowed to start. The loop checks for overdue replies,
+    // so it would mistake a worker that has not started for one that hangs.
     const hasWorker = this.ports.gates?.run.isOpen ?? true;
     this.loop.enable(this.isStarted && hasWorker && !this.state.isOutOfView);
   }
@@ -197,7 +197,8 @@ class Application implements App {
 
   private readonly onAnimationFrame = (elapsedMs: number): void => {
     const { prefetch } = this.replays;
-    // Skip this tick if the browser needs time to paint a newly selected run, or if the tab was hidden or stalled.
+    // Skip this tick in two cases. Either the browser needs the time to paint a newly selected run,
+    // or `elapsedMs` is very long because the tab was hidden or stalled.
     if (prefetch?.yieldsToPaint() || elapsedMs > MAX_FRAME_GAP_MS) return;
     prefetch?.budget.recordFrame(elapsedMs);
     const pace = this.lazyCode
@@ -224,7 +225,8 @@ class Application implements App {
     if (inOpening(this.state) && isScriptOver(this.state)) this.opener.openingSeen = true;
     if (isTiming || this.awaitsWorker) this.loop.wake();
     this.sinceSaveMs += elapsedMs;
-    // When paused, delay saving until the run's trace hash is known, because the URL includes it.
+    // Saving writes the run's trace hash into the URL, and the hash is known only once the worker
+    // has caught up. So while playback is paused, wait for the worker before saving changes.
     const isDue = this.hasUnsavedChanges && (this.state.playing || this.session.isUpToDate);
     if (isDue || this.sinceSaveMs >= slowdown * SAVE_EVERY_MS) this.save();
   }

@@ -66,8 +66,8 @@ export class FrameLoop {
   }
 
   private readonly frame = (elapsedMs: number): void => {
-    // Limit how much a single frame adds to `quietMs`. Otherwise one long stall would stop the loop
-    // at once, although the skipped frames may have left work to do.
+    // The loop stops once `quietMs` reaches the idle limit. Cap what one frame adds, so that a
+    // single long stall cannot stop the loop while there may still be work to do.
     this.quietMs += Math.min(elapsedMs, FRAME_LOOP_IDLE_MS / 10);
     this.tick(elapsedMs);
     if (this.quietMs < FRAME_LOOP_IDLE_MS) return;

@@ -12,14 +12,16 @@ export const onEveryFrame: AppPorts['everyFrame'] = (tick) => {
   let last: number | undefined;
   let isStopped = false;
   const afterPaint = (now: number): void => {
-    // No frames fire in a hidden tab; the app ignores the resulting long gap.
+    // `elapsedMs` is very large after the tab was hidden, because a hidden tab gets no animation
+    // frames. The app ignores such a tick.
     const elapsedMs = now - (last ?? now);
     last = now;
     if (!isStopped) tick(elapsedMs);
   };
   let handle = requestAnimationFrame(function frame(now) {
     handle = requestAnimationFrame(frame);
-    // A timer set in an animation frame fires after that frame is painted.
+    // Use a timer to run the tick after the paint. A timer that is set in an animation frame fires
+    // only once the browser has painted that frame.
     setTimeout(() => afterPaint(now));
   });
   return () => {

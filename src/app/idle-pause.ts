@@ -43,7 +43,8 @@ export class IdlePause {
         onAction();
         if (!AUTOMATIC.has(name)) this.idleMs = 0;
         if (this.paused && RESUMING.has(name)) this.resume();
-        // Do not call `resume` here: a share link specifies whether its run starts playing.
+        // Opening a link or a history entry ends the idle pause. Only clear the flag: `resume`
+        // would start playback, but the link itself specifies whether its run plays.
         if (name === 'openLink' || name === 'openEntry') this.paused = false;
         return action(...args);
       },

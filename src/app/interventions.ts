@@ -155,7 +155,8 @@ export class InterventionController {
       .getIfLoaded()
       ?.invalidInterventionNotice(this.state.run, interventions);
     if (refusal) return this.app.session.showNotice(refusal);
-    // Hide the share link banner and any notice, since a notice's Undo button would now undo the wrong action.
+    // Hide the share link banner and any notice. A notice may have an Undo button, which would now
+    // undo this new intervention instead of the action that the notice describes.
     this.updateState({ notice: null, sharedRun: null });
     if (this.app.session.intervene(interventions)) this.pending = this.pendingOf(interventions[0]!);
   }
@@ -239,8 +240,8 @@ export class InterventionController {
       // has ended, this works only in presenter view.
       if (this.state.isPresenterPaced || !isScriptOver(this.state)) player.back();
     }
-    // If the worker is busy, queue the undo. The exception is a worker that is loading a new run:
-    // the undo then happens at once, and cancels the load.
+    // If the worker is busy, queue the undo. But if the worker is busy loading a new run
+    // (`outgoingRun` is set), undo at once, which cancels the load.
     else if (replays.mustQueue && !session.outgoingRun) replays.enqueue(() => this.undo());
     else if (editHistory) editHistory.undo();
     else if (this.state.canUndo) replays.undo(() => this.undoIntervention());

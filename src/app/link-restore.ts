@@ -88,8 +88,8 @@ export class LinkRestore implements LinkNotices {
     if (notice && state.notice?.key !== 'unfinished') session.showNotice(notice);
     else if (matchesLink && this.isReload && !state.notice)
       session.showNotice({ key: 'restored', parameters: {} });
-    // The notices above may have replaced a warning about an intervention. Reset the warnings, so
-    // that the warning is shown again afterwards.
+    // One of the notices above may have replaced a warning about an intervention. Forget which
+    // warnings were reported, so that the replaced warning is shown again later.
     if (notice || this.isReload) this.interventions.reset();
     if (link.playing) store.setState({ playing: true });
   }

@@ -89,8 +89,9 @@ export function openHistoryEntry(
     readStoryPosition(tabStorage, link.prefixHash) !== null ||
     readStoredText(tabStorage, UNREAD_KEY) === JSON.stringify(link.run);
   open(app, opened, { ownRunId: id, onShown: () => storedVisit && savedRuns(app).opened(stored) });
-  // Show the banner again if it was never dismissed, or if a reload interrupted the link's story
-  // (its narrated replay). The banner offers to resume the story.
+  // Show the link's banner again if the user never dismissed it. Also show it if a reload
+  // interrupted the link's story (its narrated replay), because the banner offers to resume the
+  // story.
   if (id === null && isUnread) showBanner(app);
   return true;
 }
@@ -218,8 +219,10 @@ function showStored(app: LinkOpenerDeps, stored: StoredRun, addsEntry = false): 
   const isFirstRun = !opener.hasRun;
   if (!isFirstRun) store.setState({ notice: null });
   const isOwn = own?.text === stored.text;
-  // The run needs a new id in three cases: it was cut short to fit the limits, it was saved as a
-  // visit, or it is another tab's version of this tab's own run.
+  // The run needs a new id in three cases:
+  // - It was cut short to fit the limits.
+  // - It was saved as a visit, which has the id 0.
+  // - It has the same id as this tab's own run, but is a different version from another tab.
   const isNew = link.isCutShort || (!isOwn && [0, own?.id].includes(stored.id));
   const ownRunId = isNew ? ownRun.newId() : isOwn ? own.id : stored.id;
   const left = ownRun.lastShown?.ownRunId === ownRunId ? ownRun.lastShown : undefined;
@@ -231,8 +234,8 @@ function showStored(app: LinkOpenerDeps, stored: StoredRun, addsEntry = false): 
   };
   const onShown = (): void => {
     if (!link.isCutShort) runs.opened(stored);
-    // Save at once to update the URL. Until then the URL still names the visit, so a reload would
-    // open the visit again.
+    // Save at once, because saving updates the URL. Until then the URL still describes what was on
+    // screen before, such as a visit, and a reload would open that again.
     if (!isFirstRun) app.save();
   };
   openLinkValue(app, { ...link, ...moment }, { ownRunId, addsEntry, left, onShown });
@@ -265,9 +268,9 @@ export function openAndPlay(app: LinkOpenerDeps, opened: OpenResult): void {
   const run = opened.ok ? opened.link.run : null;
   if (run && tryOpenOnWhiteboard(app, run)) return;
   const name = run && topologyName(run);
-  // Each press of Run in the topology editor opens the topology anew. Keep the run id in that case,
-  // so that earlier versions of the topology become branches of one run instead of separate saved
-  // runs.
+  // Each press of Run in the topology editor opens the edited topology as a new run. If the run on
+  // screen is an earlier version of that topology, reuse its id. The versions then become branches
+  // of one saved run, instead of separate saved runs.
   const isEdited =
     name !== null &&
     name === topologyName(shown.run) &&
@@ -294,8 +297,8 @@ function openLinkValue(app: LinkOpenerDeps, link: LinkContent, options: OpenOpti
   if (!opener.hasRun && protocolSourcesIn(link).length > 0) opener.showOwn();
   openAfterCodeConsent(app, link, () => {
     const { ownRunId, guided, page, run } = store.getState();
-    // Add no history entry if the same link is already open, so that Back leads to the screen
-    // before the link.
+    // Add no history entry if the same link is already open. With a duplicate entry, Back would
+    // lead to the link again instead of to the screen before it.
     const isAgain =
       ownRunId === null &&
       !guided &&
@@ -326,8 +329,8 @@ function showLink(app: LinkOpenerDeps, link: LinkContent, id: number | null, lef
     branches,
     playedUntil: Math.max(link.playhead, link.playedUntil ?? 0, left?.playedUntil ?? 0),
   });
-  // Restore the undo history that the user's run had when they left it, so that Undo does not lead
-  // back into the visit.
+  // `left` is the state of the user's own run when they left it for a visit. Restore its undo
+  // history, so that Undo does not lead back into the visit.
   if (left) store.setState({ undoHistory: left.undoHistory });
   app.actions.compare(link.comparedRuns.map((run) => ({ run, savedTunableSettings: [] })));
   if (link.branches.length > 0)

@@ -27,13 +27,13 @@ export class ReceivedUrlGuard {
     app.store.subscribe(({ notice }, before) => {
       if (notice === before.notice || notice?.key !== 'notFetched') return;
       const { address } = app.ports;
-      // Decide whether the URL came from outside the app. A history entry has a run id only after
-      // the app has written the entry's URL.
+      // Decide whether the URL came from outside the app. It did if the app has no run yet, or if
+      // the history entry has no run id. The app adds that id whenever it writes a URL itself.
       const isReceived = !app.opener.hasRun || address.readOwnRunId?.() === undefined;
       if (isReceived && address.read() !== '') this.failedFragment = address.read();
     });
-    // If the whiteboard has shown the link's run, the link did open. Stop protecting its URL, even
-    // if a download failed earlier.
+    // Once the whiteboard has taken over the link's run, the link has opened successfully. So allow
+    // the URL to be replaced again, even if a download failed earlier.
     boardLinkStoreOf(app.store).subscribe(({ received }, before) => {
       if (received === null && before.received !== null) this.release();
     });

@@ -160,7 +160,8 @@ export class ReplayController implements RunReplacer {
         mode,
         ...(summary.switchedMode && { summary: { ...summary, switchedMode: null } }),
       });
-    // Autosave only while the new run is still loading. Once it has loaded, saving would delay its first paint.
+    // Save now only if the new run is still loading. If the run has already loaded, it is about to
+    // be painted, and saving would delay that paint.
     if (this.busy) this.app.save();
   }
 
@@ -200,8 +201,8 @@ export class ReplayController implements RunReplacer {
     const { run, savedTunableSettings, ownRunId, branches } = this.state;
     const playedUntil = Math.max(playhead, checkpoint?.playedUntil ?? 0);
     const undone = checkpoint?.undone ?? [];
-    // Read the title from `ownRun.lastShown`, not from the store. While a link is being opened, the
-    // store already holds the link's title.
+    // Read the current run's title from `ownRun.lastShown`, not from the store. If a link is being
+    // opened, the store already holds the title of that link instead.
     const title = ownRunId === null ? null : this.app.ownRun.lastShown!.title;
     return { run, savedTunableSettings, ownRunId, title, branches, playhead, playedUntil, undone };
   }
@@ -301,7 +302,8 @@ export class ReplayController implements RunReplacer {
   reseed(): void {
     const { session } = this.app;
     const { run, savedTunableSettings, playhead, playedUntil } = this.version();
-    // Use the next seed rather than a random one, so that it is easy to say and to retype.
+    // Use the next integer as the seed, rather than a random number, so that the seed stays easy to
+    // say and to retype.
     const seed = (run.seed % 0x7fffffff) + 1;
     if (inOpening(this.state)) this.app.opener.playOpening(seed);
     else

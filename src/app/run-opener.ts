@@ -81,8 +81,8 @@ export class RunOpener implements RunStarter {
       // Starting the opening clears all notices, so restore any notice about an invalid share link.
       store.setState({ notice });
     } else if (playground || !code?.reopenLastSavedRun(this.app)) {
-      // Following a URL must not replace a saved run that the user has changed. If there is such a
-      // run, open the playground as a visit.
+      // Start free play. A playground URL must not replace a saved run that the user has changed.
+      // So if there is such a run, open the playground as a visit, which is a temporary run.
       const stored = code?.savedRuns(this.app).own;
       const isVisit = code ? stored && code.isWorthKeeping(stored) : autosave.hasRun;
       this.freePlay(playground ?? undefined, {}, isVisit ? null : undefined);
@@ -119,7 +119,8 @@ export class RunOpener implements RunStarter {
     const { store, replays, prefersReducedMotion: reducedMotion } = this.app;
     this.leaveScript();
     replays.reset();
-    // Also restore `reducedMotion`, which the step-by-step opening turns on.
+    // Reset `reducedMotion` to the user's preference, because the step-by-step version of the
+    // opening script turns it on.
     store.setState({ reducedMotion, panel: null, sharedRun: null, codeEditor: null });
   }
 

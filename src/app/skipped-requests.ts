@@ -28,7 +28,8 @@ export class SkippedRequestNotices {
     const { summary, notice, guided } = this.store.getState();
     const { skippedRequests } = summary;
     const count = skippedRequests?.count ?? 0;
-    // Seeking back or switching runs can reduce the skipped count, so lower `reportedCount` to match.
+    // Seeking back or switching runs can reduce the number of skipped requests. Lower
+    // `reportedCount` to match, so that the next skipped request is reported.
     this.reportedCount = Math.min(this.reportedCount, count);
     if (!skippedRequests || count === this.reportedCount || inLesson({ guided })) return;
     if (notice && notice.key !== 'skipped') return;

@@ -113,7 +113,8 @@ export class TimelineController {
 
   handleRequest(request: TimelineRequest): void {
     const { session, replays } = this.ports;
-    // Wait for the pending intervention, since this request depends on its result.
+    // This request depends on the result of an intervention that is still being applied, so queue
+    // the request until that result is known.
     if (session.intervening && WAITS_FOR_INTERVENTION.has(request.kind)) {
       replays.enqueue(() => this.handleRequest(request));
       return;
@@ -272,8 +273,8 @@ export class TimelineController {
   private requestReadings(state: State): void {
     if (this.heldSeek?.seek !== this.ports.session.view.seek) this.heldSeek = null;
     // Clear the metrics during a seek, or the old values would appear to belong to the new time.
-    // During a narrated script, keep them: the old caption also stays on screen until the seek
-    // ends, so the two still match.
+    // But keep them in a narrated script. There the old caption also stays on screen until the seek
+    // ends, so the caption and the metrics still match.
     if (state.seekStatus !== null && !isNarrated(state)) {
       this.wantedReadings.invalidate();
       if (this.state.timelineResults?.readings) this.updateResults({ readings: null });
@@ -307,7 +308,8 @@ export class TimelineController {
     requestId,
     ...lastStep
   }: StepQueryResult & { readonly requestId: number }): void {
-    // A new intervention must apply at the displayed time, so cancel any steps that would move the playhead.
+    // If an intervention is being applied, cancel the pending steps. The intervention must apply at
+    // the time on screen, and a step would move the playhead away from that time.
     if (this.ports.session.intervening) this.cancelSteps();
     if (requestId !== this.stepRequestId) return;
     const waiting = this.stepQueue.slice(1);
@@ -343,7 +345,8 @@ export class TimelineController {
       id === null ? node.onScreen : node.branchIds.includes(id),
     );
     if (!branchNode || !session.checkpoint) return;
-    // Only a saved branch can have a name, so save an unsaved run as a branch first.
+    // Only a saved branch can have a name. If the user is naming the run on screen and it has no
+    // branch yet, save it as a branch first.
     const isNew = branchNode.branchIds.length === 0;
     const saved = isNew ? saveBranch(session.checkpoint, session.playhead) : branches;
     const named = isNew ? [saved.at(-1)!.id] : branchNode.branchIds;

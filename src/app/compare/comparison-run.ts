@@ -124,7 +124,8 @@ export class ComparisonRun implements App {
         this.lastFrameTime = frame.time;
         this.seekMs = 0;
         this.view.frames.latest = frame;
-        // A new run has finished loading: publish the state updates buffered meanwhile, together with its first frame.
+        // `ended` is set if this frame completes a seek, such as the loading of a new run. State
+        // updates were held back during the seek, so publish them now, together with the frame.
         if (ended) this.showResults(ended.deferredState);
         this.view.frames.notify(frame);
         this.requestReadings();
@@ -138,8 +139,8 @@ export class ComparisonRun implements App {
           requests: result.requests,
           mechanisms: result.mechanisms,
         };
-        // When paused, show the results at once. During playback, `ComparisonRuns` shows each run's
-        // results in a separate animation frame.
+        // While playback is paused, show the results at once. During playback, leave that to
+        // `ComparisonRuns`, which spreads the runs' updates over separate animation frames.
         if (!mainApp.store.getState().playing) this.showResults();
       },
       onIntervened: (result) => this.handleIntervened(result),
@@ -250,8 +251,8 @@ export class ComparisonRun implements App {
   private onWorkerReplaced(): void {
     this.lastFrameTime = -1;
     this.onInterventionResult = null;
-    // If the worker crashed and was restarted, it resumed from its last checkpoint. Reload the run
-    // if the run has changed since that checkpoint.
+    // A worker that has crashed is restarted from its last checkpoint. That checkpoint may hold an
+    // outdated version of the run. If so, load the current version.
     const { checkpoint } = this.view.client;
     if (checkpoint && !isSameRun(checkpoint.run, this.run))
       this.view.client.load(checkpointOf(this.run, this.ports.playhead()));

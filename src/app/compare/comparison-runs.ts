@@ -212,7 +212,8 @@ export class ComparisonRuns {
       (key) => now[key] === before[key] || PLAYBACK_FIELDS.has(key),
     );
     for (const compared of this.compared) {
-      // Only one panel is open at a time across all runs.
+      // If the main run has just opened a panel, close this run's panel. Only one panel may be open
+      // at a time across all runs.
       if (now.panel !== null && now.panel !== before.panel)
         compared.store.setState({ panel: null });
       if (!now.playing) compared.showResults();
@@ -254,8 +255,8 @@ export class ComparisonRuns {
     };
     return {
       ...actions,
-      // Changing the mode is allowed even with a read-only share link, whose recipient may still
-      // choose which modes to compare.
+      // Unlike `changeSettings` below, `setMode` does not check whether the share link is
+      // read-only. The recipient of such a link may still choose which modes to compare.
       setMode: (mode) => {
         const { run, savedTunableSettings, scenario } = compared.store.getState();
         change(switchRunMode(run, mode, savedTunableSettings, scenario.shown));

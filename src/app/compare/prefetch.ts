@@ -129,7 +129,8 @@ export class ModePrefetcher {
   private alternativesOf(run: Run): OtherModeRuns {
     const { savedTunableSettings, summary } = this.store.getState();
     const { client, outgoingRun } = this.session;
-    // Ignore the summary's mid-run mode switch while a new run is loading: the summary still describes the old run.
+    // `switchedMode` is the mode that the run switched to while it was playing. Ignore it while a
+    // new run is loading, because `summary` then still describes the outgoing run.
     const switchedMode = outgoingRun ? null : summary.switchedMode;
     const origin = { run, savedTunableSettings, focus: client.focus, switchedMode };
     return (this.alternatives = this.alternatives?.forOrigin(origin) ?? new OtherModeRuns(origin));
@@ -147,8 +148,9 @@ export class ModePrefetcher {
       budget.affordableRuns(simulationCost.operationCount, rate),
       mayChangeMode(state) ? 2 : drawn,
     );
-    // Ignore stutters while playback is paused. The stutter count decays only on animation frames,
-    // and a paused app requests no frames, so the count would stay high.
+    // Count dropped frames (`isJerky`) as overload only during playback. The count of dropped
+    // frames decays on animation frames, and a paused app requests none. So after a pause,
+    // `isJerky` would stay true indefinitely.
     const isOverloaded = budget.isOverloaded || (state.playing && budget.isJerky);
     const expected = this.expectedRun(state, isOverloaded, elapsedMs);
     const wanted = Array.from({ length: ranks }, (_, rank) => rank).flatMap((rank) => {
@@ -240,8 +242,9 @@ export class ModePrefetcher {
     const matching = healthy.find((prefetched) => prefetched.hasLoaded(checkpoint.run));
     const last = healthy.at(-1);
     if (matching || !last || this.session.view.previousCheckpoint) return matching;
-    // No worker has prefetched the new run. If the previous run is still needed for comparison,
-    // leave that run in its worker and load the new run in a background worker.
+    // No worker has prefetched the new run, but swapping workers may still help. If the previous
+    // run is the next one to prefetch anyway, its worker should keep it. In that case, load the new
+    // run in a background worker.
     const next = this.alternativesOf(checkpoint.run).runForModeAt(0);
     if (!next || !isSameExceptInterventions(next.run, previousRun)) return undefined;
     last.follow(checkpoint.run, this.session.client.focus);
@@ -256,9 +259,9 @@ export class ModePrefetcher {
     if (!prefetched) return false;
     const { client } = prefetched;
     const { subscriptions, focus } = shown;
-    // Show the prefetched frame at once only if it is complete. The frame must be for the displayed
-    // key. The event log and the inspector must be closed, because a prefetched frame has no data
-    // for them.
+    // Show the prefetched frame at once only if it has all the data that the screen needs. So the
+    // frame must be for the displayed key (`focus`). The event log and the inspector must also be
+    // closed, because a prefetched frame has no data for them.
     const isComplete =
       !subscriptions.eventLog && !subscriptions.inspector && focus === client.focus;
     const snapshot = isComplete ? prefetched.snapshotOf(checkpoint.run, checkpoint.playhead) : null;

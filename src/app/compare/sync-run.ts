@@ -23,8 +23,9 @@ const valueOf = (settings: Settings, path: string): unknown =>
 export const hasSameScenario = (a: Run, b: Run): boolean => isSameRunPart(a.scenario, b.scenario);
 
 function syncSettings(own: Settings, before: Settings, now: Settings): Settings {
-  // If the runs already have different strategies or replica layouts, the user is comparing those
-  // values. Do not copy a change to such a setting, since that would make the runs equal.
+  // Returns true if the setting is the strategy or the replica layout, and the runs already differ
+  // in it. The user is then comparing the two values. A change to such a setting is not copied,
+  // because copying would make the runs equal.
   const isCompared = (path: string): boolean =>
     path === FIRST_LEADER_SETTING_PATH
       ? isCompared(REPLICAS_SETTING_PATH)

@@ -31,7 +31,8 @@ import { scenarioToWorkContent } from './scenario-content.ts';
 export function draftFromRun(run: Run): Scenario | null {
   const written = scenarioAsSaved(run);
   if (!written.ok) return null;
-  // The sort is stable, so the scenario's own entries come first at equal times.
+  // Sort the scenario's and the user's interventions by time. If two have the same time, the
+  // scenario's comes first, because the sort is stable.
   const all = playedInterventions(written.value, applyResolutionToRun(run)).toSorted(
     (a, b) => a.at - b.at,
   );
@@ -55,8 +56,8 @@ export const draftProblems = (draft: Scenario): readonly Problem[] => scenarioPr
  * too large to load again.
  */
 export function draftText(draft: Scenario): string {
-  // Use the system file format only if the draft has no errors. An error can stop a demo from
-  // running, and the system format would leave such a demo out of the file.
+  // Use the system file format only if the draft has no errors. That format leaves out any demo
+  // that cannot run, so an error in the draft could cause a demo to be lost.
   const system =
     typeof draft.system === 'object' && draftProblems(draft).length === 0 && systemOf(draft);
   if (system) return serializeSystemFile(system.record);

@@ -99,7 +99,8 @@ export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
     const json = JSON.stringify(item);
     const isStored = tryOrNull(() => {
       storage.setItem(PREFIX + item.id, json);
-      // Read the item back, because the stub for blocked storage accepts writes but stores nothing.
+      // Read the item back to check that it was stored. If the browser blocks storage, `storage` is
+      // a stub that accepts every write but stores nothing.
       return storage.getItem(PREFIX + item.id) !== null;
     });
     if (!isStored) pending.set(item.id, { item, replaces });

@@ -94,7 +94,8 @@ export function buildShareLink(
     // - A script is playing. The script decides how much of its run is shown.
     // - The link starts before the sender's playhead. The timeline must not reveal the ending.
     playedUntil: state.guided || start !== 'here' ? 0 : state.playedUntil,
-    // The trace hash covers the run up to now, so omit it if the share link opens at another time.
+    // The trace hash covers the run up to the time on screen (`shown`). Omit the hash if the link
+    // opens at another time, where it would not match.
     prefixHash: playhead === shown ? hash : null,
     firstContradiction:
       firstViolationAt !== null && firstViolationAt <= playhead ? firstViolationAt : null,

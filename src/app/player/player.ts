@@ -277,8 +277,8 @@ export class Player {
     const { start } = step;
     this.leaveStep();
     const stepGeneration = this.stepGeneration;
-    // If this step waits for the user, discard any press that was remembered earlier. That press
-    // would skip the step before the user had seen it.
+    // If this step waits for the user, discard any pending press of Next. That press would skip the
+    // step before the user had seen it.
     if (step.prompt || (step.pauseMs === Infinity && !step.until)) this.hasPendingPress = false;
     const caption = step.caption ?? (start ? null : entered.caption);
     const stopAt = keptRun ? this.session.playhead : (start?.at ?? entered.stopAt);
@@ -318,7 +318,8 @@ export class Player {
     const { step, stopAt: previousStop, stepGeneration } = this.state.guided!;
     const { until } = step;
     const from = previousStop ?? this.session.playhead;
-    // An intervention takes effect one microsecond after the playhead.
+    // Compute the time at which the last action takes effect. Each intervention takes effect one
+    // microsecond after the playhead, so add one for every action except a replay.
     const actedAt = from + actions.filter(({ kind }) => kind !== 'replay').length;
     const stopAt = until?.at ?? actedAt + (until?.after ?? 0);
     this.update({ phase: 'playing', stopAt });
@@ -347,11 +348,13 @@ export class Player {
   private skipWaiting(guided: GuidedState): void {
     const { stopAt, step, script } = guided;
     const isPrompted = script.inputMode === 'prompted';
-    // Do nothing if the step only loads its run. Otherwise the second click of a double click would
-    // skip the following step.
+    // Do nothing if the step stops at the time where it starts, and so only loads its run. It has
+    // no wait to skip, and the second click of a double click on Next would skip the following step
+    // instead.
     if (!isPrompted && stopAt === step.start?.at) return;
-    // If the worker is busy or the step is about to end, remember the press for later. Seeking now
-    // would make queued actions take effect at the later time.
+    // If the worker is busy or the step is about to end, remember the press and handle it later.
+    // The step's actions may still be queued. If the playhead moved now, they would take effect at
+    // the new, later time.
     if (this.isBusy() || this.isAtStop(guided)) this.hasPendingPress = true;
     else if (isHopByHop(this.state)) this.session.jumpToNextEvent(stopAt!);
     else if (!isPrompted) {
@@ -381,8 +384,8 @@ export class Player {
     const { step, script, stepGeneration } = this.state.guided!;
     this.update({ phase: 'done', ...(step.isExercise && { stopAt: null }) });
     if (step.pauseMs === Infinity && script.inputMode !== 'prompted') {
-      // Discard a remembered press. It was meant to skip the wait, and must not also skip the
-      // result.
+      // Discard any pending press of Next. The user meant it to skip the wait for the result, so it
+      // must not skip the result itself.
       this.hasPendingPress = false;
       this.app.store.setState({ playing: false, playheadBeforeRewind: null });
     }

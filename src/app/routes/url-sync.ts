@@ -49,8 +49,8 @@ export function cleanUpUrl(): string | undefined {
   const { page, query, fragment } = readAddress(location.href);
   const address = `${page}${query && `?${query}`}${fragment ? `#${fragment}` : ''}`;
   history.replaceState(history.state, '', address);
-  // Report only parameters without a value. Other sites add parameters of their own, but those
-  // always have a value.
+  // Report only parameters without a value. A parameter with a value may have been added by another
+  // site, so it does not indicate a mistake in the URL.
   return query
     .split('&')
     .find(
@@ -105,7 +105,8 @@ export function syncWithBrowserHistory(app: App, ready: (then: () => void) => vo
     actions.openPanel(page);
     restoring = false;
   };
-  // Read the new URL on `popstate`. It fires at once, even for a clicked link, before autosave can overwrite the URL.
+  // Read the new URL on `popstate`, which fires for a clicked link as well as for Back and Forward.
+  // The event fires at once, so autosave cannot overwrite the URL before it is read.
   window.addEventListener('popstate', () => {
     const changed = syncHistoryEntry();
     const page = pageInQuery(location.search);

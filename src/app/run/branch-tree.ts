@@ -88,8 +88,8 @@ function distinct(
     const { id, name, shownUntil, number = Infinity } = branch;
     // A node has only one name, so do not merge this branch into a node with a different name.
     const candidates = nodes.filter((node) => name === null || [null, name].includes(node.name));
-    // Find a node that this branch duplicates: an identical run if there is one, and otherwise the
-    // oldest node that has this branch as a prefix.
+    // Find a node that this branch duplicates. Prefer a node with an identical run. Otherwise take
+    // the oldest node that has played through everything that this branch has shown.
     const match =
       candidates.find((node) => divergenceTime(node.run, branch.run) === Infinity) ??
       candidates
@@ -192,7 +192,8 @@ export function branchesToShare(
   branches: readonly Branch[],
 ): readonly Branch[] {
   const nodes = distinct(run, playedUntil, branches);
-  // Of several branches with the same interventions, keep only the newest.
+  // Leave out the branch on screen. Also leave out an unnamed branch if a newer branch has the same
+  // interventions under another mode or other settings.
   const listed = nodes.filter(
     (node, index) =>
       !node.onScreen &&

@@ -164,7 +164,8 @@ export function selectedOption(
   const valueNow = (path: string): unknown => {
     if (path === ofMode)
       return options.some(({ mode }) => mode) ? currentMode(state) : valueAtPath(scenario, path);
-    // Look in the run's settings first, because `scenario` omits any timeline event that a setting has disabled.
+    // Look for the value in the run's settings before looking in `scenario`. If a setting disables
+    // a timeline event, `scenario` omits that event altogether, so the value cannot be found there.
     const setting = set.findLast((candidate) => candidate.path === path);
     return setting?.value ?? valueAtPath(scenario, path) ?? valueAtPath(control.baseScenario, path);
   };
@@ -174,8 +175,8 @@ export function selectedOption(
   const paths = pathsOf(control);
   const exact = options.find((option) => paths.every((path) => holds(option, path)));
   if (exact) return exact;
-  // No option matches exactly. Accept an option if the run has one of its distinctive settings,
-  // such as an injected bug.
+  // No option matches exactly. Look for an option with a setting that matches the run while no
+  // other option matches on that setting. An injected bug is an example of such a setting.
   const marked = options.filter((option) =>
     option.settings.some(({ path }) =>
       options.every((other) => holds(other, path) === (other === option)),
@@ -193,8 +194,9 @@ export function changesForOption(
 ): [changes: SettingChange[], mode: Mode | undefined] {
   const paths = pathsOf(control);
   const ofMode = modePath(scenario);
-  // True if the option sets the mode. Also true if the run has an explicit `mode`, which would
-  // override the option's settings unless it is replaced.
+  // True if picking the option must set the run's `mode`. That is so if the option names a mode. It
+  // is also so if the run has an explicit `mode`, which would otherwise override the option's
+  // settings.
   const setsMode = paths.includes(ofMode) && (option.mode ?? run.mode) !== undefined;
   const before = strategyOf({ run, scenario });
   // The settings of the strategy that this option selects, or undefined if the scenario has no such

@@ -40,8 +40,8 @@ export function renderThrottle(
   session: RunSession,
   device: { readonly isJerky: boolean } | undefined,
 ) {
-  // Heavy traffic and stutter throttle only free play. In a script or a system, the animation is
-  // the main content, so it keeps its full rate.
+  // Throttle rendering for heavy traffic or dropped frames only in free play. In a script or a
+  // modelled system, the animation is the main content, so it keeps its full rate.
   const isFree = !guided && isPlayground(run);
   const isJerky = isFree && device?.isJerky === true;
   const isHeavy = isFree && requestRate(session.client.simulationCost) > HEAVY_REQUEST_RATE;

@@ -35,8 +35,9 @@ export function isWeakenedCp(state: State): boolean {
   const { scenario, run, summary, isSeeking } = state;
   if (!isConsensusMode(currentMode(state))) return false;
   const { raft } = mainServiceOf(scenario).settings;
-  // During a seek the summary may belong to another run, so trust it only between seeks. For a
-  // takeover, check the run itself: the summary shows a takeover only after it has happened.
+  // Trust `summary` only when no seek is in progress, because during a seek it may belong to
+  // another run. Look for a takeover in the run's interventions, because `summary` shows a takeover
+  // only after it has happened.
   const isMeasured = !isSeeking && summary.traceHash !== '';
   return (
     raft?.reads === 'local' ||

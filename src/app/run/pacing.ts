@@ -129,14 +129,14 @@ export class PlaybackClock {
     const latest = modeChangedAt === null ? change : Math.max(change ?? 0, modeChangedAt);
     // Cache the scenario's pacing, because this runs every frame and the scenario rarely changes.
     if (this.tempo?.scenario !== scenario) this.tempo = { scenario, ...scenarioPacingOf(scenario) };
-    // Playback normally slows down after a cut, repair or mode change. With background traffic it
-    // does not, because too few requests would finish in slow motion to show the effect. Lessons
-    // always slow down.
+    // Playback normally slows down after a cut, repair or mode change, whose time is `changedAt`.
+    // Turn that off if there is background traffic, because too few requests would finish in slow
+    // motion to show the change's effect. In a lesson, always slow down.
     const hasTraffic = this.tempo.hasBackgroundTraffic && scenario.crowd !== undefined;
     const changedAt = hasTraffic && !inLesson ? null : latest;
     const input = {
       playhead,
-      // Playback normally slows down while a request from the user is open. Skip that while the
+      // Playback normally slows down while a request from the user is open. Turn that off while the
       // user steps through a payment. The payment may wait for its timeout or for several
       // elections, which would take a minute in slow motion.
       lookahead: position.isStepping ? { ...lookahead, userOperationOpen: false } : lookahead,

@@ -16,7 +16,8 @@ function quickestRoute(
   to: string,
 ): Route | null {
   const best = new Map<string, Route>([[from, { sites: [from], micros: 0 }]]);
-  // Bellman-Ford, with one round per site; scenarios have few sites.
+  // Find the quickest route with the Bellman-Ford algorithm. It takes one round per site, which is
+  // fast enough because scenarios have few sites.
   for (let round = 1; round < scenario.sites.length; round++) {
     for (const fibre of scenario.fibres) {
       if (cut.has(fibre.id)) continue;

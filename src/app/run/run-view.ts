@@ -91,8 +91,8 @@ export class RunView {
       onInspection: (inspection) => this.queueUpdates({ inspection }),
       onSeekProgress: (time, metrics) => {
         this.simulatedUntil = time;
-        // During a seek, report the metrics so far only if the run is new or was edited. If the run
-        // is unchanged, the charts on screen are still valid.
+        // While a seek is in progress, pass on its partial metrics only if the run is new or was
+        // edited. If the run is unchanged, the charts on screen are still valid and need no update.
         if (!metrics || !this.seek || !(this.seek.loadsNewRun || this.isFrameOutdated)) return;
         this.seek.replayedMetrics = metrics;
         ports.onProgress?.();

@@ -277,7 +277,8 @@ export class RunSession {
     if (this.busy) return;
     const next = this.view.lookahead?.nextMoment ?? null;
     if (!this.view.lookahead || (next === null && this.view.lookahead.until < limit)) {
-      // The worker has not simulated that far yet. Request a frame, and retry the jump when it arrives.
+      // The next event is not known, because the worker has not simulated far enough. Request a
+      // frame, and retry the jump when that frame arrives.
       this.eventJumpLimit = limit;
       this.view.lastCompleteFrameAt = -1;
       return;
@@ -351,7 +352,8 @@ export class RunSession {
    * once per animation frame.
    */
   tick(elapsedMs: number, limits: PlaybackLimits): void {
-    // No run is loaded, so no reply is expected from the worker. Skip its timeout check.
+    // Do nothing until a run is loaded. No reply is expected from the worker before then, so
+    // `client.tick` must not check for a timeout.
     if (!this.checkpoint) return;
     const { slowdown = 1 } = limits;
     this.client.slowdown = slowdown;
@@ -408,9 +410,9 @@ export class RunSession {
       inPlayground: currentPlayground(this.store.getState()) !== null,
     });
     const stop = nextPaymentStop(this.store, this.view.lookahead);
-    // While the user steps through a payment, playback must pause at each stage. If the next
-    // stage's time is not known yet, it could be anywhere beyond the time that the worker has
-    // simulated, so go no further.
+    // While the user steps through a payment, playback must pause at each stage, and `stop` is the
+    // time of the next one. If `stop` is null, the worker has not simulated that stage yet. To
+    // avoid passing the stage, play only as far as the worker has simulated.
     const safeUntil = stop ?? Math.max(this.time, this.view.lookahead.until);
     this.time = Math.min(stopAt, safeUntil, MAX_RUN_TIME, this.time + moved);
     if (this.time === stop) this.commit({ playing: false });
@@ -439,7 +441,8 @@ export class RunSession {
   }
 
   private handleFrame(frame: Frame, ended: PendingSeek | null): void {
-    // The worker has not yet simulated up to the playhead, so move the playhead back to this frame's time.
+    // If the frame is from before the playhead, the worker has fallen behind playback. Move the
+    // playhead back to the frame's time.
     if (!ended && frame.time < this.playhead) this.time = frame.time;
     this.view.frames.show(frame);
     if (ended) {

@@ -27,8 +27,8 @@ export function nextPaymentStop(store: StoreApi<State>, { payment }: Lookahead):
   const { steppedPaymentAt, summary, run } = store.getState();
   if (steppedPaymentAt === null) return Infinity;
   if (payment?.sentAt === steppedPaymentAt) {
-    // If the user crashed a host from the stepping panel, do not pause again, so that playback
-    // continues to the result.
+    // A crash with `losesMessages` is one that the user caused from the stepping panel. After such
+    // a crash, do not pause again, so that playback continues to the payment's result.
     const last = run.interventions.at(-1);
     const playsOn = last?.kind === 'crash' && last.losesMessages === true;
     if (payment.nextStop !== Infinity && !playsOn) return payment.nextStop;

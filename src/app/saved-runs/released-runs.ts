@@ -39,12 +39,12 @@ export function importLegacyRuns(
   const saved = readPreferences(place);
   const { runId, fragment, playhead } = saved;
   const large = readStoredText(place, LARGE_RUN_KEY) || readStoredText(shared, LARGE_RUN_KEY);
-  // The oldest releases saved no run id. Use 1 then, because id 0 marks a run that is not the
-  // user's own.
+  // The oldest releases saved no run id, so default to 1. The default cannot be 0, because that id
+  // marks a run that is not the user's own.
   const own = parseStoredRun({ id: runId || 1, fragment, playhead, text: fragment ? '' : large });
   if (!own?.text) return null;
-  // Do not overwrite an existing run. An import that failed for lack of space is repeated later,
-  // and by then a newer run may have been saved.
+  // Write the imported run only if no run is stored yet. If an import fails for lack of space, it
+  // is repeated later, and by then the user may have saved a newer run.
   const isMoved = (): boolean =>
     readStoredText(place, OWN_RUN_KEY) !== '' ||
     writeStoredText(place, JSON.stringify(own), OWN_RUN_KEY);

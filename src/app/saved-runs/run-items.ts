@@ -61,8 +61,8 @@ export function dropOldestRuns(work: WorkLibrary, inUse: readonly (string | unde
   const distinct = earlier.filter(
     (item) => item === earlier.find(({ text }) => text === item.text),
   );
-  // Checking for named branches decodes every run, which is slow, so do that only if the limit may
-  // be exceeded.
+  // Runs with a named branch do not count towards the limit. Finding them means decoding every run,
+  // which is slow. So do that only if there are enough runs to exceed the limit.
   const counted =
     distinct.length > EARLIER_RUNS_MAX ? distinct.filter((item) => !hasNamedBranch(item)) : [];
   const oldest = counted.slice(EARLIER_RUNS_MAX);

@@ -246,16 +246,17 @@ class SavedRuns {
     const before = this.lastOwn;
     const isChanged = this.texts.get(run.id) !== run.text;
     const isReplacing = before?.id !== run.id;
-    // Undo can bring back an old version of a run that the user had left. Save that version as a
-    // separate item, so that it does not overwrite the newer version.
+    // Undo can bring back an old version of a run that the user had left. That old version must not
+    // overwrite the newer one in My work. `saveItem` finds the item to overwrite through `texts`,
+    // so point `texts` at the old version, which is then saved as a separate item.
     if (isReplacing && this.openedId !== run.id && this.texts.has(run.id))
       this.texts.set(run.id, run.text);
     this.openedId = null;
     if (isReplacing && before && isWorthKeeping(before)) saveRunItem(work, before, before.text);
     const isAdded = this.saveItem(run, hasUserWork(state), state.playing);
-    // The shared storage decides which run a new tab opens. Write to it only if this run is new or
-    // changed, or is the run already stored there. Merely playing a run must not displace a run
-    // that another tab has changed.
+    // The storage that all tabs share decides which run a new tab opens. Write to it only if this
+    // run is new, has changed, or is the run already stored there. Otherwise, merely playing a run
+    // here would displace a run that another tab has changed.
     const isShared = isReplacing || isChanged || this.readOwn(ports.storage)?.text === run.text;
     const json = JSON.stringify(run);
     for (const place of isShared ? [ports.storage, ports.tabStorage] : [ports.tabStorage])
@@ -343,8 +344,8 @@ class SavedRuns {
   private reportDamagedItems(): void {
     const { work, ports } = this.app;
     const known = readStoredText(ports.storage, DAMAGED_KEY).split(' ');
-    // Look only at items with no timestamp. The items that `setAside` created have a timestamp, and
-    // were already reported.
+    // Report only damaged items that have no timestamp. A damaged item with a timestamp was created
+    // by `setAside`, and has already been reported.
     const damaged = work.list().filter(({ kind, savedAt }) => kind === 'damaged' && savedAt === 0);
     const unknown = damaged.filter(({ id }) => !known.includes(id));
     if (unknown.length > 0)

@@ -40,7 +40,8 @@ export function returnToOrigin({ store, actions }: App, fallback: PanelId | null
   const { page, panel, place, fragment, outer } =
     store.getState().origin ?? originForPage(fallback);
   if (page !== null) {
-    // Leave the visit loaded behind the page, so that the browser's Back returns to the visit.
+    // Reopen the page that the user came from. The run that they were visiting stays loaded behind
+    // the page, so that the browser's Back button returns to that run.
     actions.openPanel(page);
     const value = new URLSearchParams(place?.search).get(pageQueryParameter(page));
     if (value) setPageLocationInUrl(page, value);

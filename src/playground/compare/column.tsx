@@ -105,8 +105,8 @@ export function ComparisonColumn(
         <div className="lane-said">
           {!blank && <SeekProgress />}
           {/*
-           * Labels the past consistency violation that the map is showing. The first run needs no
-           * label here, because the toast area shows its label.
+           * If the map is showing a past consistency violation, label it as such. Skip the first
+           * run, whose label appears in the toast area instead.
            */}
           {index > 0 && shown && <shown.MomentPlate {...shown} />}
           {hasCrashed && <p className="lane-broke">{text.broke}</p>}
@@ -189,8 +189,9 @@ function PhoneLine({ phone }: { readonly phone: PhoneState }) {
   const isOnBadge = name === personInitial(words, client);
   const isFlow = useApp(hasFlows);
   const flow = useLazy(isFlow ? loadFlowPhone : null);
-  // With background traffic, a balance soon goes out of date and would contradict the map. In that
-  // case, show the balance only if the latest request was a balance check.
+  // With background traffic, the balance that a client last saw soon goes out of date, and would
+  // contradict the map. In that case, show the balance only if the client's latest request was a
+  // balance check.
   const showsBalance =
     useApp(({ scenario }) => !(scenario.crowd?.size && hasPlainWallets(scenario))) ||
     answer?.mark === 'checked' ||

@@ -49,8 +49,8 @@ export function ComparisonView({ text }: { readonly text: CompareMessages }) {
   );
   const [tab, setTab] = useState(0);
   const section = useRef<HTMLElement>(null);
-  // Focus this view if nothing has the focus. The focus is lost on opening, because the button that
-  // opens the view then moves into a menu.
+  // Focus this view if nothing has the focus. That happens when the view opens: the button that
+  // opened it moves into a menu, and so loses the focus.
   useEffect(() => {
     if (isFocusLost() && !app.store.getState().embedded)
       section.current?.focus({ preventScroll: true });

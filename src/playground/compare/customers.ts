@@ -72,7 +72,8 @@ export function paymentsResult(run: MeasuredRun): PaymentsResult | null {
   const own = userOperations(summary.operations).filter(isPayment);
   const isAfterRepair = own.some(({ invokedAt }) => invokedAt >= (window.until ?? Infinity));
   const since = isAfterRepair ? window.until! : window.since;
-  // Also include a payment that was in flight when the fault began, and that then timed out.
+  // Take the payments made from `since` onwards. Also include a payment that was in flight when the
+  // fault began and then timed out.
   const payments = own.filter(
     ({ invokedAt, outcome, finishedAt }) =>
       invokedAt >= since || (outcome === 'unknown' && !isAfterRepair && finishedAt > since),
@@ -84,8 +85,9 @@ export function paymentsResult(run: MeasuredRun): PaymentsResult | null {
   const [a, b] = latest;
   const haveRaced = latest.length === 2 && latest.every(isPaid) && overlap(a!, b!);
   const losses = new Map(summary.lostWrites.map((write) => [write.version, write]));
-  // Report nothing if a payment was rolled back, because no result describes that case. The payment
-  // is no longer in effect, but it is not lost while a live replica still holds it.
+  // Report nothing if a payment was rolled back, because none of the possible results fits. Such a
+  // payment is no longer in effect, but it does not count as lost while a live replica still holds
+  // it.
   if (payments.some(({ id }) => losses.get(id)?.cause === 'rollback')) return null;
   const lost = payments.filter(({ id }) => losses.has(id));
   const isLostInRace =
@@ -164,9 +166,9 @@ export function requestsResult(run: MeasuredRun): RequestsResult | null {
     sidesWithFailures.length === 1 && !isOutage && !outcomes.hasWaitingSide && overdue + down === 0
       ? sidesWithFailures[0]
       : undefined;
-  // Report refusals and timeouts only if `availability` shows unanswered requests too. The counts
-  // in `outcomes` include requests to a replica that was down, whereas `availability` excludes
-  // them.
+  // Report refusals and timeouts only if `availability` also shows unanswered requests. The counts
+  // in `outcomes` are not enough, because they include requests to a replica that was down.
+  // `availability` leaves those requests out.
   const hasUnanswered = availability.answered < availability.closed || isOutage;
   return {
     unserved: [

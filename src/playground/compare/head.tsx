@@ -30,10 +30,11 @@ export function ComparisonHeader(props: {
   const choices = useComparedChoices();
   const comparedRuns = useApp((state) => state.comparedRuns);
   const stepCaption = useScreen((state) => state.captionOverride);
-  // A caption describes only the first run, so it is prefixed with that run's name.
+  // The name of the first run, which is shown before the step's caption because the caption
+  // describes only that run.
   const first = useAcrossRuns((apps) => stepCaption && comparedRunNames(shell, statesOf(apps))[0]);
-  // The headline says that the modes caused the different outcomes. That claim holds only if the
-  // runs have the same interventions and seed.
+  // The headline attributes any difference in outcomes to the modes. So show it only if the runs
+  // have the same interventions and the same seed.
   const comparable = differences.systems && !differences.interventions && !differences.seeds;
   const headline = useAcrossRuns(
     useMemo(

@@ -154,8 +154,8 @@ export function comparisonHeadline(
   const clauses: (string | null)[] =
     [own, all].find(differ) ?? (all.includes(null) ? null : countClauses(text, runs)) ?? all;
   const names = comparedRunNames(shell, runs);
-  // A fault can miss its target in one of the runs. Start the headline with any such miss, because
-  // the mode is then not the only difference between the runs.
+  // A fault can miss its target in one of the runs. The runs then differ in more than their mode,
+  // so start the headline by reporting each such miss.
   const misses = runs.flatMap((run, index) => {
     const miss = latestMissedTargetText(words, run);
     return miss === null ? [] : `${names[index]}: ${miss}`;
@@ -166,9 +166,9 @@ export function comparisonHeadline(
       names.filter((_, index) => clauses[index] === clause),
       words.and,
     );
-    // Some run names are whole phrases, and would read badly inside a sentence. This applies to a
-    // strategy's name, and to a mode's name followed by its layout. For such names, `isPhrase`
-    // selects a wording that sets the name apart.
+    // `isPhrase` selects a wording that sets the run names apart from the sentence. It is needed
+    // for names that are whole phrases, which would read badly inside a sentence. These are the
+    // names of strategies, and names of the form "mode · layout".
     return text.under({
       names: runNames,
       clause: clause!,

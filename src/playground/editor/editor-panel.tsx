@@ -142,8 +142,8 @@ function Footer({ openError }: { readonly openError: string | null }) {
     ...wrong.map((problem) => [problem, draftProblemText(textContext, draft, problem)] as const),
     ...warnings.map((warning) => [warning, scenarioWarningText(textContext, warning)] as const),
   ];
-  // Pressing Run closes this page, so the Run button loses the focus. Move the focus to the
-  // playback controls in that case.
+  // If this page closes because the user pressed Run, move the focus to the playback controls. The
+  // Run button disappears with the page, so the focus would otherwise be lost.
   const hasRun = useRef(false);
   useEffect(
     () => () => {

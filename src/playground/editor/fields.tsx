@@ -191,8 +191,8 @@ export function NameField({
     if (typed !== null) editor.rename(entity, typed, shownAs);
     setTyped(null);
   };
-  // Commit the name when the page changes, because the browser's Back button removes the input
-  // without a blur event.
+  // The typed name is normally committed on blur. Also commit it when the page changes, because the
+  // browser's Back button removes the input without firing a blur event.
   const { store } = useShell().app;
   useEffect(() => store.subscribe(({ page }, before) => page !== before.page && commit()));
   return (

@@ -35,7 +35,8 @@ export function boundsAround(places: readonly Coordinates[]): GeoBounds {
   const middle = (south + north) / 2;
   const lon = Math.max(MIN_HALF_EXTENT, ((east - west) / 2) * (1 + PADDING));
   const lat = Math.max(MIN_HALF_EXTENT, ((north - south) / 2) * (1 + PADDING));
-  // Correct for degrees of longitude getting shorter away from the equator.
+  // The map's aspect ratio, in degrees of longitude per degree of latitude. It depends on the
+  // latitude, because a degree of longitude gets shorter away from the equator.
   const ratio = MAP_SIZE.width / MAP_SIZE.height / longitudeScale(middle);
   const wide = Math.max(lon, lat * ratio);
   const high = wide / ratio;

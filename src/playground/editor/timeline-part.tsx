@@ -295,7 +295,8 @@ function FibreSettingFields({
   const target = parseSetPath(intervention.path);
   const choose = (chosen: string) => {
     const next = parseSetPath(chosen);
-    // Reset the value when the kind of setting changes, since a loss rate is not a delay.
+    // If the user picks another kind of setting, reset the value to that kind's default. For
+    // example, a delay would make no sense as a loss rate.
     const value =
       next && next.what !== target?.what ? DEFAULT_VALUES[next.what] : intervention.value;
     set(path, { ...intervention, path: chosen, value });

@@ -44,7 +44,8 @@ function Drawer({ text, offer, isSeeWhy }: DrawerProps) {
   const isExplaining = useStore(inspectStoreOf(app), (state) => state.explainedRequest !== null);
   const isExpanded = choice ?? (isExplaining || view.panels?.[0] === 'space-time');
   usePanelHistory();
-  // At a high zoom level the drawer is in the page flow below the fold, so scroll it into view.
+  // At a high zoom level, the drawer is laid out as part of the page, below the visible area. In
+  // that case, scroll it into view.
   const drawer = useRef<HTMLDialogElement>(null);
   const isInPage = useBreakpoint('tiny');
   useEffect(() => {

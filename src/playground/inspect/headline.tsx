@@ -14,8 +14,9 @@ import { inOpening, inLesson } from '../../app/player/guided.ts';
 
 export function InspectHeader() {
   const words = useMessages();
-  // Some modelled systems define their own metrics, which cover the whole run so far. The standard
-  // metrics cover only the time window of the latest fault.
+  // The title names the period that the metrics cover. The standard metrics cover the time window
+  // of the latest fault. Some modelled systems define their own metrics instead, which cover the
+  // whole run so far.
   const hasOwnMeters = useMeteredColumns().length > 0;
   const title = useApp(({ summary, showWholeRun }) =>
     hasOwnMeters

@@ -34,7 +34,8 @@ export function WorkAlerts() {
   const [dismissed, setDismissed] = useState<readonly string[]>([]);
   const onlyHere = unsavedItems.filter((item) => !downloaded.includes(item));
   const atRisk = onlyHere.findLast((item) => !dismissed.includes(warningKeyOf(item)));
-  // An unsaved run does not count, because a reload restores it from the page's URL.
+  // Ask before the user leaves the page if unsaved work would be lost. An unsaved run does not
+  // count, because a reload restores it from the page's URL.
   const wouldLoseWork = onlyHere.some(({ kind }) => kind !== 'run');
   useEffect(() => {
     if (wouldLoseWork) addEventListener('beforeunload', askBeforeLeaving);

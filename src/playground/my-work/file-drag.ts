@@ -14,7 +14,8 @@ function hideHintOnLeave({ relatedTarget }: DragEvent): void {
 export async function handleFileDrag(app: App, file: File | undefined): Promise<void> {
   if (!file) {
     dataset['dropping'] = '';
-    // This runs on every drag event, which is harmless because adding the same listener twice has no effect.
+    // The listener is added on every drag event. That is harmless, because the browser ignores a
+    // listener that is already registered.
     addEventListener('dragleave', hideHintOnLeave);
     return;
   }

@@ -38,8 +38,8 @@ export function MyWork() {
   const [deleted, setDeleted] = useState<readonly WorkItem[]>([]);
   const status = useRef<HTMLOutputElement>(null);
   const nameOf = useItemNamer(text, [...items, ...deleted]);
-  // The code that opens items is a large download. If there are no items, the page can be shown
-  // without that code, so start the download only afterwards.
+  // Load the code that opens items, which is a large download. If there are no items, the page can
+  // be shown without that code. In that case, delay the download until the page's text has loaded.
   const isLoading = items.length === 0 && !(text && nameOf);
   const forms = useLazy(isLoading ? null : loadItemOpeners, app.actions.reportPanelLoadFailure);
   if (!text || !nameOf || (!forms && items.length > 0)) return null;
@@ -47,8 +47,8 @@ export function MyWork() {
   const hasProgress = PROGRESS_RECORDS.some(
     ({ read }) => Object.keys(read(app.storage)).length > 0,
   );
-  // Both deleting and restoring unmount the pressed button, so they move the focus to the status
-  // message.
+  // `remove` and `restore` both move the focus to the status message, because the button that was
+  // pressed is unmounted.
   const remove = (item: WorkItem): void => {
     app.work.remove(item.id);
     setDeleted([...deleted, item]);

@@ -67,8 +67,9 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       state.summary.time === state.playhead,
     ]),
   );
-  // This code is loaded lazily, so a quick user may advance by one hop before the hook mounts. In
-  // that case, treat the first caption as already seen, and `sentence` as new.
+  // `isLate` is true if the user advanced by one hop before this hook mounted, which can happen
+  // because this code is loaded lazily. In that case, treat the first caption as already seen, and
+  // `sentence` as new.
   const isLate = useApp(
     ({ guided }) =>
       !!guided && guided.index > 0 && guided.caption === guided.script.steps[0]!.caption,
@@ -82,7 +83,8 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       return undefined;
     }
     const { current } = last;
-    // Record new text without waiting for the simulation to catch up, because the user may press Next before it does.
+    // If the sentence or the caption is new, record it in `last` at once. Do not wait for
+    // `isCaughtUp`, because the user may press Next before the simulation has caught up.
     const isNew = sentence !== null && sentence !== current.sentence;
     const isNewCaption = caption !== current.caption;
     if (isNew || isNewCaption) {

@@ -44,8 +44,8 @@ export function OpeningBar() {
   const actions = useActions();
   const [prompt, canUndo] = useApp(useShallow((state) => [currentPrompt(state), state.canUndo]));
   const label = promptLabel(words, prompt);
-  // The `pay` and `mode` prompts ask the user to press a control outside this bar. The bar shows
-  // its own button for these prompts only on phones.
+  // True for the prompts that ask the user to press a control outside this bar. For those prompts,
+  // the bar's own button is shown only on phones.
   const elsewhere = prompt === 'pay' || prompt === 'mode';
   const over = prompt === 'exit';
   const isPresenterView = useScreen((state) => state.isPresenterView);

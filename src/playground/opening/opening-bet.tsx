@@ -24,7 +24,8 @@ function betAt({ step, phase, readings }: GuidedState): Bet | null {
   // disappear before the user has answered.
   const isOpen = phase === 'waiting' || step.id === 'verdict';
   if (step.question === 'paid') {
-    // A payment that timed out may have happened, so neither answer is right.
+    // If the payment failed, the right answer to "was it paid?" is no. Otherwise neither answer is
+    // right, because a payment that timed out may or may not have taken effect.
     const correct = readings['asha.outcome'] === 'failed' ? false : null;
     return { question: 'paid', isOpen, options: [true, false], correct };
   }
@@ -69,8 +70,8 @@ export function OpeningPrediction() {
               key={String(option)}
               type="button"
               aria-pressed={option === chosen}
-              // Ignore the second click of a double click. The user aimed it at the button that was
-              // in this position before.
+              // Ignore the second click of a double click. The user aimed that click at the button
+              // that was here before this answer appeared.
               onClick={({ detail }) => detail < 2 && player.choose(index)}
             >
               {optionText(words, option)}

@@ -71,8 +71,8 @@ function resume({ store, actions, player }: App, place: Place): void {
 export function persistOpeningPosition(app: App, hasBegun: boolean): void {
   const { store, player, tabStorage } = app;
   const place = storedPlace(app);
-  // Check that the opening is still showing, because the user may have skipped it while this code
-  // was loading.
+  // Resume at the stored position. If the page started with the opening, first check that the
+  // opening is still showing, because the user may have skipped it while this code was loading.
   if (place && (hasBegun ? inOpening(store.getState()) : isReload())) resume(app, place);
   const save = (state: State): void => {
     const { guided, run, page, reducedMotion } = state;

@@ -163,8 +163,8 @@ const LATER_STEPS: readonly ScriptStep[] = [
     caption: 'repairing',
     question: 'left',
   },
-  // Wait for the user before showing the closing card. The card covers the map, and a presenter may
-  // still be talking about the map.
+  // This step only waits for the user before the next step shows the closing card. The card covers
+  // the map, which a presenter may still be talking about.
   { id: 'settled', pauseMs: Infinity, question: 'left', ...REPAIRED },
   { id: 'end', prompt: 'exit', ...REPAIRED },
 ];

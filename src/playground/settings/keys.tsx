@@ -14,7 +14,7 @@ export function KeysPanel() {
   const on = useApp((state) => state.singleKeys);
   const { list, names, clicks } = messages.keys;
   const { language } = useShell();
-  // The scenario's first nine named partitions can be triggered with the keys 1 to 9.
+  // List the names of the scenario's first nine named partitions, which the keys 1 to 9 trigger.
   const cuts = useApp(({ scenario }) => scenario.cuts)
     .slice(0, 9)
     .map(({ id }) => cutName(words, id))

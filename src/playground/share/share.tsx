@@ -35,7 +35,8 @@ function ShareWithText() {
 
 function Share({ text }: { readonly text: ShareMessages }) {
   const actions = useActions();
-  // `summary` is selected only to force a re-render when the run's hash arrives, just after playback stops.
+  // `summary` is selected below although it is not used. The link includes the run's hash, which
+  // arrives in `summary` just after playback stops, and this component must then render again.
   const {
     title: known,
     lock,
@@ -54,14 +55,14 @@ function Share({ text }: { readonly text: ShareMessages }) {
     startsPlaying: false,
     lock,
     language: false,
-    // By default, include the run's other timeline branches only when runs are being compared. They
-    // lengthen the link, which makes its QR code denser.
+    // By default, include the run's other timeline branches only when runs are being compared.
+    // Branches lengthen the link, which makes its QR code denser.
     includesBranches: comparing,
   });
   const [chosen, choose] = useState(usual);
   // If the run is the guided answer to a question, share the question's short URL, which opens the
-  // same run. That URL cannot hold share options, so use it only while the options have their
-  // defaults.
+  // same run. But that URL cannot hold share options, so use the full link once the user has
+  // changed any option.
   const question = chosen === usual ? questionIdInUrl() : null;
   const { fragment, omittedBranchCount } = actions.link(chosen);
   const isComparing = useApp(({ comparedRuns }) => comparedRuns.length > 0);
@@ -95,8 +96,8 @@ function Share({ text }: { readonly text: ShareMessages }) {
             title={title}
             lesson={lesson}
             isComparing={isComparing}
-            // An embedded figure should match the page that embeds it, so its link specifies the
-            // author's current language.
+            // Include the author's current language in the link for an embedded figure, so that the
+            // figure matches the page that embeds it.
             figureFragment={
               actions.link({ ...chosen, language: true, includesBranches: false }).fragment
             }

@@ -52,8 +52,8 @@ function RaftTimeouts() {
       isConsensusMode(currentMode(state)),
     ]),
   );
-  // Derive the timing from the run, because the store's scenario is stale until the run has been
-  // replayed.
+  // Derive the timing from `run`, not from the store's `scenario`. After a change, `scenario` is
+  // out of date until the run has been replayed.
   const timing = useMemo(() => {
     const scenario = resolveScenario(run);
     return raftTiming(scenario.ok ? scenario.value.services[service]?.raft : undefined);

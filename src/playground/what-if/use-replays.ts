@@ -79,9 +79,9 @@ export function useReplays<Name extends keyof ReplayTasks>(
         show(NOT_STARTED);
       isBusy = true;
       measuredAt = until;
-      // Collect the new rows separately from the rows on screen. Except in the first measurement,
-      // they are shown only once all have arrived, so that all visible rows cover the same
-      // requests.
+      // Collect the new rows separately from the rows on screen. The first measurement shows each
+      // row as it arrives. Later measurements replace the rows only once all have arrived, so that
+      // the visible rows always cover the same requests.
       const rows: RowOf<Name>[] = [];
       runner.start(name, [{ ...JSON.parse(request), until }], {
         onResult(result) {
@@ -96,8 +96,8 @@ export function useReplays<Name extends keyof ReplayTasks>(
         },
         onError() {
           if (!mayRetry) return show({ rows: [], hasFailed: true });
-          // Retry once, because the run may have moved to another worker and the old worker may
-          // have been closed.
+          // Retry once, because the error may only mean that the worker was closed. That happens
+          // when the run moves to another worker.
           mayRetry = false;
           isBusy = true;
           measuredAt = -1;

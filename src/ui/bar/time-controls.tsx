@@ -25,9 +25,9 @@ function useCatalogues(): TimelineCatalogues | null {
 export function BarTimeLine() {
   const catalogues = useCatalogues();
   const isCompared = useApp((state) => state.comparedRuns.length > 0);
-  // The time line normally has lanes that count request outcomes, as the standard meters do. A
-  // system (a model of a real service) may have custom meters that count differently. In that case,
-  // draw the time line without lanes.
+  // Draw the time line without its lanes if the system (a model of a real service) has custom
+  // meters. The lanes count request outcomes as the standard meters do, so they could disagree with
+  // the custom meters.
   const hasOwnMeters = useMeteredColumns().length > 0;
   return (
     <>

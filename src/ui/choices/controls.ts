@@ -187,8 +187,8 @@ function comparedRunName(shell: Naming, run: ChoiceState, all: readonly ChoiceSt
   const { name, detail } = chosenName(shell, run, all);
   const fullName = hasBug(run) && !all.every(hasBug) ? `${name} + bug` : name;
   const off = safeguardsSwitchedOff(run);
-  // If the runs already have different names because they use different options of the system, keep
-  // those names. They describe the difference better than a list of safeguards would.
+  // If the runs use different options of the modelled system, they already have different names.
+  // Keep those names, because they describe the difference better than a list of safeguards would.
   const isNamed = (other: ChoiceState) => chosenName(shell, other, all).name !== name;
   if (shell.system && all.some(isNamed)) return { name, detail };
   if (off.length === 0) return { name: fullName, detail };

@@ -10,7 +10,8 @@ export function OtherModeSwitch(props: { readonly label: (p: { mode?: string }) 
   const { setShowOtherMode } = useActions();
   const [isOn, mode] = useApp(useShallow((state) => [state.showOtherMode, state.otherMode?.mode]));
   const name = useModeName(mode);
-  // Focus is tracked so that the switch never disappears while it is focused.
+  // The switch is hidden if it is on but there is no other mode to show. Track the focus, so that
+  // the switch does not disappear while it is focused.
   const [hasFocus, setFocus] = useState(false);
   if (isOn && !mode && !hasFocus) return null;
   return (

@@ -161,8 +161,8 @@ function Run(
   const isLinearizable = context.hidesResults ? null : diagram.isLinearizable;
   const [along, across] = direction === 'down' ? [height, width] : [width, height];
   const tracks = [`${fit.names}em ${along}em ${fit.ends}em`, `${across}em`];
-  // Set the grid template directly. Changing a CSS custom property instead would restyle every
-  // element of the plot.
+  // Set `gridTemplate` itself, rather than a CSS custom property. Custom properties are inherited,
+  // so changing one would restyle every element of the plot.
   const style = { gridTemplate: (direction === 'down' ? tracks : tracks.toReversed()).join(' / ') };
   return (
     <div className="diagram-run">

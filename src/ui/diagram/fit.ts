@@ -105,7 +105,8 @@ function* arrangementsOf(
   for (const ways of count === 1 ? [together] : [together, ['scrolled'] as const])
     for (const direction of directions)
       for (const isBrief of [false, true]) {
-        // Prefer short labels in a readable font to full labels in a tiny font.
+        // Shrink the font only a little while trying the full labels. Short labels in a readable
+        // font are better than full labels in a tiny font.
         const smallest = isBrief ? MIN_FONT_PX : Math.max(12, Math.round(0.72 * largest));
         for (
           let fontSizePx = largest;

@@ -163,8 +163,8 @@ function resultChip(
       kind: 'bad',
     };
   if (outcome === 'unknown') {
-    // The outcome can be unknown even though a reply arrived, because a replica can reply that it
-    // does not know the outcome.
+    // Check whether a reply arrived. An unknown outcome need not mean a timeout, because a replica
+    // can reply that it does not know the outcome.
     const hasReply = diagram.messages.some(
       (message) =>
         message.to === request.lane &&
@@ -366,9 +366,8 @@ export function diagramLabels(context: DiagramLabelContext, diagram: Diagram): D
   for (const mark of [...leaders, ...marks]) {
     const { lane, at, is } = mark;
     // Two kinds of mark get no label:
-    // - Election marks, if the replica's election state is already shown at the end of its lane.
-    // - Values, if the diagram has no requests and no clients. Such a diagram is only about an
-    //   election.
+    // - An election mark, if the end of the replica's lane already shows its election state.
+    // - A value, if the diagram has no requests and no clients, and so is only about an election.
     const isShownAtLaneEnd =
       lanes[lane]!.standing && ['stands', 'leads', 'refuses', 'stepsDown'].includes(is);
     const chips =

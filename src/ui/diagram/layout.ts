@@ -210,8 +210,8 @@ function placeLabels(
     if (label.of === 'start' && direction === 'right') {
       const { outcome, finishedAt } = label.request!.record;
       const bar = axis.positionOf(outcome ? finishedAt : Infinity) - start;
-      // If a request's name is longer than its bar, put the name before the bar if there is room,
-      // and otherwise after it.
+      // If a request's name is too long to fit on its bar, move the name off the bar. Put it before
+      // the bar if there is room, and otherwise after the bar.
       if (bar < label.length - 0.5) start += start - label.length >= free() ? -label.length : bar;
     }
     if (start < free() - 0.01 && label.isMinor) continue;

@@ -73,8 +73,9 @@ export function DiagramLegend(props: {
       {(['stored', 'log'] as const)
         .filter((is) => marks.has(is))
         .map((is) => (
-          // Hide the unused entry instead of removing it. The legend's height affects which labels
-          // fit in the diagram, so the height must not depend on those labels.
+          // If the diagram shows no `stored` label, make this entry invisible but keep its space.
+          // The legend's height decides which labels fit in the diagram. If those labels also
+          // decided the height, the two would depend on each other.
           <span
             key={is}
             style={is === 'stored' && !props.hasStored ? { visibility: 'hidden' } : {}}

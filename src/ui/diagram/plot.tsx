@@ -195,7 +195,8 @@ function Requests(props: Props & { readonly geometry: Geometry }) {
     const near = acrossOf(lane) - REQUEST_BAR_HALF_WIDTH[direction];
     const far = acrossOf(lane) + REQUEST_BAR_HALF_WIDTH[direction];
     // If this read returned an older value than an earlier read did, draw a line between the two
-    // reads. Skip the line when time runs down, because it would strike through the request's name.
+    // reads. Skip the line if the time axis is vertical, because the line would then strike through
+    // the request's name.
     const earlier =
       !context.hidesResults &&
       direction === 'right' &&
@@ -235,7 +236,8 @@ export function DiagramPlot(props: Props) {
       : undefined;
   const anchorOf = (time: number): number => (time === diagram.from ? 0 : layout.positionOf(time));
   const isRoomy = direction === 'right' && pitch >= 3.6;
-  // Label a partition at the end of its line, unless the cross of a lost message is in the way.
+  // A partition's label goes at the end of the partition's line. Check that this space is free of
+  // the crosses that mark lost messages.
   const isEndFree = layout.messages.every(
     ({ message, end }) => message.end !== 'cut' || end[0] < layout.length - PARTITION_LABEL_LENGTH,
   );
@@ -243,8 +245,8 @@ export function DiagramPlot(props: Props) {
     ({ kind, until }) => kind === 'partition' && until === null && isEndFree,
   );
   // Render the controls (`children`) before the drawing, so that React updates them first. Removing
-  // a focused button forces a browser layout, which is cheap only while the drawing is still
-  // unchanged.
+  // a focused button forces the browser to lay out the page. That layout is cheap only if the
+  // drawing has not changed yet.
   return (
     <div
       className="diagram-plot"
@@ -270,8 +272,9 @@ export function DiagramPlot(props: Props) {
             className="diagram-label"
             data-of={of}
             style={{
-              // Give the position of the label's time as a percentage, and the label's offset from
-              // there in em. The label then stays at its time when the plot is scaled.
+              // Position the label in two parts: its time as a percentage of the plot, plus an
+              // offset from there in em. The label then stays next to its time when the plot is
+              // scaled.
               ...geometry.at([anchorOf(at), acrossOf(lane)]),
               [direction === 'down' ? 'marginTop' : 'marginLeft']:
                 `${(start + length / 2 - anchorOf(at)).toFixed(2)}em`,

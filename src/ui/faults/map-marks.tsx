@@ -72,8 +72,9 @@ function collapseOneWayCuts(
     const own = cut.oneWay ? oneWayCutBlock(scenario, cut).pairs : [];
     if (own.length === 0 || !own.every((pair) => pairs.some(matchesHostPair(...pair))))
       return pairs;
-    // Find all sites on the side that cannot send. Start with the sites of that side's hosts. Then
-    // follow the links outside the cut, because a cable may end at a junction that has no host.
+    // Find all sites on the side that cannot send. Start with the sites of that side's hosts, then
+    // follow every link that is not cut. This adds the junctions, which have no host but may be the
+    // end of a cut cable.
     const blockedSites = new Set(
       scenario.hosts.filter(({ id }) => cut.groups[0]!.hosts.includes(id)).map(({ site }) => site),
     );

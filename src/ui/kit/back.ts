@@ -94,7 +94,8 @@ function syncHistory(): void {
 }
 
 function onPopState(): void {
-  // Ignore the event while the app's own `history.go` call is still pending.
+  // `leaving` is the history entry that the app is leaving through its own `history.go` call. If
+  // that entry is still the current one, the call has not taken effect yet, so ignore this event.
   if (leaving === currentEntryKey()) return;
   const isOurs = leaving !== null;
   leaving = null;
@@ -102,7 +103,8 @@ function onPopState(): void {
   const isSameVisit = historyState().visit === visit;
   let gone = isOurs ? 0 : openLayers().length - expectedOverlayCount();
   const { panel } = historyState();
-  // Forward was pressed, so reopen the panel recorded in this history entry.
+  // A negative `gone` means that the history entry expects more overlays than are open, so the user
+  // pressed Forward. Reopen the panel that the entry records.
   if (!isOurs && isSameVisit && gone < 0 && panel !== undefined && reopen) {
     reopen(panel);
     return;

@@ -98,8 +98,10 @@ export function NumberField(props: NumberFieldProps) {
   const [draft, setDraft] = useState<TypedNumber | null>(null);
   if (draft && !Object.is(draft.value, value)) {
     // If `value` changed for a reason other than typing, such as Undo, discard the typed text.
-    // There is one exception: after invalid text, the parent restores the original value, possibly
-    // in a later render. The invalid text must then stay visible.
+    //
+    // `isTakenBack` is the exception. When the user types invalid text, the parent restores the
+    // value from before the edit, possibly in a later render. That change of `value` must not
+    // discard the invalid text.
     const isTakenBack = draft.problem !== null && draft.value !== null && value === draft.before;
     const isTyped = draft.value === undefined || parseNumber(draft.text, unit) === value;
     setDraft(isTyped || isTakenBack ? { ...draft, value } : null);

@@ -115,7 +115,8 @@ export function offeredAmount(
   const { comparedRuns, scenario } = store.getState();
   const { valueKind, isSumOfWrites, isFlow } = displayedDataOf(scenario);
   const all = selectableAmounts({ store }, screen);
-  // Use the amount that the user chose only if it is still offered: the unit may have changed since.
+  // Use the amount that the user chose only if it is still on offer. The amounts on offer depend on
+  // the unit, which may have changed since the user chose.
   const chosen = all.find((amount) => amount === screen.amountByClient[client]);
   const wanted = chosen ?? all[(DEFAULT_AMOUNT_INDEXES[index] ?? 1) % all.length]!;
   const isBalance = valueKind === 'rupees' && !isSumOfWrites && !isFlow;

@@ -23,9 +23,9 @@ export function isMeteredConnection(): boolean {
 
 async function send(wish: OfflineCacheRequest): Promise<void> {
   const { active, installing, waiting } = await navigator.serviceWorker.ready;
-  // If a newer service worker is installing or waiting, send it the request too. The newer worker
-  // will delete this build's cache when it takes over. Without this message, it would cache only
-  // what was requested earlier.
+  // If a newer service worker is installing or waiting, send it the request too, so that it caches
+  // the same content. When that worker takes over, it deletes this build's cache. Without the
+  // request, it would have cached only what was requested earlier.
   (installing ?? waiting)?.postMessage(wish, [new MessageChannel().port2]);
   const { port1, port2 } = new MessageChannel();
   active?.postMessage(wish, [port2]);

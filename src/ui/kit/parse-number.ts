@@ -65,8 +65,8 @@ const DECIMAL_COMMA = /^[+-]?(\d+,\d{0,3}|0?,\d+)$/;
 const PLAIN = /^[+-]?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?$/;
 
 function normalizeSeparators(digits: string, unit: NumberUnit): string {
-  // A percentage never has a thousands separator, so there the comma in "99,999" is a decimal
-  // comma.
+  // Remove thousands separators, except from a percentage, which never has any. So as a percentage,
+  // "99,999" means 99.999.
   if (unit !== 'percent' && GROUPED.test(digits)) return digits.replace(/[, ]/g, '');
   return DECIMAL_COMMA.test(digits) ? digits.replace(',', '.') : digits;
 }
@@ -78,8 +78,9 @@ function normalizeSeparators(digits: string, unit: NumberUnit): string {
 function isAmbiguous(digits: string, unit: NumberUnit): boolean {
   const [, decimals] = /^[+-]?[1-9]\d*,(\d{2,3})$/.exec(digits) ?? [];
   if (decimals === undefined || unit === 'percent' || GROUPED.test(digits)) return false;
-  // For other units, such as times, decimals are common, so the comma is read as a decimal comma.
-  // The exception is decimals that are all zeros, as in "12,00", which nobody types on purpose.
+  // The comma is always ambiguous in an amount of rupees or a rate. In other units, such as times,
+  // fractions are common, so read it as a decimal comma. The exception is a fraction of only zeros,
+  // as in "12,00", which nobody types on purpose.
   return unit === 'rupees' || unit === 'rate' || Number(decimals) === 0;
 }
 

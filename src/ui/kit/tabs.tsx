@@ -20,8 +20,8 @@ export function Tabs(props: {
 }) {
   const { names, selectedIndex, onSelect, takesFocus = true } = props;
   const selectedTab = useRef<HTMLButtonElement>(null);
-  // Focus the selected tab. This also covers a link in one tab's content that selects another tab.
-  // The link is then unmounted, and the focus would otherwise be lost.
+  // Focus the tab when it becomes selected. This matters if a link in one tab's content selects
+  // another tab. The link is then unmounted, so the focus would otherwise be lost.
   useEffect(() => {
     const tab = selectedTab.current;
     if (selectedIndex >= 0 && (takesFocus || tab?.parentElement!.contains(document.activeElement)))

@@ -89,8 +89,9 @@ export async function readDraft(file: TextFile): Promise<ReadDraftResult> {
  */
 export function knownPlaces(): readonly Site[] {
   const places = new Map<string, Site>();
-  // Keep only real places, which have a name in the catalogue of places. Other sites of the
-  // built-in scenarios represent a service or a generic location.
+  // Collect the real places among the sites of the built-in scenarios. A site is a real place if
+  // `placeText.places` has a name for it. The other sites stand for a service or a generic
+  // location.
   for (const { sites } of BUILT_IN.filter(({ services }) => Object.keys(services).length === 1))
     for (const site of sites)
       if (!/-\d$/.test(site.id) && Object.hasOwn(placeText.places, site.id))

@@ -219,7 +219,8 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
   if (entry.kind === 'set') {
     const target = parseSetPath(entry.path);
     const id = target && (target.what === 'disk' ? host : fibre)(target.id);
-    // The `rate` path names no host or link, so there is nothing to rename. Validation reports an invalid path.
+    // Keep the entry unchanged if its path is invalid, which validation will report. Also keep it
+    // if the path is `rate`, which names no host or link to rename.
     if (!target || target.what === 'rate') return [entry];
     return id === null ? [] : [{ ...entry, path: formatSetPath({ what: target.what, id }) }];
   }

@@ -121,9 +121,11 @@ export function keepWildcardTargets(
       .map(({ id }) => id)
       .filter((id) => id !== from && matchesId(step, id));
     if (was) return [...(others.length > 0 ? [setting] : []), only(from)];
-    // The item's new id matches this wildcard, but its old id did not. To keep the setting from
-    // applying to the item, replace the wildcard with the ids that it matches now. The wildcard can
-    // stay if the item already has an identical setting (`own`).
+    // The item's new id matches this wildcard, but its old id did not. The setting must not start
+    // to apply to the item, so replace the wildcard with the ids that it matched before the rename.
+    //
+    // The exception is an item that already has its own setting with the same value (`own`). Then
+    // the wildcard can stay, and `own` becomes redundant.
     const own = all
       .slice(all.indexOf(setting))
       .find(({ path, value }) => path === only(from).path && value === setting.value);
@@ -164,8 +166,9 @@ export function renameKeyInStrategies(
     });
     const prefixes = [...Object.keys(keys), ...strategyPrefixes];
     const joins = to === null ? undefined : longestPrefix(prefixes, to);
-    // `joins` is the longest prefix that matches the key's new name. Check whether that prefix
-    // already has the same setting.
+    // After the rename, the key falls under `joins`, the longest prefix of its new name. Check
+    // whether `joins` already has this setting with the same value. If so, the key keeps the
+    // setting without needing a prefix of its own.
     const there = own.path.replace(`.keys.${group}.`, `.keys.${joins}.`);
     const isSet = all.some(({ path, value }) => path === there && value === own.value);
     const leaves = to !== null && longestPrefix(prefixes, from) === group && !isSet;
@@ -225,7 +228,8 @@ function indexAfterEdit(
   if (stays && isSame(item, after[at])) return at;
   const place = after.findIndex((other) => isSame(item, other));
   if (place >= 0) return place;
-  // The item is no longer in the list. If the length is unchanged, assume that it was edited, not removed.
+  // No item in the new list equals the old item. If the list's length is unchanged, assume that the
+  // item was edited in place. Otherwise it was removed.
   return stays ? at : null;
 }
 

@@ -43,8 +43,8 @@ function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] 
   }
   const moves = new Map<string, string>();
   for (const [id, host] of newHosts) {
-    // If numbered clients such as `fan-1` and `fan-2` all move to the same host, use one wildcard
-    // setting for them. A strategy can hold only a limited number of settings.
+    // If numbered clients such as `fan-1` and `fan-2` all move to the same host, write one setting
+    // for `fan-*`. That saves settings, of which a strategy can hold only a limited number.
     const wildcard = id.replace(/-\d+$/, '-*');
     const group = draft.clients.filter((client) => matchesId(wildcard, client.id));
     const isShared = group.length > 1 && group.every((client) => newHosts.get(client.id) === host);
@@ -59,8 +59,9 @@ function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] 
 export function fitStrategiesToHosts(before: Scenario, after: Scenario): Scenario {
   const draft = mapStrategySettings(after, (setting, all) => {
     const [list, id = '', field] = setting.path.split('.');
-    // Remove references to missing hosts from the service's settings. Leave a setting of the
-    // service's `hosts` list unchanged, because a strategy may add hosts through that list.
+    // In each strategy setting that changes a service, remove references to hosts that no longer
+    // exist. Skip a setting that replaces the service's `hosts` list, because a strategy may use
+    // that list to add hosts.
     if (list !== 'services' || field === 'hosts') return [setting];
     if (isInLostRule(before, after, setting.path)) return [];
     const hosts = hostsUnder(after, all, id);

@@ -170,8 +170,8 @@ function createEditor(app: App, running: Scenario): Editor {
       const { invalidNames } = now;
       const next = applyValidNames({ draft: syncReferences(now.draft, draft), invalidNames });
       const refusedEdit = exceededLimit(next.draft);
-      // A draft made from a long run may already exceed a limit. Allow edits in that case, so that
-      // the user can shrink it.
+      // Refuse an edit that takes the draft over a limit. But a draft made from a long run may be
+      // over a limit from the start. Allow edits to such a draft, so that the user can shrink it.
       if (refusedEdit && !exceededLimit(now.draft)) return { ...now, refusedEdit };
       return commit(now, field, next);
     });
@@ -192,7 +192,8 @@ function createEditor(app: App, running: Scenario): Editor {
       collapseItems();
     },
     rename: (thing, text, shownAs = {}) => {
-      // Expanded sections are keyed by service name, so expand the section under its new name.
+      // When a service is renamed, expand its section under the new name. Expanded sections are
+      // remembered by service name, so the section would otherwise collapse.
       if (thing.kind === 'service') opens.setExpanded(`services.${text}`, true);
       store.setState((now) =>
         commit(now, null, withTypedName(revisionOf(now), { entity: thing, text, shownAs })),

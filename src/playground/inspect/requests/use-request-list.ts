@@ -39,8 +39,9 @@ export function useRequestList(
   const query = JSON.stringify({ requestsOf, frame });
   useMeasurementSubscription([query]);
   const answer = useApp((state) => state.timelineResults?.requests?.[query]);
-  // Ignore an answer that the store already held when this hook was mounted, because it may belong
-  // to another run.
+  // `latest` holds the last answer and the list made from it. It starts with the store's current
+  // answer but no list, so that this answer is ignored. An answer from before the hook mounted may
+  // belong to another run.
   const [latest, setLatest] = useState<{ answer: typeof answer; list?: RequestList }>({ answer });
   if (answer && answer !== latest.answer) {
     // The worker was sent only a slice of `ids`, so correct the total and the offset in its answer.

@@ -52,14 +52,15 @@ export function useVirtualRows(
   const lastTop = Math.max(0, total - visible);
   const step = lastTop > 0 ? (height - size.view) / lastTop : size.row;
   const top = Math.max(0, Math.min(position.row ?? lastTop, lastTop));
-  // Add rows in batches, because each insertion makes the browser evaluate the page's `:has()`
-  // rules again.
+  // Change the range of rendered rows only every `OVERSCAN` rows, not on every row scrolled. Each
+  // insertion of rows is costly, because the browser evaluates the page's `:has()` rules again.
   const batch = Math.floor(top / OVERSCAN) * OVERSCAN;
   const first = Math.max(0, batch - OVERSCAN);
   const end = Math.min(total, batch + Math.ceil(visible) + 2 * OVERSCAN);
   const lastStep = useRef(step);
   useLayoutEffect(() => {
-    // Scroll again if the row height has changed, as it does when a phone is rotated.
+    // If the user scrolled to this position, the table is already there. Scroll it anyway if the
+    // row height has changed, as it does when a phone is rotated.
     const isRescaled = Math.abs(step - lastStep.current) * top >= 1;
     if (position.isScrolled && !isRescaled) return;
     lastStep.current = step;

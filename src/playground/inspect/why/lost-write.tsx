@@ -41,9 +41,9 @@ function lossCauseText(strings: ProofMessages, evidence: EvidenceContext, lost: 
 function AllLosses({ strings }: Pick<Props, 'strings'>) {
   const { openPanel } = useActions();
   const lostWrites = useApp(({ summary }) => summary.lostWrites);
-  // Omit the link to the list of lost writes if any write is only at risk, because the list would
-  // label that write as lost too. The buttons for the other anomalies do distinguish lost writes
-  // from writes at risk.
+  // Omit the link to the list of lost writes if any write is only at risk of being lost. The list
+  // would wrongly label that write as lost. The buttons for the other anomalies remain, and they do
+  // tell the two cases apart.
   const isAnyAtRisk = useApp(({ summary }) => summary.wholeRun.atRisk !== undefined);
   if (lostWrites.length < 2 || isAnyAtRisk) return null;
   const ids = lostWrites.map(({ version }) => version);

@@ -33,8 +33,8 @@ function CheckedRun() {
     );
   }
   if (checked === null) return <ModelCheckProgress />;
-  // Show the current time if no operations were added since the check ran, because the check's
-  // result is then still valid.
+  // `at` is the time up to which the check's result is valid. If no operations were added since the
+  // check ran, that is the current time.
   const at = summary.operations === checked.operations ? summary.time : checked.at;
   const { modelReport, invariants } = checked.report;
   return (

@@ -81,7 +81,8 @@ export function watchConsistency(
       const tookMs = performance.now() - askedMs;
       rest = setTimeout(goOn, Math.max(MIN_PAUSE_MS, PAUSE_FACTOR * tookMs));
     }, died);
-  // A worker may die for unrelated reasons, so retry once with a new one and resend everything.
+  // If the worker dies, retry once with a new worker, because the cause may be unrelated to this
+  // check. Clearing `asked` makes the next check send all the inputs again.
   let ask = startWorker(() => {
     clearTimeout(rest);
     ask = startWorker(() => onReport(null));

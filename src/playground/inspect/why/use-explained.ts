@@ -27,8 +27,9 @@ export function useExplainedAnomaly() {
     (lostWrite?.at ?? record?.finishedAt ?? 0) <= summary.time;
   const request = chosen?.run === run && hasHappened(chosen.request) ? chosen.request : undefined;
   const explained = chooseExplanationSubject(state, request);
-  // Do not update the history while the same anomaly is being explained. Indexing a long history is
-  // slow, and the operations in a proof never change.
+  // Keep the same snapshot of the history for as long as the same anomaly is being explained. A new
+  // snapshot would have to be indexed, which is slow for a long history. It would add nothing,
+  // because the operations in a proof never change.
   const name = JSON.stringify(explained);
   const { operations, periods, lostWrites } = summary;
   const latest = { ...explained, name, scenario, run, operations, periods, lostWrites };

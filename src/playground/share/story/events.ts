@@ -106,11 +106,11 @@ export function mostHarmfulEvents(
       (now, at) => now - before[at]!,
     );
     const own = Math.max(...event.actions.map(({ kind }) => BASE_SCORES[kind] ?? 0));
-    // A change for the worse counts four times as much as an improvement, because such a change
-    // explains the run's outcome.
+    // Score how much the event changed the state of the system. A change for the worse counts four
+    // times as much as an improvement, because it is what explains the run's outcome.
     const change = changes.reduce((sum, delta) => sum + Math.max(delta, -delta / 4), own);
-    // Give a high score to a final repair, because it explains the state of the map at the end of
-    // the story.
+    // If the last event repairs every fault, give it a high score. The story needs that event to
+    // explain the state of the map at the end.
     const isEnding = event.repairsAll && event === events.at(-1);
     const worsening = Math.max(0.001, changes[0]! + changes[1]!);
     return { event, harm: 0, change: isEnding ? 10 : change, worsening };

@@ -89,8 +89,8 @@ export function attributeHarms(state: State): Harm[] {
   const invoked = new Map(operations.map(({ id, invokedAt }) => [id, invokedAt]));
 
   const failures = series.flatMap(({ at, closed, answered, down }): Harm[] => {
-    // If no fault was active, blame a fault that began shortly afterwards, while the request was
-    // still pending.
+    // Returns the faults of the given kinds that were active between `from` and `at`. If there were
+    // none, returns those that began shortly after `at`, while the request was still pending.
     const around = (kinds: readonly WindowFaultKind[], from: Micros) =>
       firstNonEmpty(during(kinds, from, at), during(kinds, from, at + SETTLING_MICROS));
     const atWorking = () =>
@@ -109,8 +109,8 @@ export function attributeHarms(state: State): Harm[] {
   const wrong = violations.map(({ blame, time, cause }): Harm => {
     const kinds = FAULTS_BY_CAUSE[cause.kind] ?? FAILING;
     const missedAt = invoked.get(cause.missed ?? blame) ?? time;
-    // Also consider faults that have just ended, because replicas still lag while they catch up
-    // after a repair.
+    // If no fault was active, blame the faults that had just ended. After a repair, replicas can
+    // still give stale answers until they have caught up.
     const ended = during(FAILING, time - SETTLING_MICROS, time).filter(
       ({ until }) => until <= time,
     );
@@ -124,8 +124,8 @@ export function attributeHarms(state: State): Harm[] {
 
   const lost = lostWrites.map(({ version, cause, at: lostAt }): Harm => {
     const at = invoked.get(version) ?? lostAt;
-    // Also consider faults that have ended, because a restarted replica lacks the writes that were
-    // made while it was down.
+    // If no fault was active, blame the faults that had already ended. For example, a replica that
+    // has restarted still lacks the writes that were made while it was down.
     const ended = during(FAILING, at - SETTLING_MICROS, lostAt).filter(
       ({ until }) => until <= lostAt,
     );

@@ -92,8 +92,9 @@ function startOf(wording: StoryWording, { end, skippedCount, original }: Story):
       lines: [skippedCount > 0 && text.skipped({ skippedCount })],
     };
   const actors = activeClientIds(end);
-  // On a map of several cities, the playground's first two clients are shown even if they are idle,
-  // so mention them too.
+  // Mention the clients that act in the run, and also the first `idleCount` clients even if they
+  // are idle. On a map of several cities, that is the first two, because the playground always
+  // shows them.
   const idleCount = customerCount === 0 ? Infinity : isAcrossIndia(scenario) ? 2 : 0;
   const phones = summary.phones
     .map(({ client }) => client)
@@ -174,9 +175,9 @@ function situationOf(
 ): StepText {
   const { unansweredPayment: _, outcomes, expectedBalance: right, ...rest } = summary;
   const isRepaired = outcomes.window.until !== null;
-  // The caption can quote a request as an example. That is usually redundant, because the clients'
-  // replies are shown below the caption. Keep the example only in the step with the repair, which
-  // can change the request's result.
+  // Keep the caption's example request only in the step that contains the repair, because the
+  // repair can change that request's result. In other steps the example is redundant, since the
+  // clients' replies are shown below the caption.
   const isOwnRepair = !!event && isRepaired && outcomes.window.until >= event.at;
   const general = isOwnRepair ? outcomes : { ...outcomes, example: null };
   const [headline, line] = runCaption(words, {
@@ -304,8 +305,8 @@ export function toCaptionedStory(
       return {
         until,
         sentences: [...lead, narrated.headline, ...stepLines(narrated)],
-        // Omit the replay in the other mode if the run contains a mode switch. The switch would be
-        // replayed too, and would override the mode chosen for the replay.
+        // Offer no replay in the other mode if the run switches mode midway. The replay would
+        // repeat that switch, which would override the mode chosen for the replay.
         replay:
           other && !end.summary.switchedMode
             ? { ...other, interventions: run.interventions }

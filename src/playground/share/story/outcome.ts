@@ -66,8 +66,8 @@ function failedOnlyInElection(
   { leaderless, series }: RunSummary,
   { faults }: ShownOutcomes['window'],
 ): boolean {
-  // Consider only crashes and pauses, because any other fault can fail requests without an
-  // election.
+  // Return false unless every fault is a crash or a pause. Any other fault can make requests fail
+  // even when there is no election.
   if (faults.length === 0 || !faults.every((kind) => /crash|pause/.test(kind))) return false;
   const { endedAt, duration = 0 } = leaderless ?? {};
   const failing = series.filter(({ answered, closed }) => answered < closed);
@@ -173,8 +173,8 @@ export function outcomeStepText(wording: StoryWording, story: Story): StepText {
   const lostCount = countLostWrites(counted);
   const wrong = lostCount > 0 ? text.lost({ lostCount }) : text.wrong({ wrongCount: anomalies });
   const { lines, balances, note = '' } = anomaliesOf(wording, story, counted);
-  // If failed requests far outnumber wrong answers, or there is no picture of the wrong balances,
-  // lead with the failures.
+  // Lead with the failed requests if they far outnumber the wrong answers. Also do so if there is
+  // no picture of the wrong balances to show.
   if (!balances || failures.failed > 2 * anomalies)
     return {
       headline: `${served} ${wrong}`,

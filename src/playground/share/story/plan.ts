@@ -131,8 +131,9 @@ function othersOf(state: State): RunInOtherMode[] {
     switchedMode: summary.switchedMode,
   });
   const counted = storyOutcomes(summary);
-  // The story offers to replay only the first mode in the list. So start with the mode that avoids
-  // this run's main problem, which is either failed requests or anomalies.
+  // Put first the mode that avoids this run's main problem, whether that is failed requests or
+  // anomalies. The order matters because the story offers to replay only the first mode in the
+  // list.
   const both = countFailures(counted).failed > counted.anomalies ? [1, 0] : [0, 1];
   return (isTunableMode(currentMode(state)) ? both : [0]).flatMap(
     (rank) => all.runForModeAt(rank) ?? [],
@@ -142,8 +143,8 @@ function othersOf(state: State): RunInOtherMode[] {
 export function planStory(end: State, original?: Story): Story {
   const { scenario, summary } = end;
   const { time, resolution } = summary;
-  // Leave out leadership transfers that the user did not make. A replay inserts such a transfer so
-  // that a fault aimed at the leader still hits the leader.
+  // Leave out leadership transfers that the user did not make. A replay inserts such a transfer by
+  // itself, so that a fault that was aimed at the leader still hits the leader.
   const interventions = playedInterventions(scenario, runAsPlayed(end)).filter(
     (intervention) =>
       intervention.kind !== 'transfer' ||
@@ -173,8 +174,8 @@ export function planStory(end: State, original?: Story): Story {
   }
   const skipped = skippedOf(events.at(-1));
   stretches.push({ kind: 'outcome', from: chosen.length > 0 ? time : start, until: time, skipped });
-  // A replay in another mode gets no comparison step, because the original story has just compared
-  // the modes.
+  // `original` is set if this story is a replay in another mode. A replay gets no step that
+  // compares the modes, because the original story has just compared them.
   const others = original ? [] : othersOf(end);
   if (others.length > 0) stretches.push({ kind: 'otherModes', from: time, until: time });
   return {

@@ -37,8 +37,9 @@ function useStep(): Props | null {
   const index = useApp(({ guided }) => guided?.index) ?? 0;
   const story = telling?.story;
   const shown = useHeldDuringSeek(useMemo(() => ({ story, index }), [story, index]));
-  // `shown` keeps the previous step while the map is seeking. If the story itself has been replaced
-  // by a replay in another mode, do not wait for the map: use the new story's step at once.
+  // While the map is seeking, keep showing the previous step, which `shown` holds. But if the story
+  // has been replaced by a replay in another mode, that step belongs to the old story. In that
+  // case, use the new story's step at once.
   const at = shown && shown.story === story ? shown.index : index;
   return wording && telling && story?.stretches[at] ? { ...telling, wording, index: at } : null;
 }
@@ -104,8 +105,8 @@ function Step(props: Props) {
           linkGlossaryTerms(
             <>
               {/*
-               * Show the sentences even before playback reaches the time that they describe. They
-               * state that time, so they cannot mislead.
+               * Show the sentences even if playback has not yet reached the time that they
+               * describe. In that case they start by stating that time, so they cannot mislead.
                */}
               <p className="told-headline">
                 {isLater && (
@@ -152,8 +153,8 @@ function useMainAction(props: Props | null): MainButtonAction | null {
   const { words, text } = wording;
   const { others, stretches, original } = story;
   const isEvent = stretches[index]!.kind === 'event';
-  // While an event is still playing, the button skips to the end of the step. Going to the next
-  // step would miss the moment that the sentences describe.
+  // While an event is still playing, the button skips to the end of this step, not to the next
+  // step. The step's sentences describe the moment at its end, which the user would otherwise miss.
   if (isEvent && isPlaying) return { label: text.skip, onPress: () => player.finish() };
   if (index < stretches.length - 1)
     return {

@@ -160,9 +160,9 @@ class Teller {
       loadStage,
       linkedMoment: end,
       onStateChange: (now, before) => {
-        // Start measuring only after playback has reached the first step. The first step needs no
-        // measurements. They would also slow down the seek to that step, because both use the same
-        // worker.
+        // Start measuring only once playback has reached the first step, which needs no
+        // measurements. Measuring uses the same worker as the seek to that step, so starting
+        // earlier would slow the seek down.
         if (!isMeasuring && (now.guided!.index > 0 || now.summary.time === stretches[0]!.until)) {
           isMeasuring = true;
           this.measureMoments(story);
@@ -200,8 +200,9 @@ class Teller {
       until: { at: until },
       pauseMs: Infinity,
       onEnter: () => {
-        // Load the run only if it is not already on screen. Setting the step's `start.run` instead
-        // would simulate the run from its beginning at every step.
+        // Load the run here, and only if it is not already on screen. Do not use the step's
+        // `start.run` for this, because the player would then simulate the run from its beginning
+        // at every step.
         if (!isSameRun(store.getState().run, end.run)) actions.showRun(end.run, at);
         const { prefixHash } = summary;
         writeStoryPosition(tabStorage, { prefixHash, index, isReplay: !!original, ownRunId });

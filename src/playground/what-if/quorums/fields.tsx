@@ -41,8 +41,8 @@ function ReplicaCount({
   readonly max: number;
   readonly onChange: (count: number) => void;
 }) {
-  // Apply a typed number only on Enter or blur. Otherwise typing "12" would first set N to 1, which
-  // would lower R and W.
+  // Hold a typed number here, and apply it only on Enter or blur. Otherwise typing "12" would first
+  // set the replica count N to 1, which would also lower the quorum sizes R and W.
   const [typed, setTyped] = useState<number | null>(null);
   const apply = (): void => {
     if (typed !== null) onChange(typed);

@@ -64,9 +64,9 @@ function useCells(tunable: TunableService, sizes: readonly number[]) {
   const run = useApp((state) => state.run);
   const isWholeRun = useApp((state) => state.showWholeRun);
   const { read, write } = tunable.quorumAnalysis;
-  // The cells are replayed in order of their distance from `origin`, so keep the origin from the
-  // first render. If it followed the selected cell, each selection would change the order, and
-  // every cell would be measured again.
+  // The cells are measured in order of their distance from `origin`, the cell that was selected on
+  // the first render. Keep `origin` fixed. If it followed the selection, each selection would
+  // change the order, and every cell would be measured again.
   const [origin] = useState({ read: read.need, write: write.need });
   const order = useMemo(() => cellsNearestFirst(sizes, origin), [sizes, origin]);
   const runs = useMemo(

@@ -24,8 +24,8 @@ export function SafeguardsTab() {
   const service = useApp(({ scenario }) => mainServiceOf(scenario).id);
   const mode = useApp(({ summary }) => summary.switchedMode ?? undefined);
   const scope = { service, mode };
-  // Derive the safeguards from the run, because the store's scenario is stale until the run has
-  // been replayed.
+  // Derive the safeguards from `run`, not from the store's `scenario`. After a change, `scenario`
+  // is out of date until the run has been replayed.
   const safeguards = useMemo(() => safeguardsOfRun(run, { service, mode }), [run, service, mode]);
   const { rows, ...status } = useReplays('safeguards', { run, ...scope });
   const measured = rows.filter((row) => row !== undefined);

@@ -33,15 +33,16 @@ function Sheet(props: PanelProps) {
   const actions = useActions();
   const dialog = useRef<HTMLDialogElement>(null);
   const panel = useApp((state) => state.panel);
-  // Computed once, on mount, because closing clears the store's `panel` before this component unmounts.
+  // Compute `modeless` only once, on mount. Closing the panel clears `panel` in the store before
+  // this component unmounts, so a value computed on each render would change at that point.
   const [modeless] = useState(() => isModeless(panel));
   const { runIndex, screen } = useShell();
   const headless = useApp((state) => state.embedded) || screen.getState().isPresenterView;
   // A panel normally blocks the page by making the page's main area inert. Use a native modal
   // dialog instead in two cases:
   // - The page has no header.
-  // - The panel belongs to a run in a side-by-side comparison, so it is inside the main area
-  //   itself.
+  // - The panel belongs to a run in a side-by-side comparison. Such a panel is inside the main
+  //   area, so it would become inert too.
   const [modal] = useState(() => !modeless && (headless || runIndex !== undefined));
   const covers = !modeless && !modal;
   const { previous, justClosed } = use(PanelStackContext);

@@ -40,7 +40,8 @@ export function Dropdown(props: {
           className="dropdown-list"
           role="presentation"
           // Focus the dropdown's button before the click is handled. If the click opens a dialog,
-          // the dialog can then return the focus to a button that still exists.
+          // that dialog will return the focus here when it closes. It could not return the focus to
+          // the clicked item, which disappears with the list.
           onClickCapture={({ target }) => {
             if (isInAction(target)) button.current?.focus();
           }}

@@ -43,8 +43,8 @@ export function usePopup(
   const mayHoldFocus = (element: Element | null): boolean =>
     allowsFocusOn !== undefined && element?.closest(allowsFocusOn) != null;
   const close = (): void => {
-    // Close a modal dialog first, because the page behind it cannot take the focus while it is
-    // open.
+    // If the popup is a modal dialog, close it before restoring the focus. While it is open,
+    // nothing behind it can take the focus.
     if (popup.current instanceof HTMLDialogElement) popup.current.close();
     if (!mayHoldFocus(document.activeElement)) focus(trigger?.() ?? focusedBefore.current);
     onClose();

@@ -48,9 +48,9 @@ function valueOf(
   );
   const [first = replicas[0]!, ...others] = holding;
   const widest = first.widestValue === undefined ? {} : { widestValue: first.widestValue };
-  // Treat two different numbers as equal if their replicas are on the same side of a partition, and
-  // are both stale or both fresh. Such numbers differ only briefly, while a write is being
-  // replicated.
+  // Decide whether all the replicas can share one displayed value. Two different numbers count as
+  // alike if their replicas are on the same side of a partition, and are both stale or both fresh.
+  // Such numbers differ only briefly, while a write is being replicated.
   const isNumber = (replica: SignModel): boolean =>
     replica.widestValue === undefined && /\d/.test(replica.value);
   const isAlike = (replica: SignModel): boolean =>

@@ -60,8 +60,9 @@ function citiesOf({ sites, hosts }: Scenario): Cities {
 type Shape = 'wide' | 'phone';
 
 export function buildCountryAtlas(scenario: Scenario): AtlasWithSignMerging {
-  // If a city has only one rack, still draw the rack beside the city, as is done for several racks.
-  // At its true position the rack would hide the city.
+  // `shared` lists the cities whose hosts are drawn beside the city, instead of at their true
+  // positions. These are the cities with several hosts, and those whose only host is a rack. At its
+  // true position, a rack would hide its city.
   const isRack = (city: string): boolean =>
     scenario.fibres.some(({ id, b }) => id === `${city}-1-link` && b === city);
   const shared = Object.entries(citiesOf(scenario)).filter(

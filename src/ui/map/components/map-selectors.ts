@@ -165,8 +165,9 @@ export const unreachableHosts = (
   cut: ReadonlySet<string>,
   blockedFrom: (host: string) => readonly string[] = () => [],
 ): ReadonlySet<string> => {
-  // `focused` may still name a host of the previous scenario. It is cleared by a pointer-leave
-  // event, which a label does not fire when it is unmounted.
+  // Ignore `focused` if it is not on this map. It may still name a host of the previous scenario,
+  // because only a pointer-leave event clears it, and a label that is unmounted fires no such
+  // event.
   if (focused === null || !(focused in layout.nodes)) return new Set();
   const parts = connectedComponents(Object.keys(layout.nodes), linksOf(layout), cut);
   return new Set([

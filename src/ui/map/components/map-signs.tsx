@@ -65,7 +65,8 @@ function Flap({
 function Word({ box, value: text, availableWidth, centreY }: ValueProps) {
   const fitting = (0.95 * availableWidth) / textWidth(text, 1);
   // If a word is too long, reduce its font size, but not below the size of the replica's name.
-  // Beyond that, squeeze the word horizontally, so that it stays legible on a projector.
+  // Smaller text would be illegible on a projector. If the word still does not fit, squeeze it
+  // horizontally.
   const size = Math.max(box.nameSize, Math.min(0.74 * box.valueSize, fitting));
   return (
     <text

@@ -185,8 +185,9 @@ function useCutting(
     ...strokeCallbacks(props, preview),
     onStart: () => {
       setPicked(null);
-      // Forget which label has the focus. A label stays focused after a tap, so its popup with the
-      // city's replicas would otherwise reappear over the new cut.
+      // Forget which label has the focus. A city's label stays focused after a tap, and a focused
+      // label shows a popup with the city's replicas. That popup would otherwise reappear over the
+      // new cut.
       setFocused(null);
       props.onStrokeStart?.();
     },

@@ -97,7 +97,8 @@ export function ActionMenu({
   );
   const close = usePopup(menu, {
     initialFocus: 'first-button',
-    // The tap that opens the menu also fires an emulated mousedown, which focuses the tapped element.
+    // Keep the menu open if a host, cable or client gets the focus. The tap that opens the menu is
+    // followed by an emulated mousedown, which focuses the tapped element.
     allowsFocusOn: '[data-host], [data-fibre], [data-client]',
     onClose: onDone,
   });
@@ -131,7 +132,8 @@ export function ActionMenu({
             pressed.current = true;
           }}
           onClick={({ detail }) => {
-            // Ignore a pointer click that did not start on the menu. Keyboard clicks have a `detail` of 0.
+            // Ignore a pointer click unless the press began on the menu. A click from the keyboard
+            // has a `detail` of 0, and is always accepted.
             if (detail > 0 && !pressed.current) return;
             close();
             item.run();

@@ -66,7 +66,7 @@ export class PinDrag {
     const { press } = this;
     if (press?.id !== event.pointerId) return false;
     const at = pointerPosition(event);
-    // The button was released without a pointerup event.
+    // If no button is down, the pointerup event was missed, so cancel the drag.
     if (event.buttons === 0) return this.onPointerCancel(event);
     if (!press.dragged) {
       if (distance(press.from, at) < MIN_DRAG_PX) return true;

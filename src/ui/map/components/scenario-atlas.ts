@@ -41,7 +41,8 @@ export function buildCityAtlas(scenario: Scenario): MapAtlas {
     const at = hosts[id] ?? [0, 0];
     if (isAtBuiltInPosition(id, at) && MUMBAI_ATLAS.signs[id]) return MUMBAI_ATLAS.signs[id];
     const { wide } = signPlacementBeside(at[0] <= middle);
-    // On a phone, put a distant host's label below it: at the side, it would take a quarter of the width.
+    // On a phone, put the label of a distant host below that host. Beside the host, the label would
+    // take a quarter of the map's width.
     return { wide, phone: offMapDistancesKm[id] === undefined ? wide : BELOW };
   };
   const nodeAt = (site: string): string =>

@@ -59,8 +59,8 @@ export function useLabels(
     TAG_LAYERS.flatMap((layer) => tags[layer] ?? []),
   );
   const plates = useLazyMapPart(mapOverlaysModule, sides.length + others.counters.length);
-  // When the sides of a partition change, place their labels in a later render. The frame in which
-  // a cut happens already has more work to do than any other.
+  // When the sides of a partition change, defer the placing of their labels to a later render. This
+  // takes work out of the frame in which the cut happens, which is already the busiest frame.
   const sidesKey = useDeferredValue(JSON.stringify(sides));
   const key = JSON.stringify(others);
   const settledView = useSettledView(view);

@@ -29,8 +29,8 @@ function useRelease(stage: RefObject<HTMLElement | null>, isHeld: boolean, relea
       ({ target }) => !element.contains(target as Node) && release(),
       options,
     );
-    // Also watch the map's visibility, because a cross-origin iframe gets no scroll events from the
-    // page that embeds it.
+    // Also detect scrolling by watching whether less of the map has become visible. This is needed
+    // in a cross-origin iframe, which gets no scroll events from the page that embeds it.
     let before: number | undefined;
     const observer = new IntersectionObserver(
       (entries) => {

@@ -202,9 +202,9 @@ const createPainter = (
     const next = [content, layout, palette, reducedMotion];
     if (next.every((input, i) => input === inputs[i])) return;
     inputs = next;
-    // Messages stay on their routes, so a small canvas is enough for them. Labels extend further,
-    // and need a canvas as large as the map. Note when a label was last painted, so that the canvas
-    // shrinks again only after a period without labels.
+    // Choose the size of the canvas. Messages stay on their routes, so a small canvas is enough for
+    // them. Their labels extend further, and need a canvas as large as the map. After painting a
+    // label, keep the large canvas until `FULL_CANVAS_MS` has passed without one.
     if (labelledDots.length > 0 || dots.some(({ label }) => label !== null)) labelledAt = now;
     const ctx = prepareCanvas(
       canvas,
@@ -261,9 +261,9 @@ export const useCanvasPainter = (
     const mine = createPainter(targets, probe, latest);
     let handle: number | null = null;
     let restsAt: number | null = null;
-    // Do not advance the painter's clock while the loop is stopped. The crosses that mark lost
-    // messages expire by this clock. In a paused run, they would otherwise vanish as soon as the
-    // loop restarts.
+    // `restedMs` is the total time for which the loop was stopped, and is subtracted from the
+    // painter's clock. The crosses that mark lost messages expire by that clock. If the clock ran
+    // on during a pause, the crosses would vanish as soon as the loop restarted.
     let restedMs = 0;
     let restingSince: number | null = null;
     const tick = (now: number): void => {

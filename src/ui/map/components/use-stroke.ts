@@ -193,8 +193,8 @@ export const useCutGesture = (options: StrokeOptions): CutGesture => {
     else options.onCancel();
   };
 
-  // This event also fires when the OS takes over a swipe from the screen's edge for its own
-  // gesture.
+  // Cancel the stroke on `pointercancel`. That event also fires when the OS takes over a swipe from
+  // the screen's edge for its own gesture.
   const onPointerCancel = (event: ReactPointerEvent<HTMLElement>): void => {
     if (press.current?.id === event.pointerId) cancel();
   };

@@ -71,14 +71,15 @@ export function placeReplicaLabels(
         const isObstructed = [...otherNodes, ...others].some((other) =>
           rectsOverlap(centre, other),
         );
-        // A line connects each board to its node. Penalize a position at which this line passes
-        // through another node, because the board would then seem to belong to the other node.
+        // A line connects each label to its node. Penalize a position at which this line passes
+        // through another node, because the label would then seem to belong to that node.
         const misleads = rivals.some((at) => nearestOnSegment(at, ...stem).distance < 0.4 * unitPx);
         const touches = others.some((other) =>
           rectsOverlap(inflateRect(rect, minLabelGap / 2), other),
         );
         const hidesCut = scissors.some((at) => distanceToRect(at, rect) < 0.4 * unitPx);
-        // Add a margin, because the board's border and shadow extend beyond its rectangle.
+        // Check whether the viewport would clip the label. Include a margin, because the label's
+        // border and shadow extend beyond its rectangle.
         const isClipped = !containsRect(viewport, inflateRect(rect, 0.2 * unitPx));
         return isObstructed || misleads || touches || hidesCut || isClipped
           ? PLACEMENT_COST.blemish
@@ -89,7 +90,8 @@ export function placeReplicaLabels(
   const ground = {
     ...network,
     obstacles: [...nodeBoxes(network), ...network.overlays],
-    // Clients' pins are not hard obstacles, because they can still be moved afterwards.
+    // Labels only prefer to avoid the clients' pins. The pins are not hard obstacles, because a
+    // covered pin can still be moved afterwards.
     avoid: network.clients.map(({ pin }) => pinBox(network, pin)),
     lines: cables.map(({ points }) => points),
   };

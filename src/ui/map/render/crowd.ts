@@ -62,8 +62,8 @@ export function crowdShape(
   const widestBlock = kind === 'wide' ? 5.5 : 3.2;
   const mostColumns = Math.ceil(Math.sqrt(BLOCK_ASPECT * mostAtOnePlace));
   const pitch = isFew ? 0.95 : Math.min(0.7, widestBlock / mostColumns);
-  // Stack a few dots in columns, because a small map has room for a column beside a replica's
-  // label, but seldom for a row.
+  // If there are only a few dots, stack them vertically. A small map has room for a column of dots
+  // beside a replica's label, but seldom for a row.
   const columns = isFew ? Math.ceil(count / DOTS_BESIDE_SIGN) : Math.min(count, mostColumns);
   const size = { width: columns * pitch, height: Math.ceil(count / columns) * pitch };
   return { hasFigures: false, columns, size };

@@ -183,8 +183,9 @@ function placeRequest(
       cost: i * PLACEMENT_COST.blemish,
     })),
     corners: (size) => [corners(size)[0]!, ...cornersBeside(box, 3)(size)],
-    // Use a smaller margin than for tags. Every board has its own block of customers, so a block
-    // that strays from its board would seem to belong to another one.
+    // Use a smaller margin than for tags, to keep the block close to its replica's label. Every
+    // label has its own block of customers, so a block that strays would seem to belong to another
+    // label.
     margin: 3,
     reach: 3,
     gap: 2,
@@ -199,7 +200,8 @@ function tagRequest(
 ): LabelRequest | null {
   if (on === 'place') return placeRequest(layout, boards, id, size);
   const usual = on === 'pin' ? Math.max(tagFontSize(layout), layout.unitPx) : tagFontSize(layout);
-  // Let a required tag fall back to a 12 px font, which is better than covering something.
+  // A required tag may fall back to a 12 px font, because smaller text is better than a tag that
+  // covers something.
   const types = isRequired && usual > 12 ? [usual, 12] : [usual];
   const forms = types.map((type, i) => ({
     ...tagSize(text, type, iconWidth),
@@ -229,9 +231,9 @@ function tagRequest(
     return { ...common, subject: [marker], near, corners: cornersBeside(marker, 2), extraCost };
   }
   const pointsOf = ({ points }: typeof cable) => points.map((at) => squareAround(at, 0));
-  // A tag should be closer to its own link than to any other link. Apply this rule only between
-  // long links, because beside a short link no position satisfies it. There, the tag's connector
-  // line shows which link is meant.
+  // A tag should be closer to its own link than to any of the `rivals`. Count another link as a
+  // rival only if both links are long, because near a short link no position would satisfy the
+  // rule. In that case the tag's connector line shows which link is meant.
   const isLong = ({ length }: typeof cable) => length > 4 * layout.unitPx;
   const rivals = layout.cables.filter((other) => other !== cable && isLong(other) && isLong(cable));
   return {

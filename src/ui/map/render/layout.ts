@@ -156,8 +156,8 @@ const unitFor = (kind: LayoutKind, size: ViewportSize, presenter: PresenterScale
   if (kind === 'phone') return PHONE_UNIT * (presenter ? Math.max(1, phoneScale(size)) : 1);
   const scale = Math.min(size.width / REFERENCE.width, size.height / REFERENCE.height);
   if (presenter) return Math.max(PRESENTER_UNIT, PRESENTER_SCALE * REFERENCE.unit * scale);
-  // A map with little height usually has width to spare. So shrink its labels by less than its
-  // height alone would suggest.
+  // If the map's height limits its scale, shrink the labels only by the cube root of that scale. A
+  // map with little height usually has width to spare for larger labels.
   const labelScale = Math.min(size.width / REFERENCE.width, Math.max(scale, Math.cbrt(scale)));
   return Math.min(24, Math.max(12, REFERENCE.unit * labelScale));
 };
@@ -408,7 +408,8 @@ export const layOutMap = (
     ...(low && drawn.shortScreen),
     ...(low && size.height < STRIP_ASPECT_RATIO * size.width && drawn.strip),
   };
-  // To allow for a larger browser font, compute the drawing unit for a smaller viewport, then scale it up.
+  // If the browser's font is enlarged by `fontScale`, enlarge the drawing unit too. Compute the
+  // unit for a viewport that is smaller by that factor, and then multiply the unit by the factor.
   const { fontScale = 1 } = size;
   const normalized = { width: size.width / fontScale, height: size.height / fontScale };
   const unit = fontScale * unitFor(kind, normalized, presenter);

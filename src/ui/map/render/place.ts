@@ -134,8 +134,8 @@ function gapTo(things: readonly Rect[], rect: Rect, most = Infinity): number {
   const bottom = rect.y + rect.height;
   let least = most;
   for (const thing of things) {
-    // Skip things that are too far away along one axis. A link has many points, and this avoids a
-    // square root for most of them.
+    // Skip a thing if its distance along one axis alone is at least the smallest gap so far. A link
+    // consists of many points, and this check saves computing a square root for most of them.
     if (thing.x - right >= least || rect.x - thing.x - thing.width >= least) continue;
     if (thing.y - bottom >= least || rect.y - thing.y - thing.height >= least) continue;
     least = Math.min(least, gapBetween(thing, rect));
@@ -210,8 +210,9 @@ function costIn(ground: PlacementArea) {
       }
       const own = gapTo(subject, rect);
       const other = gapTo(rivals, rect, own + 2 * margin);
-      // The box is too close to a rival. Make the cost grow with each missing pixel of margin, so
-      // that a box that must be placed stays as far from the rival as it can.
+      // The box should be closer to its subject than to any rival, by at least `margin`. If it is
+      // not, add a cost that grows with each missing pixel. A box that has no good position then
+      // stays as far from the rival as it can.
       if (other < own + margin)
         cost += PLACEMENT_COST.astray + (margin && PLACEMENT_COST.doubt * (own + margin - other));
       else if (other < own + 2 * margin) cost += PLACEMENT_COST.doubt;

@@ -172,7 +172,8 @@ export function sideLabelRequest(
     things.filter(({ host }) => chip.hosts.includes(host) === isOwn).map(({ rect }) => rect);
   const subject = side(true);
   // A side's label normally keeps away from the nodes of other sides. That is impossible if the
-  // side is just a cut-off rack, because the rack is drawn among the other nodes of its city.
+  // side is just a cut-off rack, which is drawn among the other nodes of its city. So for a rack,
+  // keep away only from the nodes outside that city (`isApart`).
   const isRack = chip.hosts.every((host) => layout.offsetNodeIds.includes(host));
   const isApart = (rect: Rect): boolean =>
     subject.every((own) => gapBetween(own, rect) > CITY_WIDTH * unitPx);
@@ -242,7 +243,8 @@ export function counterLabelRequest(layout: MapLayout, counter: CounterModel): L
   const type = counterFontSize(layout);
   const width = Math.ceil((counter.of * 1.05 + 1.7) * unitPx + textWidth(counter.text, type));
   const ring = RING_REACH[layout.collapsedInto?.[counter.host] ? 'city' : 'node'] * unitPx;
-  // The wedge that points to the host must not hide a client.
+  // A wedge points from the counter to its host. Returns true if a client's pin lies between the
+  // two, where the wedge would hide it.
   const hidesPin = (rect: Rect): boolean =>
     layout.clients.some(
       ({ pin }) =>

@@ -74,8 +74,9 @@ export const findStraightCutLine = (
   let bestClearance = -1;
   for (const line of candidateLines(wanted, overshoot)) {
     const marks = cutsOfStroke(line, cables, nodes, 'finger');
-    // Require the line to really cross every link. A line that merely ends near a link may cut it
-    // on a touch screen, where the snap distance is larger, but not with a mouse.
+    // Require the line to really cross every link. A line that merely ends near a link is not
+    // enough. It may cut that link on a touch screen, where the snap distance is larger, but it
+    // would not do so with a mouse.
     const exact =
       marks.length === wanted.length &&
       wanted.every((cable) => cableCrossings(line, cable).length % 2 === 1);

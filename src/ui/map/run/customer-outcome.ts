@@ -36,8 +36,9 @@ export function customerOutcomes({ scenario, summary }: Pick<State, 'scenario' |
     const phone = summary.phones.find(({ client: owner }) => owner === id);
     if (phone && isCurrentButWrong(phone, summary.expectedBalance)) return 'agreed';
     const drawn = DRAWN_AS[last.outcome];
-    // After a payment times out, the client keeps polling for its outcome. So if the client is no
-    // longer waiting, it has received an answer.
+    // In a multi-step payment (`summary.flows`), a client that times out keeps polling for the
+    // outcome, and is in `pending` meanwhile. This client is no longer in `pending`, so it has
+    // received an answer.
     if (drawn === 'unknown' && summary.flows && !last.isRead) return 'answered';
     return last.isDeclined && (drawn === 'right' || drawn === 'answered') ? 'declined' : drawn;
   };

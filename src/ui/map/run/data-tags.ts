@@ -136,8 +136,8 @@ function moneyTags(
   }
   for (const [host, { serviceId, key, valueKind, value }] of Object.entries(serviceSigns)) {
     if (valueKind === 'unfinished' || value === null || tags.has(serviceId)) continue;
-    // Each badge shows a service's change in value since the start. To save space, a small map shows them only for
-    // money, and hides them while any link has a fault.
+    // Give the service a badge that shows how much its value has changed since the start. To save
+    // space, a small map shows these badges only for money, and only while no link has a fault.
     if (isSmall && (valueKind !== 'rupees' || Object.keys(faults.fibres).length > 0)) continue;
     const change = value - (scenario.services[serviceId]?.initial[key] ?? 0);
     if (change !== 0)

@@ -84,11 +84,13 @@ export function createFrameSource(
     const { scenario, summary, speed, guided, playing, panel } = state;
     const { multiplier: playbackSpeed } = speed;
     const isSampled = playbackSpeed >= MIN_SPEED_FOR_SAMPLING;
-    // Measure playback time rather than wall time, so that the sampled messages stop when the run
-    // does.
+    // At high speeds, the map animates only a sample of the messages. `playedMs` is how long the
+    // run has played since the last call. It is derived from simulated time rather than from the
+    // wall clock, so that the sampled messages stop when the run does.
     const playedMs = Math.max(0, frame.time - last) / 1000 / playbackSpeed;
-    // While the run is moving, advance the sample by the painter's clock instead. On a slow device
-    // the painter runs more often than the simulation delivers frames.
+    // While the run is moving, advance the sample by the painter's clock instead of by `playedMs`.
+    // On a slow device, the painter runs more often than the simulation delivers frames, so
+    // `playedMs` would make the messages move in jumps.
     if (playedMs > 0) movedAt = now ?? 0;
     const isSmooth = playing && now !== undefined && playedMs < SEEK_MS;
     const sampleMs = isSmooth && now - movedAt < MOVING_MS ? now - paintedAt : playedMs;
@@ -131,8 +133,9 @@ export function createFrameSource(
     const sampled = isSampled
       ? sample.advance(sampleMs, { ...frame, flights }, scenario, summary, !playing)
       : [];
-    // While the run plays and the sample is shown, do not draw votes at their exact positions,
-    // because the sample already includes them. A vote belongs to no request, so its `serves` is 0.
+    // Choose the messages to draw at their exact positions. While the run plays with a sample,
+    // leave out the votes, because the sample already includes them. Votes are recognized by a
+    // `serves` of 0, which means that they belong to no request.
     const exact = isSampled && playing ? flights.filter(({ serves }) => serves !== 0) : flights;
     // Paint no messages while a lesson or demo is paused, so that the map is easy to read or to put
     // on a slide. Keep them if a panel is open beside the map, because the panel can explain them.

@@ -22,8 +22,8 @@ const SELECTORS: Readonly<Record<Group, Partial<Record<Mark, string>>>> = {
     stale: '.map-dog-ear',
     lag: '.map-lag',
     leader: '[data-leader]',
-    // The timeout rings are painted on a canvas, so look for Raft's flags and vote counters
-    // instead.
+    // The timeout rings are painted on a canvas, so no selector can find them. Look for Raft's
+    // flags and vote counters instead.
     timeout: '.map-flag, .map-ballot',
     ballot: '.map-ballot',
     running: '.map-lamp-lit',

@@ -22,7 +22,8 @@ export function seekToViolationCause(
     violationMoment: {
       violation,
       at,
-      // Keep the missed write and the operation that missed it: seeking back may remove them from the history.
+      // Copy the missed write and the operation that missed it. Seeking back may remove both from
+      // the run's history, if they happened after the time sought.
       operations: summary.operations.filter(({ id }) => id === missed || id === reader),
       resumesPlayback: violationMoment?.resumesPlayback ?? playing,
     },

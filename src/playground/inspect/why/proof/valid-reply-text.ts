@@ -33,8 +33,8 @@ export function validVersion(
     ({ op, outcome, finishedIndex }) =>
       op.f !== 'read' && outcome === 'ok' && finishedIndex < blamed.invokedIndex,
   );
-  // Give up if there was a blind write. It does not record which version it replaced, so the newest
-  // version cannot be determined.
+  // The loop below follows each update to the update that replaced it. Give up if there was a blind
+  // write, which does not record the version that it replaced and so breaks that chain.
   if (over.some(({ op }) => op.f !== 'update')) return null;
   let newest: OperationRecord = newer;
   for (;;) {
