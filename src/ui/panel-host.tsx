@@ -64,8 +64,8 @@ function usePanelStack(panel: PanelId | null): PanelStack {
 export function PanelHost() {
   const panel = useApp((state) => (isPage(state.panel) ? null : state.panel));
   const stack = usePanelStack(panel);
-  // Restore the focus once the panel is closed. If the map is showing a past violation
-  // (`violationMoment`), wait until that view has ended too.
+  // Restore the focus once the panel is closed. A panel can close in order to show a past violation
+  // on the map (`violationMoment`). In that case, also wait until the map has stopped showing it.
   useFocusBack(useApp((state) => state.panel === state.page && state.violationMoment === null));
   if (panel === null) return null;
   return (

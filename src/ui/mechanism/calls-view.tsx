@@ -34,7 +34,7 @@ export function ServiceCallsView({ labels }: { readonly labels: MechanismTextCon
   const inFlight = useApp(({ summary }) => summary.flows?.inFlight ?? null);
   const snapshot = useDiagram({ about: trail ? [trail.operation.id] : [] });
   // The diagram shows only the first answer that the client got. If that answer was "outcome
-  // unknown", the client asks again. So also show what the client has learned since then.
+  // unknown", the client has since asked again, so add a line with what it has learned.
   const learned =
     flowText && trail?.operation.outcome === 'unknown' && paymentStatusText(flowText, trail);
   return (

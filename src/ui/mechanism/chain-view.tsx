@@ -52,8 +52,8 @@ function Fork({
   const liars = snapshot.tree.replicas.filter(
     ({ isByzantine, host }) => isByzantine && side?.includes(host),
   ).length;
-  // `lostWrites` does not say which fork a write was on, so cap the count at the number of writes
-  // in this fork.
+  // Estimate how many of this fork's writes were undone. `lostWrites` is a total for all forks, so
+  // cap it at the number of writes in this fork.
   const undone = Math.min(
     snapshot.lostWrites,
     blocks.reduce((sum, { writeCount }) => sum + writeCount, 0),

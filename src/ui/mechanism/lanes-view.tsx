@@ -101,8 +101,8 @@ function Totals({ labels: { words }, lane: { counts, anomalies } }: Omit<LanePro
 function Median({ labels, lane, span }: LaneProps) {
   const { text } = labels;
   const { request, isCutOff } = lane;
-  // The median request represents all answered requests of the lane, so show only its latency and
-  // not its own result.
+  // If the median request was answered, show only its latency, in a neutral tone. It stands for all
+  // answered requests of the lane, so its own result, such as a stale read, would be misleading.
   const isTypical = ['ok', 'stale', 'atRisk', 'lost'].includes(request?.result ?? '');
   const tone = isTypical || !request ? 'active' : RESULT_TONES[request.result];
   return (

@@ -179,9 +179,9 @@ export function MechanismView(props: MechanismProps & { readonly text: Mechanism
   const hasFlows = useApp(({ summary }) => summary.flows !== undefined);
   const mechanism = props.mechanism ?? defaultMechanism(scenario, hasBlocks);
   const { service, key } = displayedDataOf(scenario);
-  // The noun for a write comes from the loaded system (a model of a real service). When the next
-  // lesson loads, the system changes before the picture does. So keep the old noun for as long as
-  // the old picture is on screen.
+  // Look up the noun for a write in the loaded system (a model of a real service). When the next
+  // lesson loads, the system changes at once, but the old picture stays until the seek ends. So
+  // keep the old noun during a seek.
   const noun = useHeldDuringSeek(system?.text[`noun.${service}.${key}`])?.split('|');
   const labels = {
     words,

@@ -105,8 +105,8 @@ function Side(props: {
   // picture does not give the answer away.
   const isHidden = side.request?.result === 'atRisk' && !showsRefusals;
   const request = isHidden ? { ...side.request, result: 'ok' as const } : side.request;
-  // A side does not count as refusing if it has confirmed writes even without a quorum. An offline
-  // card terminal, for example, may do that.
+  // A side that lacks a quorum counts as refusing only if it has confirmed no writes. Some sides
+  // can confirm writes without a quorum, such as an offline card terminal.
   const isRefusing = lacksQuorum && showsRefusals === true && writes === 0;
   const isWithheld = (side.isUnavailable || isRefusing) && !isRepaired && shares.length === 0;
   // Count the requests that had each kind of problem. Omit a count of 1 if that one request is the

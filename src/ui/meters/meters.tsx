@@ -55,9 +55,9 @@ export function LoadedMeters({
   // to a minimum.
   const linksTerms =
     useApp((state) => currentPlayground(state) === null) && hasControls && !isBrief;
-  // Remember that the user has pressed "See why" in this replication mode. The explanation can seek
-  // to a time before the anomaly, when there would normally be no such button. The button must stay
-  // mounted, so that the focus can return to it.
+  // Remember the replication mode in which the user pressed "See why", so that the button stays
+  // mounted in that mode. The explanation can seek to a time before the anomaly, which would
+  // normally remove the button. The focus could then not return to it.
   const mode = useApp((state) => state.mode);
   const [explainedMode, setExplainedMode] = useState<string | null>(null);
   const explain = (): void => {

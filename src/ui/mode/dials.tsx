@@ -110,7 +110,7 @@ function ViewSelect({ record }: { readonly record: SystemRecord }) {
   const scenario = useApp((state) => state.scenario);
   const view = currentSystemView(record, scenario);
   // Through the Inspect panel, the user can display a key that none of the views shows. In that
-  // case select no view, so that choosing any view fires a change event.
+  // case, select no view. If one stayed selected, choosing it would fire no change event.
   const isOtherKey = scenario.shown !== undefined && scenario.shown.key !== view?.key;
   const gloss = fillInSettings(
     systemMessage(shell, `view.${view?.service}.${view?.key}.gloss`),

@@ -100,7 +100,8 @@ function Versions(props: {
         className="button quiet"
         onClick={({ currentTarget }) => {
           focusPopover(currentTarget);
-          // Merge the conflicting versions by adding an item that is already in the list. Any write merges them.
+          // Any write merges the conflicting versions. So add an item that is already in the list,
+          // which merges them without adding anything new.
           actions.change(props.client, { kind: 'act', name: 'add', fields: { item: first } });
         }}
       >
@@ -186,7 +187,8 @@ function Field(props: {
       ? { name: 'add', fields: { item: written } }
       : { name: 'write', fields: { text: `${written} ` } };
     actions.change(client, { kind: 'act', ...change });
-    // Keep the typed text if it was not sent: it is too long, or the client is still waiting for a reply.
+    // Clear the field only if its text was sent. The text is not sent if it is too long, or if the
+    // client is still waiting for a reply.
     const isRefused = app.store.getState().notice?.key === 'outOfLimits';
     if (!isRefused && (!phone || !isAwaitingReply(phone))) form.reset();
   };

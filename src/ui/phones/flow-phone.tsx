@@ -28,8 +28,9 @@ export function PaymentFlowResult({ client }: { readonly client: string }) {
           <b>{headline}</b> <span>· {paymentText(flowContext, trail)}</span> <small>{detail}</small>
         </output>{' '}
         {/*
-         * Keep the countdown outside the `output` element. Text that changes constantly would never
-         * be announced to screen readers.
+         * Keep the countdown outside the `output` element. That element is announced to screen
+         * readers only once its text stops changing, which would never happen with a countdown
+         * inside.
          */}
         <small>{statusPollText(flowContext, trail, now)}</small>
       </p>

@@ -46,8 +46,8 @@ export function useLastResultText({
       ({ version, cause }) => version === lastOperation?.id && cause === 'rollback',
     ),
   );
-  // A rolled-back write is only "at risk", and not yet "undone", while a live replica still holds
-  // it.
+  // True if a live replica still holds every lost write. A rolled-back write is then only "at
+  // risk", and not yet "undone".
   const isHeld = useApp(({ summary: { wholeRun } }) => wholeRun.atRisk === wholeRun.lostWrite);
   const { undone, atRisk, wasConfirmed } = words.outcome;
   const headline = isHeld ? atRisk : undone;
@@ -243,7 +243,8 @@ export function PhoneBalance({
       className="number"
       // Longer amounts get a smaller font, so that the buttons beside them do not move.
       style={{ '--letters': reply.length } as CSSProperties}
-      // Use `label` as the `aria-label` only if it contains the visible text. Otherwise use it as the `title`.
+      // An accessible name must contain the button's visible text. So use `label` as the
+      // `aria-label` only if it contains that text, and otherwise as the `title`.
       {...{ [displayValue || !label.includes(reply) ? 'title' : 'aria-label']: label }}
       onClick={() =>
         app.actions.openPanel('operations', behindBalance(phone, app.store.getState()))

@@ -46,7 +46,8 @@ export function findDivergedBalances(
 ): DivergedBalances | null {
   if (lost) return null;
   // Try the blamed operation first, and then the operation that missed the write (`cause.reader`).
-  // The checker blames whichever answer completes its proof, and that answer may itself be correct.
+  // The blamed operation is not always the wrong one: the checker blames whichever answer completes
+  // its proof, and that answer may itself be correct.
   const suspects = unproved ? [unproved.record?.id] : [violation?.blame, violation?.cause.reader];
   for (const answer of suspects.flatMap((id) => evidence.operations.get(id ?? -1) ?? [])) {
     const split = traceDivergedBalances(evidence, periods, lostWrites, answer);
@@ -95,8 +96,8 @@ function staleReadViolation(
         at: time,
       } as const)
     : alike;
-  // If no cause is known, the explanation blames replication lag. But if a fault was active, the
-  // fault could be the real cause, so return no violation.
+  // A violation without a cause is explained as replication lag. That could be wrong if a fault was
+  // active, since the fault may be the real cause. In that case, return no violation.
   if (!cause && summary.faultyStretches.some((stretch) => periodOverlapsSpan(stretch, span)))
     return undefined;
   return {

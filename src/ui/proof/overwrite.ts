@@ -115,8 +115,9 @@ export function traceOverwrite(
   const apartFrom = (other: OperationRecord) =>
     findSeparatingSides(scenario, healed, [payment, other], span);
   const isApart = retained.some(apartFrom);
-  // Both sides may have made further payments. Use each side's last balance before the repair,
-  // because that is the balance that the user saw on the map.
+  // Find each side's last payment before the repair, since both sides may have made further
+  // payments after the conflicting ones. The last payments left the balances that the user saw on
+  // the map.
   const repairedAt = (isApart && healed.findLast((period) => period.sides.length > 1)?.until) || 0;
   const lastLost = latestAfter(operations, payment, repairedAt);
   const lastRetained = latestAfter(operations, winner, repairedAt);

@@ -97,8 +97,8 @@ function HighlightedReplicas({ shown, layout, frame }: Marks & { readonly frame:
   );
   const message = messageAt(evidence, shown, layout, frame());
   const end = message?.isDropped ? text.message.died : text.message.flying;
-  // Label the message that carried the missed write. If none was sent, label the reader's replica instead. A narrow map
-  // has no room for a label on the replica.
+  // Label the message that carried the missed write. If no such message was sent, label the
+  // reader's replica instead, but only on a wide map. A narrow map has no room for that label.
   const subject = message
     ? ({ on: 'message', subject: message.fibre, position: message.position } as const)
     : layout.kind === 'wide' && ({ on: 'board', subject: missed.readHost ?? '' } as const);

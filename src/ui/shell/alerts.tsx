@@ -16,9 +16,8 @@ export function AppAlerts() {
   const { failures } = useStore(renderFailureStore);
   const { reload } = useStore(newerBuildStore);
   const isPresenting = useScreen(({ isPresenterView }) => isPresenterView);
-  // The alert about unsaved work takes precedence over all others. No reload is offered while work
-  // is unsaved, because the work would be lost. Nor is one offered during a presentation, because
-  // it would interrupt the talk.
+  // Show the alert about unsaved work instead of any other alert. In particular, offer no reload,
+  // which would lose that work.
   if (hasWorkAlert) return <Slot name="workAlert" />;
   if (failures.length > 0) {
     const run = (): void => {
@@ -31,6 +30,7 @@ export function AppAlerts() {
     const close = failures.some(({ isMissing }) => isMissing) ? undefined : forgetFailures;
     return <Banner message={words.trouble.part} action={action} onClose={close} />;
   }
+  // Offer no reload for a newer build during a presentation, because it would interrupt the talk.
   if (!reload || isPresenting) return null;
   const run = (): void => {
     app.save();

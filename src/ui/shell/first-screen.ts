@@ -28,8 +28,9 @@ export function watchFirstScreen(
     const { page, summary } = store.getState();
     if (page === null) gates.run.open();
     const isDrawn = page === null ? summary.traceHash !== '' : screen.getState().isPageDrawn;
-    // Once the user has interacted with the page, stop waiting for the remaining chunks. The code
-    // that saves the user's work is among the delayed downloads, and is needed now.
+    // Other downloads are normally delayed until the first screen has loaded all its chunks. Stop
+    // waiting for those chunks once the user has interacted with the page. The delayed downloads
+    // include the code that saves the user's work, which is needed now.
     if (isDrawn && hasActed) finish();
     else if (isDrawn && pendingLoads.getState() === 0) timer ??= setTimeout(finish, SETTLE_MS);
     else {

@@ -2,8 +2,9 @@ import { useApp, useMessages, useScreen, useShell } from '../kit/context.ts';
 
 function LoadingIndicator() {
   const words = useMessages();
-  // The indicator normally appears after a delay. Skip the delay during the first load. The
-  // prerendered page already shows the same indicator, and it would otherwise vanish and reappear.
+  // The indicator normally appears after a delay. Skip the delay during the first load, when the
+  // prerendered page already shows the same indicator. With the delay, the indicator would vanish
+  // and then reappear.
   const isContinued = useScreen((state) => state.isFirstScreenLoading);
   return (
     <progress

@@ -24,8 +24,8 @@ export async function watchForNewerBuild({ tabStorage }: App): Promise<void> {
   const workers = navigator.serviceWorker;
   let { controller } = workers;
   const registration = await workers.ready;
-  // If the user accepted the update just before this page loaded, the page already runs the new
-  // build, although its service worker is still waiting. Do not offer that update again.
+  // `accepted` is the waiting service worker, if the user accepted its update just before this page
+  // loaded. The page then already runs the new build, so that update must not be offered again.
   const accepted = tabStorage.getItem(ACCEPTED) && registration.waiting;
   tabStorage.removeItem(ACCEPTED);
   const reload = (): void => {
@@ -50,9 +50,9 @@ export async function watchForNewerBuild({ tabStorage }: App): Promise<void> {
   check();
   registration.addEventListener('updatefound', check);
   workers.addEventListener('controllerchange', () => {
-    // The page's controller (its active service worker) changes when another tab accepts the
-    // update, so offer a reload in this tab too. Ignore the event when the page gets its first
-    // controller, because that worker belongs to the page's own build.
+    // Offer a reload in this tab when another tab accepts the update. This tab notices that as a
+    // change of its controller (its active service worker). Ignore the event when the page gets its
+    // first controller, because that worker belongs to the page's own build.
     if (controller && workers.controller !== accepted) newerBuildStore.setState({ reload });
     ({ controller } = workers);
   });
@@ -80,9 +80,9 @@ export function watchForDeploy({ store }: App): void {
     if (!(await isReplaced())) return;
     const registration = await navigator.serviceWorker?.getRegistration();
     await registration?.update();
-    // If a new service worker is installing or waiting, do not offer the reload yet, because the
-    // old worker would serve the old page again. In that case, `watchForNewerBuild` offers the
-    // reload once the new worker is installed.
+    // Offer the reload now only if no new service worker is installing or waiting. Otherwise a
+    // reload would not help, because the old worker would serve the old page again.
+    // `watchForNewerBuild` then offers the reload once the new worker is installed.
     if (!registration?.installing && !registration?.waiting)
       newerBuildStore.setState({ reload: () => location.reload() });
     if (store.getState().notice?.key === 'notFetched') store.setState({ notice: null });
@@ -94,8 +94,8 @@ export function watchForDeploy({ store }: App): void {
       .finally(() => (checking = null));
   };
   addEventListener('vite:preloadError', onFailure);
-  // Also watch the store's errors, because a Web Worker's scripts do not go through the page's
-  // loader and so fire no `vite:preloadError`.
+  // Also watch the store for errors, to detect a Web Worker script that failed to load. Such a
+  // script does not go through the page's loader, so its failure fires no `vite:preloadError`.
   store.subscribe(({ notice, fatalError }, before) => {
     const isNew = notice !== before.notice || fatalError !== before.fatalError;
     if (isNew && (fatalError || notice?.key === 'notFetched')) onFailure();

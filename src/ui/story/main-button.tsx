@@ -60,7 +60,8 @@ export function MainButton({
       data-slide="omit"
       aria-disabled={isResting}
       // While this button says Skip, ignore the second click of a double click. The first click may
-      // have advanced the script and changed the button to Skip, and the user did not mean to skip.
+      // have advanced the script, which changed the button to Skip. The user did not mean to press
+      // Skip.
       onClick={({ detail }) => (detail < 2 || !isSkip) && press()}
     >
       {label}

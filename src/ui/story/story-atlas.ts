@@ -99,8 +99,8 @@ export function fitAtlasToStory(
         : client,
     );
     if (!story.isCompact) return { clients: pins, signs, hostOffsets };
-    // On a phone the map is wide and short. So put each label beside its node rather than above or
-    // below it, on the side that faces the nearer edge of the map.
+    // On a phone the map is wide and short, so put each label beside its node rather than above or
+    // below it. Use the side that faces the nearer edge of the map.
     return {
       clients: mapped(pins, (client) =>
         client.pinOffset.dx < -1 ? { ...client, pinOffset: { dx: -2.6, dy: 0 } } : client,

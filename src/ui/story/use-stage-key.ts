@@ -18,7 +18,8 @@ export function useStageShortcuts(actionOf: (event: KeyboardEvent) => (() => voi
   });
   useEffect(() => {
     const listener = (event: KeyboardEvent): void => onKeyDown(event);
-    // The capture phase runs before the global shortcuts, which use digits to cut cables.
+    // Listen in the capture phase, so that this handler gets a key before the global shortcuts do.
+    // Those shortcuts would use a digit to cut cables.
     document.addEventListener('keydown', listener, true);
     return () => document.removeEventListener('keydown', listener, true);
   }, []);

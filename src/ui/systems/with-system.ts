@@ -25,7 +25,9 @@ export const mayHaveSystem = (scenario: Run['scenario']): boolean =>
 export function useShellWithSystem(shell: ShellContext): ShellContext {
   const { app, screen, language } = shell;
   const now = useStore(app.store, ({ run }) => run.scenario);
-  // Keep the same object while the scenario is unchanged: the worker sends a new copy with every intervention.
+  // Keep the same scenario object for as long as its content is unchanged. The worker sends a new
+  // copy with every intervention, and each copy would otherwise make the effect below load the
+  // system again.
   const [scenario, setScenario] = useState(now);
   if (!isSameRunPart(now, scenario)) setScenario(now);
   const [loaded, setLoaded] = useState<{

@@ -57,7 +57,8 @@ function marksOf(
     return { left: right - width, right };
   };
   // Marks for individual lost writes are often close together, so add the word "lost" to at most
-  // one of them. The others show only their counts, which add up to the meter's total.
+  // one of them, `onlyLabelled`. The others show only their counts. Together, the counts add up to
+  // the meter's total.
   const onlyLabelled = losses.some(({ endsStretch }) => endsStretch) ? undefined : losses.at(-1);
   const lossMarks = losses.map((loss): Mark => {
     const { at, count, endsStretch } = loss;

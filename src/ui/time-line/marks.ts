@@ -28,8 +28,9 @@ export function separateMarks<Mark extends PixelExtent>(
     left: mark.left + distance,
     right: mark.right + distance,
   });
-  // First separate the marks by shifting them to the left, so that none appears later than the
-  // current time. If that pushes marks past the start of the lane, shift those back to the right.
+  // First separate the marks by shifting them to the left. Shifting them to the right could put a
+  // mark after the current time. Then, if any marks were pushed past the start of the lane, shift
+  // those back to the right.
   let limit = laneWidth;
   const fromTheRight = marks
     .toSorted((earlier, later) => later.right - earlier.right)

@@ -22,8 +22,8 @@ function useFurthestShown(span: Micros, keepsLater: boolean): Metrics {
   const scenario = useApp((state) => state.scenario);
   const isPlaying = useApp((state) => state.playing);
   const isSeeking = useApp((state) => state.isSeeking || state.seekStatus !== null);
-  // `isOfRun` says whether the stored metrics are known to belong to `run`. It is false if they
-  // were stored while a newly opened run was still seeking, because they may then come from the
+  // `isOfRun` is true if the retained metrics are known to belong to `run`. It is false for metrics
+  // that were retained while a newly opened run was still seeking. Those may still come from the
   // previous run.
   const [retained, retain] = useState({ run, scenario, metrics: latest, isOfRun: !isSeeking });
   const isRetainedValid =

@@ -13,7 +13,8 @@ export const verdictModule = lazyModule(() => import('./verdict.tsx'));
 
 export function LazyVerdictBox() {
   // `wanted` is falsy until the linearizability result is needed. After that it is the id of the
-  // introduction's current step, so that a failed load is retried whenever the step changes.
+  // introduction's current step. A failed load is retried whenever `wanted` changes, so each new
+  // step retries it.
   const wanted = useApp((state) => !isBeforeFirstPrompt(state) && layoutStepOf(state));
   const { store } = useShell().app;
   // If loading fails, show a notice but leave any open panel open.

@@ -18,8 +18,9 @@ export function anomalyText(words: Messages, scenario: Scenario, request: Judged
   if (isAtRisk) return verdict.atRisk({ writerName: readerName });
   if (outcome === 'lostWrite')
     return verdict.lost({ writerName: readerName, amount: requestedAmountOf(record) });
-  // Normally the correct answer is the balance that the missed write left. If other writes are
-  // missing too, the correct balance is different, so state it explicitly.
+  // The usual sentence implies that the correct answer is the balance after the missed write. That
+  // is not so if other writes are missing too. In that case, state the correct balance (`shouldBe`)
+  // explicitly.
   const lacksMore = shouldBe !== undefined && shouldBe !== missedWrite?.data;
   if (missedWrite && lacksMore && (outcome === 'staleRead' || !violation)) {
     return verdict.lacks({

@@ -66,8 +66,8 @@ export function latencyLineText(
   }
   const time = shortDuration(now.p50);
   const theirs = other?.metrics.live.now;
-  // Compare the two modes only if both medians cover all clients. The line has a single note about
-  // excluded clients, and that note could not describe both medians.
+  // Compare the two modes only if neither median excludes any clients. The line has room for only
+  // one note about excluded clients, and one note could not describe both medians.
   const isComparable =
     (common.isMainFigure || window.kind === 'run') &&
     theirs &&

@@ -14,8 +14,8 @@ export function messageText(context: FaultTextContext, message: MessageSelector)
   const ends = { from: hostName(between[0]), to: hostName(between[1]) };
   if (relayed)
     return text.message.relayed[isAnswer ? 'answer' : 'request']({ ...ends, clientName });
-  // Use the message's own name for a user-written protocol. The app can only guess the class of
-  // such a message, and would call a vote a heartbeat.
+  // For a user-written protocol, describe the message by its own name rather than by its class. The
+  // app can only guess the class of such a message, and might call a vote a heartbeat.
   const messageName =
     context.messageKind !== undefined ||
     Object.values(context.scenario.services).some(({ mode }) => runsUserCode(mode))

@@ -103,8 +103,8 @@ function guaranteesAvailability({ scenario, metrics, mode }: MeteredRun): boolea
   if (policy || dynamo?.maxAge !== undefined || metrics.replicaCount < hosts.length) return false;
   const { read, write } = quorumSizesOf(scenario, mode);
   const { answered, closed } = metrics.wholeRun.availability;
-  // Also require that every request was really answered. Overload, or a client that reaches no
-  // replica, can leave requests unanswered under any settings.
+  // Besides the quorum sizes, check that every request was really answered. Even with quorums of
+  // one, requests can go unanswered because of overload, or because a client reaches no replica.
   return (
     answered === closed &&
     [read, write].every(({ need, where }) => need === 1 && where !== 'every-region')
@@ -292,9 +292,9 @@ function explanationOf(run: MeteredRun, isScripted: boolean): string | null {
 function anomaliesText({ words, text, scenario, metrics }: MeteredRun): string | null {
   const { now, judged, erased } = metrics.live;
   const { anomalies, example } = judged;
-  // If a run without background traffic has exactly one anomaly, describe it in the meter. Skip
-  // this if the caption already describes it, which the caption does only for the user's own
-  // requests.
+  // If a run without background traffic has exactly one anomaly, describe that anomaly in the
+  // meter. Skip this if the anomaly is in one of the user's own requests, because the caption then
+  // describes it already.
   const isInCaption = example?.record?.byHand === true && hasPlainWallets(scenario);
   if (anomalies === 1 && example && !isInCaption && !scenario.crowd?.size)
     return anomalyText(words, scenario, example);
@@ -400,8 +400,9 @@ export function consistencyMeter(
   const few = text.ofFew({ right: counts.answered, count: counts.closed });
   return {
     ...common,
-    // An answer with the outcome `agreed` counts towards the percentage, although it lacks a lost
-    // write. If there are such answers, use a label that does not call the answers "right".
+    // An answer with the outcome `agreed` lacks only writes that were already lost. It is not
+    // correct, but it still counts towards the percentage. So if there are such answers, use a
+    // label that does not call the answers "right".
     gloss: hasAgreed
       ? glossOf(run, Infinity, text.glossAfterLoss, few)
       : glossOf(run, counts.closed, text.gloss, few),

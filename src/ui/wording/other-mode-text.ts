@@ -38,16 +38,16 @@ function answersText(
   scenario: Scenario,
   { availability, sides, refused, down, window }: ShownOutcomes,
 ): string {
-  // Also check the list of faults, because just after a crash no request may have gone to that
-  // replica yet.
+  // Check whether a replica is down. `down` counts only the requests sent to such a replica, and
+  // just after a crash there may be none. So also look for a crash or pause among the faults.
   const hasDown = down > 0 || window.faults.some((kind) => /crash|pause/.test(kind));
   if (availability.answered === availability.closed) return hasDown ? text.allWorking : text.all;
   if (availability.answered === 0) return text.none;
   const silent = sides.filter(({ answered }) => answered === 0);
   const rest = sumAvailability(sides.filter(({ answered }) => answered > 0));
-  // The sentence can name the sides that got no answers. That wording needs two conditions:
-  // - The other sides are mostly answered, because the sentence implies it.
-  // - Most failures are refusals. Clients that reach no replica do not count as refused.
+  // `isBySide` selects the wording that names the sides that got no answers. It has two conditions:
+  // - The other sides got answers to most requests, because that wording implies that they did.
+  // - Most failures are refusals. A client that reaches no replica does not count as refused.
   const isBySide =
     refused - down > rest.closed - rest.answered &&
     silent.length > 0 &&

@@ -105,8 +105,8 @@ function effectText({ caption }: Messages, state: CaptionedRun): string {
   if (availability.answered < availability.closed)
     return anomalies > 0 ? caption.unansweredAndWrong : caption.unanswered;
   if (anomalies === 0) return '';
-  // If any anomaly was caused by a fault, `example` is such an anomaly. So if `example` is due to
-  // replication lag, no fault has caused an anomaly.
+  // Check whether the anomalies are due only to replication lag. Looking at `example` is enough: if
+  // a fault had caused any anomaly, that anomaly would have been chosen as the example.
   const isLag = example?.violation?.cause.kind === 'lag' && causeWithoutFault(state) === 'lag';
   return isLag ? caption.lagGoesOn : caption.wrong;
 }
@@ -160,8 +160,8 @@ function faultImpactText(words: Messages, { summary }: CaptionedRun): string {
   const { availability, refused, timedOut, notSent, down, window } = paid;
   const failed = refused + timedOut + notSent - down;
   // Give the counts of refused and timed-out requests only if they explain the whole loss of
-  // availability. They do not if a request waited for the repair and was answered late. Such a
-  // request lowers availability, but was neither refused nor timed out.
+  // availability. A request that waited for the repair and was answered late also lowers
+  // availability, but appears in neither count.
   const hasCounts = failed > 0 && failed === availability.closed - availability.answered;
   const price = caption.price({
     during: windowLabel(words, window),
@@ -230,9 +230,9 @@ function healthyNews(state: CaptionedRun) {
   const { kind, until } = state.summary.outcomes.window;
   const isPlain = hasPlainWallets(state.scenario);
   const isOwn = isPlain && example?.record?.byHand === true;
-  // A write can be lost before any answer shows a violation, and then no cause has been recorded.
-  // If the anomaly is in the user's own request, fall back to the known weakness of the replication
-  // mode.
+  // Find the cause of the anomaly. None may have been recorded yet, because a write can be lost
+  // before any answer shows a violation. If the anomaly is in the user's own request, fall back to
+  // the known weakness of the replication mode.
   const cause = causeWithoutFault(state) ?? (isOwn && kind === 'run' ? weaknessOf(state) : null);
   // Talk about the repair, unless the user has caused an anomaly since then.
   const isAboutRepair =
@@ -281,8 +281,8 @@ export function healthyCaption(words: Messages, state: CaptionedRun): HeadlineAn
     return [headline.anomalies, own ?? anomalyText(words, scenario, example)];
 
   const wallets = Object.keys(settings.initial).length;
-  // A run with plain wallets never gets here after a repair, because `repairedCaption` above
-  // handles it. So this sentence is only for other runs.
+  // After a repair, say how the fault affected the requests. This applies only to runs without
+  // plain wallets, since `repairedCaption` above has already handled a repair in the others.
   const price = isRepaired(state) ? faultImpactText(words, state) : '';
   const wrong = summary.outcomes.anomalies > 0 ? ` ${caption.wrong}` : '';
   const line = price ? price + wrong : idleLine(words, state);

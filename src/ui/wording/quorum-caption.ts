@@ -89,8 +89,9 @@ function headlineOf(
   if (paying.length === 0) return naming(reading, headline.oneReads, headline.onlyReads);
   if (reading.length === 0) {
     const onlyOne = naming(paying, headline.onePays, headline.quorum);
-    // A payment needs both a read and a write. A side that has a write quorum but still cannot pay
-    // would look like a bug. So the headline explains that the side cannot read.
+    // If a side that cannot pay has a write quorum, explain in the headline that it cannot read. A
+    // payment needs both a read and a write, so without that explanation the refusal would look
+    // like a bug.
     const silent = sides.filter(({ can }) => can === 'nothing');
     const hasWriteQuorum = silent[0]!.replicaCount >= writeQuorum;
     return hasWriteQuorum ? naming(silent, headline.cannotRead, onlyOne) : onlyOne;

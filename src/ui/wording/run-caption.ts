@@ -129,8 +129,8 @@ function situationCaption(words: Messages, state: CaptionedRun): HeadlineAndLine
   const { heartbeat, electionTimeoutMin } = raftTiming(mainService(state.scenario).raft);
   if (isConsensusMode(currentMode(state)) && heartbeat >= electionTimeoutMin && !lostQuorum(state))
     return [words.headline.rareHeartbeats, sentencesOf(faults)];
-  // Handle faults on hosts without a replica separately. The captions below would wrongly treat
-  // such a host, which only forwards requests or stores hints, as a replica.
+  // Handle faults on hosts without a replica separately. Such a host only forwards requests or
+  // stores hints, but the captions below would treat it as a replica.
   const { groups, downHosts, replicaHosts } = state.summary;
   const hitsOthers =
     withoutHosts(downHosts, replicaHosts).length > 0 ||
@@ -328,9 +328,9 @@ function leaderlessCaption(
   const refusals = refusalsOf(state);
   if (sides.every(({ ability }) => ability === 'answers-alone') && !refusals.some(Boolean)) {
     const { crowd } = state.scenario;
-    // The background traffic may use wallets of its own, as it does in share links that have no
-    // `traffic` setting. In that case, explain that the anomalies are in wallets that the map does
-    // not show.
+    // Check whether the background traffic uses wallets of its own, as it does in share links that
+    // have no `traffic` setting. If so, explain that the anomalies are in those wallets, which the
+    // map does not show.
     if (distinctValueCount < 2 && isPlayground(state.run) && crowd?.size && crowd.key === undefined)
       return [headline.partition, caption.otherWallets];
     return [
@@ -384,17 +384,18 @@ function crashCaption(words: Messages, state: CaptionedRun): HeadlineAndLine | n
   });
   const refusals = refusalsOf(state);
   if (refusals.every(Boolean)) {
-    // State the size of the missing quorum. Leave it out if fewer than half of the voters are up,
-    // because that is obviously not a majority. It is less obvious that exactly half is not a
-    // majority.
+    // State the size of the missing quorum, unless fewer than half of the voters are up. That is
+    // obviously not a majority. With exactly half of them up, the user may need to be told why that
+    // is not enough.
     const lost = votes && 2 * workingCount < totalReplicas ? null : lostQuorum(state);
     return [
       refusals.includes('writes') ? headline.onlyReads : headline.tooFew,
       lost ? `${line} ${shortage.needs(lost)}` : line,
     ];
   }
-  // Say that the service keeps working only if it is known to follow the quorum rules. With an
-  // injected bug or a user-written protocol, `refusals` reports nothing even if replicas do refuse.
+  // Say that the service keeps working only if it is known to follow the quorum rules. Empty
+  // `refusals` are not enough: with an injected bug or a user-written protocol, they stay empty
+  // even if replicas do refuse.
   const goesOn = !refusals.some(Boolean) && followsQuorumRules(state.scenario, currentMode(state));
   const outage = goesOn && state.summary.outcomes.anomalies === 0 && leaderlessText(words, state);
   // Check whether the leader was paused. The map then shows two leaders, which the caption must
@@ -428,8 +429,8 @@ function blockCaption(
   const { blocked, held } = state.summary.faults;
   const line = combinedLine(words, state, faults);
   if (!isOneWay([...blocked, ...held])) return [headline.unheard, line];
-  // Mention the failure detector. It explains why the replicas stop exchanging updates even in the
-  // direction that still works.
+  // In a one-way fault, the replicas may stop exchanging updates even in the direction that still
+  // works. The failure detector causes that, so mention it in the caption.
   const isSuspected =
     isPlayground(state.run) &&
     hasConsistencyLevels(currentMode(state)) &&

@@ -138,9 +138,11 @@ export function buildMapModel(
         };
       })
       .filter(({ client }) => storyMap?.clients.includes(client) ?? !state.isElectionOnly),
-    // In a story, omit the labels of the partition's sides where they would add nothing. For
-    // example, after a repair the labels count lost writes, but a system's demo already has a table
-    // with those counts. And on a map of cities, the labels would only repeat the cities' names.
+    // In a story (a lesson or demo), omit the labels of the partition's sides where they would add
+    // nothing. Two examples:
+    // - After a repair, the labels count the lost writes, but a demo already has a table with those
+    //   counts.
+    // - On a map of cities, the labels would only repeat the cities' names.
     sideLabels:
       storyMap &&
       ((groups.length < 2 && !inLesson(state)) ||
@@ -154,8 +156,9 @@ export function buildMapModel(
               isSilent: !isControlRevealed(state, 'refusals'),
               waits: waitsForQuorum(state),
             }).map((chip) =>
-              // Omit the replica count in a demo. Omit it too for a side with a single replica,
-              // because "1/2" after the replica's name would look like the replica's value.
+              // Omit the replica count in a demo. In a lesson, omit it for a side with a single
+              // replica. That side is named after its replica, so a count such as "1/2" after the
+              // name would look like the replica's value.
               storyMap && (!inLesson(state) || chip.hosts.length === 1)
                 ? { ...chip, shortCountText: '' }
                 : chip,
@@ -281,9 +284,9 @@ function signs(
       !isDark &&
       isWalletScenario(scenario) &&
       !waitsForQuorum(state);
-    // Mark a replica as a candidate only if the run's summary lists its election. Otherwise the
-    // replicas on a minority side would be marked too, because they keep starting elections that
-    // they cannot win.
+    // Mark a replica as a candidate only if `summary.ballots` lists its election. The `candidate`
+    // role alone is not enough, because the replicas on a minority side keep starting elections
+    // that they cannot win.
     const isCandidate =
       !inOpening(state) &&
       !isLeader &&

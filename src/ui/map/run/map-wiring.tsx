@@ -214,7 +214,8 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
         onView={(next) => screen.setState({ mapView: next })}
         keysHint={words.map.keys}
         resetZoomLabel={words.map.wholeMap}
-        // The map rereads its colours when this changes. Presenter view forces light colours.
+        // The map reads its colours again whenever `theme` changes. Include presenter view in the
+        // value, because that view forces light colours.
         theme={`${state.theme} ${isPresenterView}`}
         reducedMotion={state.reducedMotion}
         canDraw={(!inOpening(state) || currentPrompt(state) === 'cut') && !state.rewinding}

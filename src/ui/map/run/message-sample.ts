@@ -114,8 +114,9 @@ export class MessageSample {
     const { sampleByLane } = this;
     const { fibres } = scenario;
     this.now += ms;
-    // After opening or seeking a paused run, start the messages partway along their links.
-    // Otherwise they would be hidden under their senders.
+    // `isStill` is true for the first picture after a paused run was opened or its playhead was
+    // moved. In that picture, the messages start partway along their links, or they would be hidden
+    // under their senders.
     const isStill = this.isBeforeFirstAdvance && isPaused;
     this.isBeforeFirstAdvance = false;
     const crossesCut = ({ isDropped, fibre }: FlightFrame): boolean =>
@@ -126,12 +127,13 @@ export class MessageSample {
       // their real positions.
       if (isStill && !flight.isDropped && flight.prominence !== 'background') continue;
       const lane = flight.direction * (flight.fibre + 1);
-      // In a paused picture, show only one message in flight per link, because two would overlap in
-      // the middle.
+      // A lane is one direction of a link, so `-lane` is the opposite direction. In a paused
+      // picture, show a message in flight in only one of the two, because two messages would
+      // overlap in the middle.
       if (isStill && !flight.isDropped && sampleByLane.get(-lane)?.lostAt === null) continue;
       const held = sampleByLane.get(lane);
-      // Update a message that is already in the lane, because it may since have turned out to be
-      // lost.
+      // `isHeld` is true if the lane already shows this message. Its entry is still updated,
+      // because the message may since have turned out to be lost.
       const isHeld = held?.flight.id === flight.id;
       const isFree =
         !held ||

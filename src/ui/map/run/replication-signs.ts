@@ -111,7 +111,8 @@ export function withReplicationStatus(
         lines: linesOf(words, now),
         widestText: widest(LONGEST.flatMap((role) => linesOf(words, role))),
       };
-  // The text shown above the status line. Screen readers should read the status after it.
+  // The part of the accessible name that describes the text above the status line. The status is
+  // inserted after that part, so that screen readers follow the visible order.
   const above = `: ${[sign.value, sign.ageText ?? sign.note].filter(Boolean).join(', ')}`;
   const added = spoken(lines);
   return {

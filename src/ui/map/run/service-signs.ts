@@ -62,8 +62,9 @@ export function adaptSignToService(
   const value = own.value === null ? '—' : format(own.value);
   const base = { ...rest, value, stale: false, isNegative: (own.value ?? 0) < 0 };
   if (own.valueKind !== 'unfinished') {
-    // Label an unused shard as "no replica", because a value of 0 would be read as "sold out". Skip
-    // this if services call each other, because a service without clients may then still be in use.
+    // Label an unused shard as "no replica", because a value of 0 would be read as "sold out". Do
+    // not do so if services call each other (`summary.flows`). A service that has no clients may
+    // then still be used by another service.
     if (own.value !== null && !summary.flows && isIdleShard(scenario, own.serviceId)) {
       const { noCopy } = words.map;
       return described(
@@ -125,7 +126,8 @@ export function adaptSideLabelsToService(
     const parted = chips.filter(({ hosts }) => hosts.some((host) => settings.hosts.includes(host)));
     return parted.length > 1 ? parted : [];
   }
-  // If the scenario has a custom payment flow, keep the labels: that flow may not support offline payments.
+  // The code below relabels cut-off sides as "offline". Skip that if the scenario has a custom
+  // payment flow, which may not support offline payments.
   const keys = Object.values(scenario.services).flatMap((candidate) =>
     Object.values(candidate.keys ?? {}),
   );

@@ -43,8 +43,8 @@ export function withSideColours(
   const sides = summary.recentRepair?.sides ?? summary.groups;
   if (sides.length < 2) return signs;
   const live = sides.map((side) => liveOn(signs, side, summary)).filter(({ length }) => length > 0);
-  // Two sides count as different only if they have no value in common, so that replication lag
-  // within a side has no effect.
+  // `differ` is true if some two sides have no value in common. Comparing individual replicas would
+  // not work, because replication lag makes values differ even within one side.
   const differ = live.some((side) =>
     live.some((other) => !side.some(({ value }) => other.some((sign) => sign.value === value))),
   );
@@ -264,7 +264,8 @@ function countsOf(
     return { replicaCountText: map.ofVotes(votes), shortCountText: `${votes.have}/${votes.total}` };
   // A service with one voter is primary-backup, so say whether this side has the primary instead of counting votes.
   const { hasPrimary, primary, noPrimary, noPrimaryBrief } = map.replication;
-  // The only voter does not count as a primary while it is still preparing to take over.
+  // Check the replicas' roles if they are known. Having the only voter is not enough, because that
+  // voter is not a primary while it is still preparing to take over.
   const isLed = replication
     ? hosts.some((host) => replication[host]?.role === 'primary')
     : votes.have > 0;

@@ -48,9 +48,11 @@ function Status({ labels, snapshot, row }: Props & { readonly row: number }) {
   const isNoted =
     request && (request.op.f === 'read' || !['ok', 'atRisk', 'lost'].includes(request.result));
   const refusals = unanswered > 0 && labels.custom('unanswered')?.replace('#', count(unanswered));
-  // The count of unanswered requests is the headline if the loaded system has its own label for
-  // them. Otherwise the count follows the headline. It is left out if there is only one such
-  // request and the note already describes it.
+  // The count of unanswered requests appears in one of two places. If the loaded system has its own
+  // label for them, it is the headline (`refusals`). Otherwise it follows the headline (`total`).
+  //
+  // `total` is left out if there is only one such request, and the note already describes that
+  // request.
   const isOnlyNoted =
     unanswered === 1 && isNoted && ['refused', 'timedOut'].includes(request.result);
   // Leave out the count of failures if the loaded system has its own summary.

@@ -161,8 +161,8 @@ export function WriteLogView(props: {
       request: cell.request,
       colour: UNCOLOURED.includes(shape) ? undefined : colourOf(cell.side),
       name: [...names, ...factsOf(labels, cell, personName)].join(', '),
-      // With many replicas, the rows have little height. So show the text only in the one row per
-      // region that carries the region's name.
+      // Show a cell's text only in a row that has a label. With many replicas, the rows have little
+      // height, and only one row per region has a label: the region's name.
       text: row.label && !isBare ? textOf(cell) : undefined,
     };
   };

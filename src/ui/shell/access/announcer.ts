@@ -166,8 +166,8 @@ export function attachAnnouncer(paceOf: () => RunPace = () => ({ phase: 'settled
     const isResponse = spokenSinceAction === 0 && now - actedAt < MAX_WAIT_MS.answering + NEWS_MS;
     const leastAge = isResponse ? RESPONSE_MS : NEWS_MS;
     const steady = news.filter(({ age }) => age >= leastAge);
-    // Wait for text that is still changing, so that it joins the same announcement. But limit the
-    // wait, because a running counter never stops changing.
+    // If some text is still changing, wait for it, so that everything is spoken in one
+    // announcement. But limit the wait, because a running counter never stops changing.
     const isComplete =
       steady.length === news.length || steady.some(({ age }) => age >= leastAge + NEWS_MS);
     if (!isComplete) return;

@@ -40,13 +40,14 @@ export function attachKeys(
   const handle = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     const target = event.target instanceof Element ? event.target : null;
-    // Returns true if the focused element should handle Enter or Space itself. That requires it to
-    // match the selector `kinds`, and not to have been focused by a click or tap.
+    // Returns true if the focused element should handle Enter or Space itself. For that, it must
+    // match the selector `kinds`. It must also not have got the focus from a click or tap.
     const own = (kinds: string): boolean =>
       !pointed.wasFocusedByPointer(target) && target?.closest(kinds) != null;
     if (handleKey(app, screen, event, target, own)) event.preventDefault();
   };
-  // Some browsers click a button on Space keyup even if the keydown was prevented.
+  // Prevent the keyup of Space too, if Space was used as a shortcut. Some browsers click the
+  // focused button on keyup, even though the keydown was prevented.
   const onKeyUp = (event: KeyboardEvent): void => {
     const target = event.target instanceof Element ? event.target : null;
     if (event.key === ' ' && pointed.wasFocusedByPointer(target) && shortcutsActive(app, target))

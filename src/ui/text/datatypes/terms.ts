@@ -12,8 +12,8 @@ const counted =
 
 export function compileTermTemplates({ value, write, read, noun, format }: TermTemplates) {
   const mapLabel = value ? counted(value, format) : undefined;
-  // If the template has three or more forms, each value has a name. Show that name on the write
-  // button too, because the number would mean nothing to the user.
+  // A `value` template with three or more forms gives each value its own name. Show that name on
+  // the write button too, because the bare number would mean nothing to the user.
   const amount = value && value.split('|').length > 2 ? mapLabel : count;
   return {
     ...(mapLabel && { mapLabel }),
