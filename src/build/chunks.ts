@@ -141,7 +141,8 @@ const WORKERS: Group[] = [
   code('events', 'engine/diagram/diagram'),
 
   // The entry point of each kind of worker, and the background tasks of each product, such as the
-  // whiteboard. These groups come after the groups with their shared code.
+  // whiteboard. These groups must come after the groups that name their shared code. Otherwise the
+  // first of them would absorb that code.
   code('tasks.worker', 'worker/tasks/tasks.worker'),
   code('whiteboard-tasks', 'whiteboard/tasks'),
   code('core-tasks', 'worker/tasks/core-tasks', 'engine/(mechanism/source|reading/evaluate)'),
@@ -213,7 +214,7 @@ const CORE: Group[] = [
   code('signs', 'ui/map/(render|components/plates)'),
   code('opening', 'playground/opening', 'ui/(verdict|toast|kit/popup)'),
   // The styles of the playground's first screen. They override some general page and panel styles,
-  // so those are included too. The `kit` chunk imports this chunk.
+  // so those general styles are in this chunk too. The `kit` chunk imports this chunk.
   code(
     'meters',
     styles('ui/(kit/(page|panel/panel)|meters/(dashboard|latency-line|meters)|time-line/.*)'),
@@ -310,9 +311,9 @@ const PRODUCTS: Group[] = [
   ...text('ask', 'course/ask'),
   ...text('course', 'course/(content/(?!answers/text/scenes).*|lesson|learn/text)'),
   ...text('learn', 'course'),
-  // The Hindi files in `text/operate` import some labels from the English file in the same folder.
-  // Giving that folder its own chunks keeps Hindi users from downloading all the other English
-  // text.
+  // Give the folder `text/operate` its own chunks. Its Hindi files import some labels from its
+  // English file, so Hindi users download that English chunk too. If the folder shared a chunk,
+  // they would download all the other English text with it.
   ...text('operate', 'tools/test-layout/text/operate'),
   ...text('layout', 'tools/test-layout'),
   ...text('tools', '.*'),

@@ -41,8 +41,8 @@ export function buildContentPolicy(html: string, isSingleFile: boolean): string 
   const sameOrigin = isSingleFile ? [] : ["'self'"];
   const directives: Readonly<Record<string, readonly string[]>> = {
     'default-src': isSingleFile ? ["'none'"] : sameOrigin,
-    // In the single-file build, workers are `blob:` URLs and inherit this policy, so it must allow
-    // WebAssembly.
+    // The single-file build must allow WebAssembly here for the sake of its workers. They are
+    // loaded from `blob:` URLs, and such workers inherit the page's policy.
     'script-src': [isSingleFile ? "'wasm-unsafe-eval'" : "'self'", ...inlineHashes(html, 'script')],
     'style-src': [...sameOrigin, ...inlineHashes(html, 'style')],
     // Rendering a map to an image needs both `data:` and `blob:`.

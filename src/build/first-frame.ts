@@ -57,9 +57,9 @@ export function firstFramePlugin(): Plugin {
           const link = new RegExp(`<link([^>]*href="[./]*${file.fileName}"[^>]*)>`);
           if (file.type !== 'asset' || !file.fileName.endsWith('.css') || !link.test(page))
             continue;
-          // Inline the stylesheet, but keep its `<link>` element. If the element were missing,
-          // lazy-loaded chunks would request the stylesheet again. Disable the element, so that the
-          // browser does not fetch the file either.
+          // Keep the `<link>` element of an inlined stylesheet, but disable it. If the element were
+          // missing, lazy-loaded chunks would request the stylesheet again. If it were enabled, the
+          // browser would fetch the file.
           page = page.replace(link, '<link disabled$1>');
           // Rewrite the stylesheet's URLs, which were relative to its own folder, to be relative to
           // the page.

@@ -28,7 +28,7 @@ const attribute = (url: string): string => url.replaceAll('&', '&amp;').replaceA
 const pageAt = (html: string, url: string, folder = ''): string =>
   html
     .replace(ADDRESS_TAG, (_, tag: string) => tag + attribute(url))
-    // The Open Graph protocol requires an absolute URL.
+    // Give the preview image an absolute URL, as the Open Graph protocol requires.
     .replace(
       IMAGE_TAG,
       (_, tag: string) => tag + attribute(new URL(`${folder}preview.png`, url).href),
@@ -38,8 +38,8 @@ const pageAt = (html: string, url: string, folder = ''): string =>
 export function withPublicUrl(name: string, body: Buffer, url: string): Buffer {
   if (name === 'index.html') return Buffer.from(pageAt(String(body), url));
   if (/^cap\/[^/]+\.html$/.test(name)) return Buffer.from(pageAt(String(body), url, 'cap/'));
-  // Add the URL to the service worker as a comment, because a browser refreshes its cached page
-  // only when the service worker's bytes change.
+  // Append the URL to the service worker as a comment, so that a new URL changes the worker's
+  // bytes. A browser refreshes its cached copy of the page only when those bytes change.
   if (name === 'sw.js')
     return Buffer.from(`${String(body).replace(WORKER_COMMENT, '')}\n// Published at ${url}\n`);
   return body;

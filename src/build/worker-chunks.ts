@@ -60,8 +60,8 @@ export function workerChunksPlugin(): Plugin {
     enforce: 'pre',
     config: () => ({
       build: {
-        // Do not preload from chunks that workers load, because preloading adds `<link>` elements
-        // and a worker has no document.
+        // Give an empty preload list to the chunks that workers load (`names`). Preloading adds
+        // `<link>` elements to the document, and a worker has no document.
         modulePreload: {
           resolveDependencies: (_, files, { hostId, hostType }) => {
             if (names.has(hostId)) return [];
@@ -85,8 +85,9 @@ export function workerChunksPlugin(): Plugin {
     renderChunk(code, { fileName }, _, { chunks }) {
       if (loadedByWorker(chunks).has(fileName)) codes.set(fileName, code);
     },
-    // Worker chunks contain each other's hashed file names, so a change to any of them must change
-    // the hashes of all.
+    // Make each worker chunk's hash depend on the code of all worker chunks. These chunks import
+    // each other by hashed file name. So when one chunk changes, the chunks that import it change
+    // too, and need new hashes.
     augmentChunkHash({ fileName }) {
       if (!codes.has(fileName)) return undefined;
       return createHash('sha256')
@@ -102,8 +103,8 @@ export function workerChunksPlugin(): Plugin {
         const fileOf = (stable: string) => basename(imports[`./assets/${stable}`] ?? stable);
         for (const name of loadedByWorker(chunks)) {
           names.add(name);
-          // Replace each import-map name with the real file name. Both names have the same length,
-          // so the source map stays valid.
+          // A worker has no import map, so replace each name from the import map with the real file
+          // name. Both names have the same length, so the source map stays valid.
           chunks[name]!.code = chunks[name]!.code.replaceAll(/(?<=["`]\.\/)[\w.-]+\.js/g, fileOf);
           chunks[name]!.code = chunks[name]!.code.replace(
             CODE_END,

@@ -76,9 +76,9 @@ export async function breakScenario(
     ...lines,
     '',
   ].join('\n');
-  // Finding an outage gives exit code 1 only if an outage was the sole goal of the search.
-  // Otherwise an outage is expected, because cutting enough links stops any strongly consistent
-  // system.
+  // Exit with code 1 if a counterexample was found. An outage is an exception, unless it was the
+  // only goal of the search. Outages are expected, because cutting enough links stops any strongly
+  // consistent system.
   const isFailure = results.some(
     ({ goal, counterexample }) => counterexample && (goal !== 'outage' || goals.length === 1),
   );

@@ -25,8 +25,9 @@ export function applyDecideOptions(
     const given = values[name];
     if (given === undefined) return file.sites.map((site) => site[name]);
     const items = given.split(',').map((item) => item.trim());
-    // Reject a wrong number of values, and a zero right after a comma. Such a zero indicates a
-    // thousands separator: "1,000" does not mean the rates of two sites.
+    // Reject a list that does not have one value per site. Also reject a zero between a comma and
+    // another digit, because that comma is a thousands separator. For example, "1,000" is one
+    // number and not the rates of two sites.
     if ((items.length > 1 && items.length !== file.sites.length) || /,0\d/.test(given))
       refuse(
         cli.perSite({

@@ -64,8 +64,9 @@ export const gradeCommand = defineCommand(
     if (values.csv) {
       if (exemption) process.stderr.write(`${exemption}\n`);
       // Print the notes about how the table of submissions was parsed. They go to stderr, because
-      // the CSV output has no place for them. One note says which columns were taken as the
-      // students' names; the output's "Identical to" column depends on that choice.
+      // the CSV output has no place for them. The notes matter because one of them says which
+      // columns were read as the students' names. The output's "Identical to" column uses those
+      // names.
       if (submissions.nameColumns.length + submissions.skippedLines.length > 0)
         process.stderr.write(`${listParsingNotes(text, submissions).join(' ')}\n`);
       const csv = resultsCsv(text, submissions, rows, describe);

@@ -18,8 +18,8 @@ export function scenarioText(run: Run): string {
     (a, b) => a.at - b.at,
   );
   const scenario = withUpdatedGuarantees(run, { ...written.value, timeline });
-  // A strategy is a named preset of settings. Omit the scenario's strategies if the run already
-  // uses one, or if the run's settings have made them invalid.
+  // Omit the scenario's strategies (named presets of settings) in two cases: the run already uses
+  // one, or the run's settings have made them invalid.
   const keepsStrategies = strategyOf(run) === null && parseScenario(scenario).ok;
   const file = keepsStrategies ? scenario : withoutStrategies(scenario);
   const indented = `${JSON.stringify(file, null, 2)}\n`;

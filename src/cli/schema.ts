@@ -22,7 +22,8 @@ const LATENCY = { numbered: '0', named: 'latency' } as const;
  * Returns the JSON Schema of scenario files, which is the content of `public/scenario.schema.json`.
  */
 export function scenarioJsonSchema(): string {
-  // The JSON Schema omits cross-field and custom checks; only the engine enforces them.
+  // Skip the cross-field and custom checks with `ignoreActions`. They are left out of the JSON
+  // Schema, so only the engine enforces them.
   const { $schema, $defs, ...root } = toJsonSchema(scenarioSchema, {
     target: 'draft-2020-12',
     // Describe the input form of a scenario, in which a time may have a unit ("5 s"). The parsed

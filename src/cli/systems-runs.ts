@@ -14,7 +14,8 @@ export async function evaluateClaims(
   from: number,
   runs: number,
 ): Promise<EvaluatedClaim[]> {
-  // Copy only the data: a built-in system also holds a function, which cannot be sent to a worker.
+  // Copy only the system's data fields, because the copy is sent to a worker. A built-in system
+  // also holds a function, which cannot be sent.
   const system = { scenario, variants, readings, claims };
   const setups = distinctSetups(claims);
   const seeds = Array.from({ length: runs }, (_, index) => from + index);

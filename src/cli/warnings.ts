@@ -32,7 +32,8 @@ export function collectInputWarnings(
   words: CliWords,
 ): readonly InputWarning[] {
   const scenarioWarnings = scenarioWarningsIn(run);
-  // Give a line number only if the scenario file causes the warning, not if a command-line option does.
+  // Give a warning a line number only if the scenario file alone causes it. `own` holds the paths
+  // of those warnings. Any other warning comes from a command-line option.
   const own = new Set(scenarioWarningsIn(source.run).map(({ path }) => path));
   const listed = scenarioWarnings.slice(0, MAX_LISTED_WARNINGS).map((warning) => {
     const written = source.lacksUnit(warning.path) ? warning : withoutUnitHint(warning);
@@ -103,8 +104,9 @@ function modeIgnored(
   { mode, set = [] }: SimulateOptions,
   { warnings }: CliWords,
 ): string[] {
-  // Warn only about the consistency levels that the scenario itself sets. `--as-shipped` sets
-  // further levels, so resolve the scenario with that option turned off.
+  // This function warns if the scenario's own consistency levels override those of `--mode`. The
+  // option `--as-shipped` sets further levels, which should cause no warning. So resolve the
+  // scenario with that option turned off.
   const ours = [...run.settings, { path: AS_SHIPPED_SETTING_PATH, value: false }];
   const written = scenarioAsSaved({ ...run, settings: ours });
   if (mode === undefined || !written.ok) return [];

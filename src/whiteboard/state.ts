@@ -337,8 +337,9 @@ export class Whiteboard {
 
   private receive(run: Run): void {
     const isHeld = protocolSourcesIn(run).length > 0 && !this.storage.find(run)?.item;
-    // Clear `receiving` while opening the placeholder board. Otherwise showing the placeholder
-    // would mark the link as handled.
+    // While a link's code is held for the user's consent, `resume` may have to open a placeholder
+    // board. Clear `receiving` during that call. Otherwise showing the placeholder would mark the
+    // link as handled.
     this.receiving = null;
     if (isHeld && !this.state.view) this.resume();
     this.receiving = run;

@@ -24,8 +24,9 @@ export function essayPlugin(): Plugin {
     },
     buildStart() {
       if (config.command !== 'build') return;
-      // Render the essay in parallel with the app's build. A failure is reported later, where the
-      // result is awaited.
+      // Render the essay in parallel with the app's build. The empty `catch` only prevents an
+      // unhandled rejection. A failure is still reported later, when `generateBundle` awaits the
+      // result.
       rendering = renderEssay(config);
       rendering.catch(() => undefined);
     },

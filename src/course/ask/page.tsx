@@ -60,8 +60,8 @@ function useSearch(query: string, language: Language) {
   );
   // To save bandwidth, download the other languages only once the user has typed something.
   const isSearching = isLoaded && query !== '';
-  // Until all languages are indexed the order of results may change, so the status line shows
-  // "Loading".
+  // `isSettled` becomes true once all languages are indexed. Until then the order of the results
+  // may change, so the status line shows "Loading".
   const [isSettled, setSettled] = useState(languageCount === LANGUAGE_CHOICES.length);
   useEffect(() => {
     if (isSearching) void searchLibrary.loadAll().then(() => setSettled(true));

@@ -170,8 +170,9 @@ function Content(props: {
   );
   const isBusy = useApp(hasTraffic);
   const position = useApp(({ guided }) => guided?.index);
-  // Remember the last lesson step. The reader leaves the lesson by changing the run, and the figure
-  // should then keep that step's kind of picture.
+  // Remember the most recent lesson step, because the step decides which kind of picture is shown.
+  // If the reader changes the run, there is no current step any more, but the figure should keep
+  // the same kind of picture.
   const [stepIndex, setStepIndex] = useState(figure.link.lesson?.step ?? 0);
   const current = figure.stepIndexes[position ?? -1];
   if (current !== undefined && current !== stepIndex) setStepIndex(current);
@@ -190,8 +191,8 @@ function Content(props: {
       <Problem open={open}>{text.problems.unknown({ text: unknownClientControl.client })}</Problem>
     );
   const dial = options.view !== 'map' && figure.lesson && dialForStep(figure.lesson, stepIndex);
-  // Leave out the verdicts in two cases. A diagram or a dial (a figure with a slider) shows its
-  // own. A comparison has two runs, which one verdict cannot describe.
+  // Leave out the verdicts in two cases. A diagram or a dial (a figure with a slider) already shows
+  // verdicts of its own. A comparison has two runs, which one verdict cannot describe.
   const hasVerdicts = !isDiagram && !comparesRuns && !dial;
   return (
     <>

@@ -84,8 +84,9 @@ function TaskForm(props: HomeworkTextProps & { readonly teacher: TeacherRun }) {
     );
   if (!measured) return message;
 
-  // The draft's goals may have been chosen in another scenario, and refer to phones or replicas
-  // that this scenario lacks. In that case, use the suggested goal instead.
+  // Use the draft's goals only if this scenario can measure all of them, and otherwise use the
+  // suggested goal. The draft may come from another scenario, so its goals can refer to phones or
+  // replicas that this scenario lacks.
   const goals = draft.goals?.every(({ reading }) => measured.names.includes(reading))
     ? draft.goals
     : [suggestedGoal(measured)];

@@ -46,9 +46,11 @@ export function HomeworkResults({
     else saveFile('grades.csv', new Blob([csv], { type: 'text/csv' }));
   };
   const exemption = sameLinkNote(text, task, rows);
-  // If no solutions are marked as identical, the filter would read "Identical 0". Hide it in two
-  // cases: it would contradict the note that some students submitted the same link, or the task is
-  // a puzzle. Puzzle solutions are never compared.
+  // Normally offer the "Identical" filter even if its count is 0. Hide an empty filter in two
+  // cases:
+  // - A note (`exemption`) says that some students submitted the same link. "Identical 0" would
+  //   contradict that note.
+  // - The task is a puzzle, whose solutions are never compared.
   const countsIdentical = rows.some(passes('identical')) || !(exemption || 'puzzle' in task);
   const filters: Filter[] = ['all', ...verdictsToCount(rows)];
   if (countsIdentical) filters.push('identical');

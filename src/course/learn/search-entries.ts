@@ -159,9 +159,9 @@ async function databaseEntries(language: Language): Promise<SearchEntry[]> {
   const { databases: text, text: recorded } = await loadRecordingWords(language);
   const databases = DATABASE_IDS.map((id): SearchEntry => {
     const { summary, model } = text.databases[id];
-    // Index only the first sentence of the description of the database's model. The later sentences
-    // list features that the model leaves out, and a search for those features should not find this
-    // database.
+    // Index only the first sentence of `model`, the text that describes how the database is
+    // simulated. The later sentences list features that the simulation leaves out. A search for
+    // those features should not find this database.
     const [modelled] = model.split(/[.।] /);
     return {
       kind: 'database',

@@ -124,8 +124,9 @@ export class LessonGrader {
       this.app.player.playExcerpt({ run: scene.run, at: scene.from }, scene.until);
     } else if (answers) {
       this.store.setState({ triedAnswerIndexes: [...answers.keys()], wasAnswerShown: true });
-      // The lesson has already shown that replying with the old balance fails. So play a different
-      // answer: the one that works in the run with the payment, but fails in the run without it.
+      // Choose which of the possible replies to play. The lesson has already shown that replying
+      // with the old balance fails. So play the opposite case: the reply that works in the run with
+      // the payment, but fails in the run without it.
       const guess = answers.findIndex(({ worlds }) =>
         worlds.every((world) => isConsistentAndAvailable(world) === world.pays),
       );
@@ -227,7 +228,8 @@ export class LessonGrader {
     if (lesson.steps[stepIndex]!.bet?.answer !== undefined) return;
     this.stepRunner().start('lessonSeeds', [{ lesson, stepIndex, correctOption }], {
       onResult: (otherSeedResults) => this.store.setState({ otherSeedResults }),
-      // Ignore errors, because the lesson can continue without the count of seeds.
+      // Ignore errors. The results for other seeds are optional, and the lesson can continue
+      // without them.
       onError: () => undefined,
     });
   }

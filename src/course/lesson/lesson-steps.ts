@@ -129,9 +129,9 @@ export function compileLessonStep(
     pauseMs: advancesAutomatically ? 0 : Infinity,
     isVerdict: !exercise && (bet !== undefined || result !== undefined || part === 'say'),
     ...(caption !== undefined && { caption }),
-    // If the next step asks a question about this run, hide refused requests, because they would
-    // give away the answer. The exception is a step with a result caption, since that caption may
-    // refer to them.
+    // If the next step asks a question about this run, hide refused requests by leaving them out of
+    // `reveals`. They would give away the answer. The exception is a step with a result caption,
+    // since that caption may refer to them.
     ...(!result && precedesBet && { reveals: ['mode', 'verdict'] }),
     // Also hide refused requests if the step shows a diagram. In the diagram, a partitioned leader
     // still appends to its log. That would seem to contradict a map that marks the same leader as

@@ -94,8 +94,8 @@ class Lessons {
         this.finished.recordSolved({ lesson, stepIndex }, talkMinutes);
     });
     syncAnswerUrl(app);
-    // Defer to a microtask, because opening a link sets the lesson first and the run afterwards,
-    // and both are needed.
+    // Wait for a microtask before following a link to a lesson. Opening the link sets the lesson
+    // first and the run afterwards, and `openLinkedLesson` needs both.
     const follow = (): void => queueMicrotask(() => this.openLinkedLesson());
     app.store.subscribe((now, before) => now.guided?.script !== before.guided?.script && follow());
     follow();
@@ -109,8 +109,9 @@ class Lessons {
     const { store, actions } = this.app;
     const state = store.getState();
     const isOpen = state.page === null && stop.lesson === this.grader.store.getState().lesson;
-    // Three kinds of navigation count as a change of step rather than as a new screen: within the
-    // open lesson, from one of the lesson's panels, and within a talk.
+    // Decide whether the browser's history records this navigation as a step or as a new screen. It
+    // is a step if it stays within the open lesson, comes from one of the lesson's panels, or stays
+    // within a talk.
     const isStep = isOpen || (state.page === null && (state.panel !== null || talkMinutes > 0));
     if (!inLesson(state)) actions.beginVisit();
     else if (!isStep) actions.pushHistoryEntry();
@@ -158,8 +159,8 @@ class Lessons {
     const { store, actions, player } = this.app;
     const { origin, embedded } = store.getState();
     const fallback = this.isSelfStudy() ? 'learn' : null;
-    // Return to the screen from which the lesson was opened. An embedded app has no run of the
-    // user's own, so it can return only to a page.
+    // Return to the screen from which the lesson was opened. In an embedded app, do so only if that
+    // screen was a page, because there is no run of the user's own to return to.
     if (!afterPreview && (!embedded || origin?.page)) return returnToOrigin(this.app, fallback);
     actions.pushHistoryEntry();
     player.stop();
@@ -248,8 +249,9 @@ class Lessons {
     const grading = this.grader.store.getState();
     const end = grading.shownSolution?.until ?? 0;
     if (hasUnshownSolution(grading)) {
-      // Consume the click even if nothing can be shown yet. The worker may still be computing the
-      // answers to the proof exercise, and the lesson must not skip them.
+      // Return true, to mark the click as handled, even if no solution can be shown yet. The worker
+      // may still be computing the answers to the proof exercise. An unhandled click would advance
+      // the lesson and skip those answers.
       this.grader.showSolution();
       return true;
     }

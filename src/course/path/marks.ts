@@ -56,7 +56,7 @@ export function isFinished(storage: Storage, item: ChapterItem): boolean {
   const isEarned = questions.every(
     ([kind]) => isKnown(kind) || (kind === 'lost' && isKnown('repair')),
   );
-  // Store the result, so that a later wrong answer does not remove the tick.
+  // Store the result, so that the item stays finished even after a later wrong answer.
   if (isEarned) markFinished(storage, item);
   return isEarned;
 }

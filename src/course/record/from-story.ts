@@ -50,7 +50,7 @@ export function demoOfStory({
     while (due.length > 0) {
       const acts = due.splice(0, LESSON_LIMITS.interventions);
       const step = stepOfInterventions(acts);
-      // An action takes effect one microsecond after its step begins.
+      // Start the step 1 µs before its first action, because a lesson delays each action by 1 µs.
       const start = acts[0]!.at - 1;
       const latest = due[0] ? due[0].at - 1 : until;
       const end = latest - acts.at(-1)!.at > MAX_CAPTION_WAIT ? start + step.duration : latest;

@@ -57,8 +57,8 @@ class Recorder {
     this.app = app;
     this.document = app.work.open();
     app.store.subscribe((now, before) => {
-      // The app replaces its undo history whenever a whole new run is opened. That run may belong
-      // to the last demo, so check whether to resume recording.
+      // Check whether to resume recording each time a whole new run is opened, because that run may
+      // belong to the last demo. A new `undoHistory` object is the sign of such a run.
       if (now.undoHistory !== before.undoHistory) queueMicrotask(() => this.resumeIfOnScreen());
     });
   }
@@ -239,9 +239,9 @@ class Recorder {
       !known.interventions.some((old) => isEqualIgnoringKeyOrder(old, intervention));
     const added = run.interventions.filter(isNew);
     const count = known.interventions.length + added.length;
-    // Normally, an action only adds interventions to the run. But acting in the middle of a step
-    // with several actions also removes the step's later actions from the run. Accept that case
-    // too.
+    // Treat the change as a user's action if it only added interventions to the run. Also accept a
+    // change that removed some, provided that the new ones come after the step's start. That
+    // happens when the user acts in the middle of a step, which discards the step's later actions.
     const isAction =
       added.length > 0 && (run.interventions.length === count || added[0]!.at > this.scene.from);
     if (isAction) return this.recordActions(added);

@@ -82,7 +82,8 @@ async function waitUntilStable({ shell, layout, signal }: CaptureContext): Promi
 async function recordCanvas(canvas: HTMLCanvasElement): Promise<[Element, string]> {
   const context = new SvgContext();
   Object.defineProperty(canvas, 'getContext', { configurable: true, value: () => context });
-  // This event makes an idle canvas redraw itself within two frames.
+  // Fake a `contextrestored` event, which makes even an idle canvas redraw itself within two
+  // frames.
   canvas.dispatchEvent(new Event('contextrestored'));
   await nextFrame();
   await nextFrame();
@@ -98,8 +99,8 @@ export async function captureSlide(capture: CaptureContext, pageNumber?: number)
     await waitUntilStable(capture);
     if (!layout.overflows) break;
   }
-  // Widen repeatedly, because the page reflows in the wider slide and may then need a little more
-  // width.
+  // Widen the slide several times if needed. After each widening the page reflows, and may then
+  // need a little more width.
   for (let tries = 0; tries < MAX_WIDENINGS && layout.widen(); tries++)
     await waitUntilStable(capture);
   const { fontFamily } = getComputedStyle(root);

@@ -101,8 +101,9 @@ export async function captureDeck(
       if (store.getState().guided?.script !== script) throw new Error('the script was left');
       player.goTo(index);
       const { prompt, pauseMs, isVerdict, dialStops = 1 } = script.steps[index]!;
-      // Some steps only ask for an action and then advance. Such a step gets just one slide, which
-      // shows its prompt. The next step shows the result.
+      // A step that only asks for an action and then advances (`leadsOn`) gets just one slide,
+      // which shows its prompt. It needs no slide for the action's result, because the next step
+      // shows that.
       const leadsOn = prompt !== undefined && pauseMs === 0;
       const isReplacedByResult = isTalk && prompt !== undefined && isVerdict;
       if (prompt === 'answer' || leadsOn || isReplacedByResult) await addPage();

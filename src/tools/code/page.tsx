@@ -36,8 +36,9 @@ export function CodePage() {
     const address = new URL(location.href);
     const challenge = findChallenge(address.searchParams.get('code'));
     if (!challenge) return;
-    // Remove the challenge from the current history entry's URL. Otherwise Back would reopen the
-    // challenge, and the user could never get past this page.
+    // Remove the challenge from the current history entry's URL before opening it. Otherwise
+    // pressing Back would return to this URL and reopen the challenge, so the user could never go
+    // further back.
     replaceEntryUrl(address.href.replace(`code=${challenge.id}`, 'code'));
     workbench.openChallenge(challenge.id);
   }, [workbench]);

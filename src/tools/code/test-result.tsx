@@ -171,9 +171,9 @@ function Proof(props: Props & { readonly counterexample: Counterexample }) {
     workbench.playFailure(counterexample, which);
     scrollMapIntoView();
   };
-  // The CAP proof compares two runs, one with a payment and one without. Either of them can be the
-  // failing run, so work out which one the twin is. The run with the payment has more
-  // interventions.
+  // Work out whether the twin run is the one with the payment. The CAP proof compares two runs, one
+  // with a payment and one without. Either of them can be the failing run, and the twin is the
+  // other one. The run with the payment has more interventions.
   const other =
     twin.run.interventions.length > run.interventions.length ? 'withPayment' : 'withoutPayment';
   const events = [

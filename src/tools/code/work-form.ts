@@ -16,9 +16,9 @@ export const protocolWorkItemOpener: WorkItemOpener = {
     return draft && draftToWorkContent(draft);
   },
   openInvalidFile: () => 'unreadable',
-  // Accept any JavaScript file as a protocol. `readFile` recognises a protocol only by its
-  // `onRequest` handler. Unfinished code may lack that handler, and so may code that only elects a
-  // leader.
+  // Accept any JavaScript file as a protocol, even if `readFile` did not recognise it. `readFile`
+  // looks for an `onRequest` handler. Unfinished code may lack that handler, and so may code that
+  // only elects a leader.
   openOtherFile(app, { name }, source) {
     if (!/\.m?js$/i.test(name) || source === '') return false;
     protocolWorkItemOpener.open(app, app.work.add(draftToWorkContent({ source, challenge: null })));

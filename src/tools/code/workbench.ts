@@ -383,8 +383,8 @@ class Workbench {
     else return;
     if (safetyOnly) return;
     // Do not save unedited code that came from a link, as when a teacher tests a student's
-    // solution. Once saved, that code would open with this challenge in place of the user's own
-    // draft.
+    // solution. If that code were saved, the challenge would later open with it instead of the
+    // user's own draft.
     if (this.isFromLink && this.hasUnsavedCode()) return;
     this.store.setState({ isFinished: true });
     this.save();

@@ -135,8 +135,8 @@ export function measureDecision(
       isComplete: change !== null && remedies !== null,
     };
   };
-  // Skip the first preliminary advice, which ignores failures, if the user gave hours of failure.
-  // The ranking then depends on the runs with failures.
+  // `calm` is the earliest preliminary advice, which uses only runs without failures. Skip it if
+  // the user gave hours of failure, because the ranking then depends on the runs with failures.
   const calm =
     hasFirstLooks && !isUserSupplied(decision, 'hours')
       ? adviceOf(

@@ -44,8 +44,8 @@ const runsIn = (tasks: readonly { input: unknown }[]): number =>
 export function createTaskCache(remembered = 600) {
   const known = new Map<string, { results: unknown[]; count: number; isDone: boolean }>();
   const isMissing = ({ key }: { key: string }): boolean => !known.get(key)?.isDone;
-  // Replace each scenario in a cache key by a number, because many tasks share the same large
-  // scenario.
+  // Keep the cache keys short by replacing each scenario with a number. Many tasks share the same
+  // large scenario, and each key would otherwise contain a copy.
   const byObject = new WeakMap<object, number>();
   const byText = new Map<string, number>();
   const shortened = (field: string, value: unknown): unknown => {

@@ -338,8 +338,9 @@ function lostCell({ lost }: SurvivalMessages, row: SurvivalRow): Cell {
     .filter(({ failure }) => failure.kind !== 'cut-off-and-lost')
     .sort((a, b) => b.lossWindow - a.lossWindow);
   const cutFirst = losing.find(({ failure }) => failure.kind === 'cut-off-and-lost');
-  // Report separately the writes that were not destroyed with a site but lost in some other way,
-  // such as in a split brain. The replication lag does not limit their number.
+  // Find the worst case of writes that were lost without being destroyed with a site, such as in a
+  // split brain. It is reported separately, because the replication lag does not limit such losses
+  // as it limits the others.
   const [other] = losing
     .filter((outcome) => outcome.lostWrites > outcome.destroyedWrites)
     .sort((a, b) => b.lostWrites - a.lostWrites);

@@ -23,8 +23,9 @@ export function orderMarks(
     const latest = Math.min(
       ...ordered.slice(position).map((other) => (other.isOpen ? lastColumn : other.end)),
     );
-    // `earliest`, `latest` and `share` never decrease along the order, so each mark is at or to the
-    // right of the previous mark.
+    // In a linearization, place the mark at the fraction `share` of the way from `earliest` to
+    // `latest`. None of these three values decreases along the order, so a mark is never to the
+    // left of the previous one.
     const share = (position + 1) / (order.length + 1);
     const column = isLinearization ? earliest + share * (latest - earliest) : (start + end) / 2;
     return { index: order[position]!, lane: processes.indexOf(process), column };

@@ -71,8 +71,8 @@ export class HistoryEditor {
     const linked = decodeHistory(place);
     if (place === '' || linked !== this.store.getState().text) this.show(linked ?? EXAMPLE);
     this.store.setState({ isLinkDamaged: place !== '' && linked === null });
-    // Write the text to the URL whenever the focus moves. The focus moves before any navigation, so
-    // the Back button always returns to the latest text.
+    // Write the text to the URL whenever the focus moves. The user cannot navigate away without
+    // moving the focus, so the Back button always returns to the latest text.
     addEventListener('focusout', this.flushAddress);
     return () => {
       removeEventListener('focusout', this.flushAddress);

@@ -77,8 +77,9 @@ export function updateBoardMemory(
   if (!isEqualIgnoringKeyOrder(boardRequests(before), boardRequests(after)))
     return EMPTY_BOARD_MEMORY;
   if (!action || !isFault(action)) return memory;
-  // Add the fault to the runs saved for the other modes. It always goes at the end, even if the
-  // user inserted it at an earlier step, because those runs have different steps.
+  // Add the fault to the runs that are saved for the other modes. Append it at the end, even if the
+  // user inserted it at an earlier step. Those runs have different steps, so that position has no
+  // equivalent in them.
   return {
     ...memory,
     orders: memory.orders.map((order) => ({ ...order, faults: [...order.faults, action] })),

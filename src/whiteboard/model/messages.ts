@@ -174,8 +174,9 @@ export function findFlightByName(
 export function isReplyTo(delivered: Flight, sent: Flight): boolean {
   if (sent.from !== delivered.to || sent.to !== delivered.from) return false;
   if (sent.messageClass === 'answer') return true;
-  // Do not count replication traffic as a reply. A leader that receives a forwarded request sends
-  // entries or a heartbeat to every follower, including the follower that forwarded the request.
+  // Do not count replication traffic as a reply, even though it can go back to the sender. For
+  // example, a follower forwards a request to the leader. The leader then sends entries or a
+  // heartbeat to every follower, including that one.
   return delivered.messageClass !== 'request' && !['request', 'copy'].includes(sent.messageClass);
 }
 

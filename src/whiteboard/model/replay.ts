@@ -55,9 +55,10 @@ export function replayActions(
 ): ReplayedBoard {
   let board = start;
   let overflow = 0;
-  // Messages and timers refer to a request by number, as in "this client's second request".
-  // Skipping or inserting a request shifts the later numbers. For each client, this maps the old
-  // numbers to the new ones, with -1 for a skipped request.
+  // For each client, `numbers` maps the old numbers of its requests to the new ones, with -1 for a
+  // skipped request. Messages and timers refer to a request by number, as in "this client's second
+  // request". Skipping or inserting a request shifts the later numbers, so those references must be
+  // updated.
   const numbers = new Map<string, number[]>();
   const renumbered = <Named extends { readonly serves?: RequestName }>(named: Named): Named => {
     const { serves } = named;

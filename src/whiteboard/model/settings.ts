@@ -134,8 +134,9 @@ const VERSIONS = ['raisedTimestamps', 'deduplication'] as const;
 
 export const MODE_TRAITS: Readonly<Record<BoardMode, ModeTraits>> = {
   cp: {
-    // Deduplication cannot be turned off when the leader reads without confirming. Both are
-    // implemented as injected bugs, and a service can have only one.
+    // Do not offer the deduplication setting if the leader answers reads without confirming its
+    // leadership (`reads` is 'leader'). Such reads are implemented as an injected bug, and so is
+    // turning deduplication off. A service can have only one injected bug.
     settings: ({ reads, logs }) => [
       ...(logs.length > 0 ? (['logs'] as const) : []),
       'reads',

@@ -26,8 +26,8 @@ export interface RunningTimer {
 }
 
 export function timerNameOf(simulation: Simulation, kernelName: string): TimerName {
-  // For a user-written protocol, strip the suffix of the simulator's timer name, which is the time
-  // at which the timer was set.
+  // For a user-written protocol, the simulator appends the time at which a timer was set to the
+  // timer's name. Strip that suffix.
   if (runsUserCode(simulation.scenario.services[BOARD_SERVICE_ID]!.mode))
     return { timer: kernelName.replace(/\/\d+$/, '') };
   const [, peer] = /^suspect:(\d+)$/.exec(kernelName) ?? [];

@@ -143,8 +143,9 @@ type Wait = Pick<BoardRequest, 'wait' | 'outOfReach'>;
 function obstacleOf({ settings, simulation }: Board, op: Operation, client: string): Wait {
   const asked = hostContactedBy(simulation, client);
   const hosts = simulation.scenario.hosts.map((host) => host.id);
-  // Find the hosts that the request can reach. If a partition affects only replicas, that depends
-  // on the contacted replica and not on the client.
+  // Find the hosts that the request can reach. Check from both the client and the replica that it
+  // contacted (`asked`). A partition may separate only the replicas, and leave the client connected
+  // to both sides.
   const near = hosts.filter(
     (host) => !areCutApart(simulation, client, host) && !isBlocked(simulation, asked, host),
   );

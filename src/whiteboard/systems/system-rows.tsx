@@ -71,9 +71,9 @@ function Rows({ target, history, labels, text }: Shared & { readonly target: Tar
     slowClock,
     openWrite,
   });
-  // Find the systems whose "no" might become "yes" under looser assumptions, such as a slow clock.
-  // Skip a "no" caused by reading a value that is never written, since no assumption can change
-  // that.
+  // Find the systems that answer "no" but might answer "yes" under looser assumptions, such as a
+  // slow clock. Skip a system whose reason is that the history reads a value that is never written.
+  // No assumption can change that answer.
   const refusing = HISTORY_SYSTEMS.filter((system) => {
     const answer = answers[system];
     return answer?.kind === 'no' && answer.basis !== 'unwritten';

@@ -64,9 +64,10 @@ export function isQuestionCovered(evidence: Evidence): boolean {
   const { words, terms, matched, isKnown, hasSymptom, hasOtherSubject } = evidence;
   const matchedCount =
     max(matched.slice(0, TOP_MATCH_COUNT), (matchedTerms) => matchedTerms.length) ?? 0;
-  // A result that contains all of the question's terms is not always enough: a long question with
-  // just one or two terms could match by chance. So also require that the question has a concept,
-  // or that at least half of its words are index terms.
+  // The question is covered if a top result contains all of its terms, and those terms represent
+  // the question well. They do if one of them is a concept, or if there are at least half as many
+  // terms as words. Without this condition, a long question with just one or two terms could match
+  // by chance.
   const isMostlyTerms = terms.some(isConcept) || 2 * terms.length >= words.length;
   if (matchedCount === terms.length && isMostlyTerms && !hasOtherSubject) return matchedCount > 0;
   const isHindi = words.some((word) => HINDI_WORD.test(word));

@@ -156,8 +156,8 @@ function fittingStep(
   terms: readonly string[],
   words: readonly string[],
 ) {
-  // Many steps mention the same few concepts, so require more terms if the question has nothing but
-  // concepts.
+  // Match a step by terms only if the question has enough of them. Require more terms if all of
+  // them are concepts, because many steps mention the same few concepts.
   const isSpecific = terms.length >= (terms.every(isConcept) ? MIN_CONCEPTS_FOR_STEP : 2);
   const quotation = ` ${words.join(' ')}`;
   const steps = documents.flatMap((document) =>
@@ -244,8 +244,8 @@ export class SearchIndex {
       // counts as an exact match.
       ...having(({ defines }) => terms.length > 0 && defines.includes(terms.join())),
     ];
-    // Also match titles by prefix. The first words of a half-typed title may all be stop words,
-    // which BM25 never sees.
+    // Also match titles by prefix. A half-typed title may consist only of stop words, such as "what
+    // is". The BM25 search ignores those words, so it would find nothing.
     const prefixMatches = having(({ names }) => phrase.length > 1 && names[0]!.startsWith(phrase));
     const databases = having(
       ({ kind, names }) => kind === 'database' && terms.includes(indexTermsOfText(names[0]!)[0]!),
@@ -268,8 +268,8 @@ export class SearchIndex {
     const listed = step
       ? distinct(scored.toSpliced(FITTING_STEP_PLACE - 1, 0, step.document))
       : scored;
-    // Move the databases that the question names towards the top, by limiting how many other
-    // entries may precede them.
+    // If the question names a database, move that database's entry towards the top. Only the few
+    // other entries in `ahead` may stay before it.
     const others = listed.filter(({ key }) => databases.every((database) => database.key !== key));
     const ahead = others.slice(0, Math.max(1, NAMED_DATABASE_PLACE - distinct(databases).length));
     const first = listed.filter(

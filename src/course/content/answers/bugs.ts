@@ -46,14 +46,16 @@ const withBug = (path: string, bug: string, ...assertions: ReadingCondition[]) =
 export const BUG_SCENES = {
   'vote-not-persisted': {
     service: fixedElectionTimeouts({ [NARIMAN_POINT]: 0.5, vashi: 1.3 }, 4),
-    // Switch off PreVote. Otherwise the replica Vashi would learn of the new term from the replica
-    // BKC, before it could become a candidate in that same term.
+    // Switch off PreVote. The bug shows only if the replica Vashi becomes a candidate in a term in
+    // which the replica BKC has already voted. With PreVote, Vashi would learn of that term from
+    // BKC first, and so could not stand in it.
     off: safeguardsToDisableForBug('vote-not-persisted'),
     shows: ['elections', 'defeats'],
     deeper: 'election',
     steps: [
-      // Crash BKC just after it has sent its vote. If BKC first received the winner's no-op entry,
-      // it would later refuse to vote for Vashi, whose log is older.
+      // Crash BKC just after it has sent its vote, before the winner's no-op entry arrives. With
+      // that entry, BKC's log would be newer than Vashi's, and BKC would later refuse to vote for
+      // Vashi.
       mapOnlyStep(
         0.59,
         [cablesAround('cut', 0.4, 'andheri', 'vashi'), crash(0.55, 'bkc')],

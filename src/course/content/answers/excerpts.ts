@@ -297,8 +297,8 @@ export function lessonOfExcerpt(id: string, { deeper, picks }: LessonExcerpt): L
       .findLast((step) => 'mechanism' in step)?.mechanism;
     return {
       caption: caption!,
-      // Give each step its complete run, because the run also depends on the interventions of the
-      // steps that the excerpt skips.
+      // Restart each step with its own complete run. The step cannot simply continue from the
+      // previous one, because the excerpt may skip steps whose interventions the run needs.
       restart: true,
       run: {
         scenario,

@@ -52,8 +52,9 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
         metricAtLeast('vashi.refusedVotes', 3),
         metricIs('vashi.term', 'bkc.term'),
       ),
-      // Check BKC's term to show that BKC was deposed, since a leader's term rises only after it
-      // steps down. Checking who leads would not work, because on some seeds BKC is elected again.
+      // Show that the leader BKC was deposed by checking that its term has risen. A leader's term
+      // rises only after it steps down. Checking who leads would not work, because on some seeds
+      // BKC is elected again.
       without('preVote', metricAtLeast('bkc.term', 3)),
     ],
   },
@@ -87,8 +88,9 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
       without('readIndex', hostIsLeader('andheri'), lastReadIs('ravi', 600), HAS_STALE_READ),
     ],
   },
-  // BKC is made the leader because it is about equally far from all other replicas. Its last
-  // heartbeat therefore resets all their election timers at the same time.
+  // Make BKC the leader, because it is about equally far from all other replicas. Its last
+  // heartbeat then resets all their election timers at the same time. Without random timeouts, they
+  // all become candidates together and split the vote.
   randomTimeouts: {
     leader: 'bkc',
     shows: ['elections', 'defeats'],

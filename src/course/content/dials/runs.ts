@@ -127,7 +127,8 @@ const RUNS: { [Id in DialId]: (position: DialPosition<Id>) => DialRun[] } = {
       ...(reply === 'none' ? [] : [afterMs(70, { kind: 'answer', client: 'asha', ...answer })]),
       afterMs(70, ASHA_READS),
     ];
-    // Until the user has chosen the replica's reply, stop both runs just before the read arrives.
+    // `reply` is the replica's answer to Asha's read, which the user chooses. If there is no choice
+    // yet, stop both runs just before the read arrives.
     const end = reply === 'none' ? 81.9 : 110;
     const buildRun = runBuilder(TWO_REPLICA_SCENARIO, 'ap');
     return [

@@ -82,8 +82,8 @@ export const pendingPaymentLesson: Lesson = {
     {
       caption: 'tap',
       mechanism: null,
-      // Measure from time 0. By default only requests during the fault count, and the payment
-      // starts just before the fault.
+      // Measure from time 0, so that the statistics include the payment. By default they count only
+      // requests made during the fault, and the payment starts just before the fault.
       shown: { service: 'main', key: 'wallet', window: { since: 0 } },
       gate: 'press',
       interventions: cutAfter(15),

@@ -80,8 +80,8 @@ export const latencyCostLesson: Lesson = {
       caption: 'quicker',
       mechanism: LANES_VIEW,
       restart: true,
-      // Keep this exercise on the Mumbai scenario. It can be set as homework, and students' saved
-      // answers are runs on Mumbai.
+      // Do not change this exercise's scenario. The exercise can be set as homework, and the
+      // answers that students have already saved are runs of the Mumbai scenario.
       run: { scenario: 'mumbai', settings: [] },
       shown: { service: 'main', key: 'wallet' },
       exercise: {

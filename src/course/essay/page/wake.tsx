@@ -22,8 +22,8 @@ const CONTROLS = 'button, a, input';
 /** Replays a click or a slider change from a control of the still on the matching live control. */
 function replayInput(live: HTMLElement, still: HTMLElement): void {
   if (!(still instanceof HTMLInputElement)) return live.click();
-  // Set `valueAsNumber` rather than `value`. React tracks writes to `value`, and would then ignore
-  // the input event as unchanged.
+  // Set `valueAsNumber` rather than `value`. React records every write to `value`. It would then
+  // see no change when the input event arrives, and would ignore the event.
   (live as HTMLInputElement).valueAsNumber = still.valueAsNumber;
   live.dispatchEvent(new Event('input', { bubbles: true }));
 }
@@ -55,7 +55,8 @@ function mountLiveFigure(live: HTMLElement, shown: EssayFigure, host: FigureHost
   const drawing = new MutationObserver(() => {
     if (!isFigureDrawn(live)) return;
     drawing.disconnect();
-    // Wait two frames, because the map positions its labels in a separate task.
+    // Wait two frames before replacing the still, because the live map positions its labels only in
+    // a later task.
     requestAnimationFrame(() =>
       requestAnimationFrame(() => replaceStills(live.parentElement!, live)),
     );

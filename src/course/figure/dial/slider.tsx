@@ -88,7 +88,8 @@ export function DialSlider(props: {
         <input
           ref={input}
           type="range"
-          // The Right and Up keys always raise the value, even if the slider is drawn reversed.
+          // Fix the direction, so that the Right and Up keys always raise the value, even if the
+          // slider is drawn reversed.
           dir="ltr"
           max={values.length - 1}
           value={index}

@@ -177,7 +177,8 @@ export class FigureRun {
     const next = code.switchRunMode(run, mode, savedTunableSettings, scenario.shown);
     actions.showRun(next.run, playhead);
     store.setState({ savedTunableSettings: next.savedTunableSettings });
-    // Keep playing, because a request that had finished may still be pending in the new mode.
+    // Resume playback, so that every request can finish. A request that had finished by this time
+    // in the old mode may still be pending in the new mode.
     if (!hasTraffic({ scenario })) actions.play(true);
   }
 

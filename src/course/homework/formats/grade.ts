@@ -91,9 +91,9 @@ function testCode(input: ChallengeInput): Grade {
     return { reason: 'testFailed', failure: result.counterexample.kind };
   if (result.kind !== 'passed') return { reason: 'codeError' };
   if (!omittedTestPart(input)) return { reason: 'testsPassed' };
-  // The code has passed the task's reduced test, but incorrect code can pass that too. So also run
-  // the full test. Code that fails only the full test has still met the task as it was set, so the
-  // teacher decides on its grade.
+  // The code has passed the reduced test that the task asks for. Incorrect code can pass that test
+  // too, so also run the full test. Code that fails only the full test has still done what the task
+  // asked. It gets the reason `failsFullTest`, and the teacher decides on its grade.
   const full = testCode({ ...input, search: {} });
   return full.reason === 'testsPassed' ? full : { ...full, reason: 'failsFullTest' };
 }
@@ -164,8 +164,8 @@ function gradePuzzle(task: PuzzleTask, { run }: LinkContent, fragment: string): 
   if (skipped > 0 || brokenPuzzleRule(puzzle, board)) return { reason: 'notAllowed' };
   if (board.steps.length === 0) return { reason: 'untouched' };
   const steps = stepsToSolve(puzzle, board);
-  // The grade gets no fingerprint. A puzzle has so few short solutions that equal solutions are no
-  // evidence of copying.
+  // Give the grade no fingerprint, the value by which copied answers are detected. A puzzle has so
+  // few short solutions that equal solutions are no evidence of copying.
   return {
     reason: steps === null ? 'goalMissed' : 'goalReached',
     actions: steps ?? board.steps.length,

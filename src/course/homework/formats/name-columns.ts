@@ -125,8 +125,8 @@ export function findNameColumns(header: readonly string[], linkColumn: number): 
   };
   const identity = lacking(OTHER_PERSON, having(IDENTITY, all));
 
-  // Also accept a heading without the word "name", because Canvas calls its column of names
-  // "Student".
+  // Also accept a heading such as "Student", which lacks the word "name". The learning platform
+  // Canvas uses that heading for its column of names.
   const named = all.filter(
     (column) => NAME.test(column.heading) || (OF_STUDENT.test(column.heading) && isPlain(column)),
   );

@@ -81,8 +81,9 @@ function Overview({
   readonly place: DatabasesNavigation;
 }) {
   const { text } = words;
-  // Use only the database's name from the address, and drop any setting after it. A database
-  // without a recording shows all its settings together.
+  // The address may name a database and a setting, joined by a hyphen. Keep only the database's
+  // name. This overview expands databases that have no recording, and shows all the settings of
+  // such a database together.
   const opened = place.name.toLowerCase().split('-')[0]!;
   const leader: PartitionSide = opened === 'majority' ? opened : 'minority';
   const shown = RECORDED_SETTINGS.flatMap((setting) => findRecording(setting, leader) ?? []);

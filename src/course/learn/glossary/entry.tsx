@@ -45,7 +45,8 @@ export function GlossaryEntry({ text, term }: GlossaryEntryProps) {
           <Button
             aria-label={`${text.show}: ${name}`}
             onClick={({ currentTarget }) => {
-              // Only `close` returns the focus to the term; unmounting the dialog does not.
+              // Call the dialog's `close` explicitly, so that the browser returns the focus to the
+              // term that opened it. Merely unmounting the dialog would not do that.
               currentTarget.closest('dialog')?.close();
               openGlossaryExample(shell, example, watch);
               shell.screen.setState({ glossaryTerm: null });

@@ -59,7 +59,8 @@ export function StepCaption(props: LessonStepProps) {
   const isBuiltIn = builtInLesson(lesson.id) === lesson;
   const replacesLearnersRun =
     isBuiltIn && lesson.steps[stepIndex - 1]?.exercise && step.assertions && !hasDial(props);
-  // A recorded demo opens with its title, which the heading already shows.
+  // The first caption of a recorded demo is its title. The heading already shows the title, so show
+  // a standard introduction (`demoStart`) instead.
   const isTitle = step.caption === 'title' && lesson.id === 'demo';
   const caption = linkGlossaryTerms(
     (isTitle ? text.demoStart : null) ??

@@ -35,9 +35,9 @@ export function LessonHeading(props: LessonStepProps) {
   const isBuiltIn = builtInLesson(lesson.id) === lesson;
   const serial = isBuiltIn ? 'conditional write' : write;
   const levels = String(write).endsWith('SERIAL') ? serial : quorums;
-  // If the lesson's chart has a name for this run, show that name instead of CP or AP. The lesson
-  // on latency is an example. CP and AP would mislead there, because they describe behaviour during
-  // a partition.
+  // If the lesson's chart has its own name for the current mode's run, show that name instead of CP
+  // or AP. For example, the lesson on latency names its runs. CP and AP would mislead there,
+  // because those terms describe behaviour during a partition.
   const runName =
     lesson.steps.some(({ figure }) => isBuiltIn && figure?.runs?.includes(mode)) &&
     lessonTextOf(textContext, lesson, mode);

@@ -37,7 +37,8 @@ export function CapProofExercise({ textContext, progress }: LessonStepProps) {
   const { grader } = useLessonController();
   const entry = useFocusOnMount<HTMLDivElement>();
   const clients = useApp((state) => state.scenario.clients);
-  // The learner's picks so far. Once both replies are picked, they are stored in the lesson's progress.
+  // `begun` holds the replies that the learner has picked so far. Once both replies are picked,
+  // they are stored in the lesson's progress instead.
   const [begun, setBegun] = useState<Partial<ProofReplies>>({});
   const exercise = progress.stepResults[progress.stepIndex]?.desk;
   const judged = exercise?.judged ?? [];

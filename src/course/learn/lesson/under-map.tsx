@@ -35,8 +35,9 @@ export function ViewUnderMap(props: LessonStepProps) {
   const addsToMap = useAddsToMap(props);
   const drawing = phase === 'done' && stepResults[stepIndex]?.drawing;
   const mechanism = currentMechanismView(props) ?? undefined;
-  // On a phone there is room for either this view or the exercise's controls, but not both. Phones
-  // also omit the default view, and show a view only if the lesson's author chose it.
+  // On a phone, hide this view in two more cases. The first is a step with controls, because there
+  // is no room for both. The second is a step that would show only the default view, because the
+  // lesson's author chose no `mechanism`.
   const hasControls =
     step.exercise !== undefined || (stepContentKind(props) === 'bet' && !stepShowsDiagram(props));
   if (!drawing && (!addsToMap || (isCompact && (hasControls || !mechanism)))) return null;

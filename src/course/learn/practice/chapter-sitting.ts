@@ -66,8 +66,8 @@ function sittingAt(storage: Storage, chapter: CourseChapter, saved: SavedSitting
       resumeIndexStorageKey(item),
       JSON.stringify({ seed, edition, answers, chosen }),
     );
-    // Each wrong answer to one of the first `size` questions appends a second try. The learner
-    // passes if all second tries were right.
+    // The learner passes if every second try was right. The first `size` answers are the first
+    // tries. Each wrong one appends a second try, so all later answers are second tries.
     const isEarned = answers.slice(size).every(({ isRight }) => isRight);
     if (answers.length === questions.length) markEnded(storage, item, isEarned);
   });

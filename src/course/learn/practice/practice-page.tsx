@@ -56,8 +56,9 @@ export const practiceShareContent = (): ShareablePageContent => ({
 export function PracticePage() {
   const [text, words] = usePanelChunk(load) ?? [];
   const { app, language, screen } = useShell();
-  // Use the default texts here. The app's current texts would use the units and names of the
-  // simulated system that is open behind this page.
+  // Give this page's components the default texts (`words`). The shell's current texts are adapted
+  // to the simulated system that is open behind this page, and would use that system's units and
+  // names.
   const shell = useMemo(
     () => words && { app, language, screen, words },
     [app, language, screen, words],

@@ -183,12 +183,13 @@ function Result(
   const { question, wording, chosen, played, right } = props;
   const { sitting: text } = wording.text;
   const labelOf = (option: QuestionOption) => ({ answer: option.label(wording) });
-  // Offer to play another option's run for comparison. Offer the right option, unless its run is
-  // the one on screen. In that case, offer the option after it.
+  // Choose another option whose run the learner can play for comparison. This is normally the
+  // correct option. If the correct option's run is already on screen, take the next option in the
+  // list.
   const { options } = question;
   const other = played === right ? options[(options.indexOf(right) + 1) % options.length]! : right;
-  // If the run on screen belongs to a wrong option, put the run's explanation above the right
-  // answer. If the explanation came after the right answer, it would seem to describe that answer.
+  // If the run on screen belongs to a wrong option, explain that run before showing the correct
+  // answer. Placed after the correct answer, the explanation would seem to describe that answer.
   const explainsMistake = chosen !== right && played.scene !== right.scene;
   const mistake = chosen === right ? undefined : chosen.mistake?.(wording);
   const whyRight = explainsMistake && played === chosen && question.whyRight?.(wording);

@@ -36,8 +36,9 @@ export interface QuizAttempt {
 export function withAnswer(sitting: QuizAttempt, answer: QuizAnswer): QuizAttempt {
   const { questions, answers, size, setNumber } = sitting;
   const asked = questions[answers.length]!;
-  // In a numbered set, the second try comes from `withNextSeed`, because a published link must
-  // always give the same second tries.
+  // Choose the question for the second try after a wrong answer. A numbered set uses
+  // `withNextSeed`, which depends only on the missed question. Such a set is shared as a link, and
+  // a published link must always give the same second tries.
   const retry = () =>
     setNumber === null ? followUpQuestion(asked, questions) : withNextSeed(asked);
   const comesBack = !answer.isRight && answers.length < size;

@@ -17,8 +17,8 @@ export function SolutionPanel() {
   const progress = useLessonProgress();
   const { store } = useShell().app;
   const run = useApp((state) => state.run);
-  // Read the playhead only when the run changes, so that the link stays the same while the user
-  // copies it, even during playback.
+  // Read the playhead only when the run changes. The solution's link contains the playhead, so the
+  // link would otherwise keep changing during playback while the user tries to copy it.
   const attempt = useMemo(() => ({ run, playhead: store.getState().playhead }), [store, run]);
   const { lesson, stepIndex, shownSolution, latestJudgement } = progress;
   if (!lesson) return <ClosePanelOnMount />;

@@ -18,9 +18,9 @@ export interface LessonTextProps {
 export function useLessonTextContext(): LessonTextContext | null {
   const { words, language } = useShell();
   const isAnswer = useApp(isPlayingAnswer);
-  // Lessons that answer common questions need extra texts. Keep those texts even after such a
-  // lesson closes. Its scene stays on screen until the next lesson has rendered, and still needs
-  // its captions.
+  // Load the extra texts once a lesson that answers a common question is playing, and keep them
+  // from then on. After such a lesson closes, its scene stays on screen until the next lesson has
+  // rendered. The scene still needs its captions during that time.
   const [hasAnswers, setHasAnswers] = useState(isAnswer);
   if (isAnswer && !hasAnswers) setHasAnswers(true);
   const loaded = usePanelChunk(hasAnswers ? loadLessonTextWithAnswers : loadLessonText);
@@ -41,6 +41,7 @@ export function useLessonProgress(): LessonProgress {
   const guided = useApp((state) => state.guided);
   const latest = useMemo(() => combineLessonProgress(grading, guided), [grading, guided]);
   const shown = useHeldDuringSeek(latest) ?? NOT_SHOWN;
-  // Within the same step, return the latest state, so that the learner's answers appear at once.
+  // `shown` is frozen while a run is loading. Use it only if the step has changed. Within the same
+  // step, return the latest state, so that the learner's answers appear at once.
   return shown.stepGeneration === latest.stepGeneration ? latest : shown;
 }

@@ -22,8 +22,9 @@ export function goalCheckTimes(start: Micros, run: Run, playhead: Micros): Micro
   const aroundActions = run.interventions
     .filter(({ at }) => at > start)
     .slice(-ACTIONS_CHECKED)
-    // A check at time t includes the actions at t + 1 µs, so `at - 2` is the last time that
-    // excludes this action.
+    // Check just before each action, and at several delays after it. A check at time t already
+    // includes the actions at t + 1 µs. So the last time that excludes this action is `at - 2`, not
+    // `at - 1`.
     .flatMap(({ at }) => [at - 2, ...DELAYS.map((delay) => at + delay)]);
   const moments = [start, playhead, ...aroundActions]
     .map((at) => Math.min(Math.max(at, start), LIMITS.played))

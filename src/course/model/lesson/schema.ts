@@ -80,7 +80,8 @@ const untimedIntervention = v.pipe(
 );
 
 const run = {
-  // An inline scenario is validated separately, because a union would hide its specific errors behind a generic one.
+  // Accept any object as an inline scenario here, and validate it separately. Inside a union, the
+  // scenario's specific errors would be hidden behind a generic one.
   scenario: v.union([identifierSchema, v.looseObject({})]),
   mode: optional(modeSchema),
   settings: optional(listSchema(settingSchema, LIMITS.settings)),

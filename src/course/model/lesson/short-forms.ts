@@ -141,8 +141,9 @@ function read(
       const stakes = findProofSetup(seen, left);
       return stakes && countSoundReplies(stakes, isWhole());
     }
-    // Counts the violations of the invariant `id`. For the convergence invariant, even a brief
-    // disagreement between replicas counts as a violation if there is no partition.
+    // Count the violations of the invariant `id`. `isWhole()` says whether the replicas must agree
+    // by now. So when there is no partition, even a brief disagreement violates the convergence
+    // invariant.
     case 'broken':
       return countInvariantBreaches(
         id as InvariantName,

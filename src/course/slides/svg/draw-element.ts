@@ -93,7 +93,8 @@ function drawContent(element: Styled, box: CssBox, context: Context): string {
 
 function maskOf({ rect, style }: CssBox, definitions: SvgDefinitions): string | false {
   if (!style.maskImage?.includes('linear-gradient(')) return false;
-  // Make the gradient white, because a CSS mask uses alpha whereas an SVG mask uses luminance.
+  // Make the gradient white, and keep its alpha values. A CSS mask uses only alpha, but an SVG mask
+  // also uses luminance. The two agree only for white.
   const white = style.maskImage.replaceAll(/(rgba?\()\d+, \d+, \d+/g, '$1 255, 255, 255');
   const fill = defineLinearGradient(white, rect, definitions);
   const place = rectAttributes(rect);

@@ -61,8 +61,8 @@ function inlineStyle(copy: Element, style: CSSStyleDeclaration): boolean {
       : STROKE_DEFAULTS;
   for (const [name, usual] of Object.entries(styles)) {
     const value = plain(style.getPropertyValue(name));
-    // Keep default values on a `tspan`, which would otherwise inherit a different value from its
-    // `text` element.
+    // Omit an attribute that has its default value, except on a `tspan`. Without the attribute, a
+    // `tspan` would inherit the value of its `text` element, which may differ from the default.
     if (value === '' || (value === usual && copy.localName !== 'tspan')) copy.removeAttribute(name);
     else copy.setAttribute(name, value);
   }

@@ -81,9 +81,9 @@ export function demoScript(
   const moments = demoMomentsOf(plan);
   const steps = moments.map(({ at, run, speed }, index): ScriptStep => {
     const previous = moments[index - 1];
-    // If the step uses a different run than the previous step, jump straight to the step's moment.
-    // While playing up to that moment, the previous caption would be shown over a run that it does
-    // not describe.
+    // If the step uses a different run than the previous step, jump straight to the step's moment
+    // instead of playing up to it. During such playback the previous caption would stay on screen,
+    // over a run that it does not describe.
     const from =
       previous && previous.run !== run
         ? at

@@ -22,7 +22,8 @@ export function SystemMechanismPane({ text }: StoryProps) {
   const isDemoView = useIsDemoServiceShown();
   const isCovered = useApp(({ panel }) => isModeless(panel));
   const isCompact = useBreakpoint('compact');
-  // The user's choice lasts until the demo changes, or free play begins.
+  // On a phone, the user can choose between the map and the diagram. The choice is stored with the
+  // current `scene`, so it lasts only until the demo changes or free play begins.
   const scene = `${demo?.id} ${isFree}`;
   const [choice, setChoice] = useState({ scene: '', showsMap: true });
   if (isAtExercise)
@@ -37,9 +38,9 @@ export function SystemMechanismPane({ text }: StoryProps) {
   // count requests from long before that demo.
   const isTooEarly =
     isAtQuestion && (system.prediction !== undefined || (demo?.from ?? 0) > LATEST_QUESTION_TIME);
-  // Show the map by default at the question, and in free play, where the user cuts cables on it.
-  // Also prefer the map to a diagram of the replicas' values, because the map's labels already show
-  // those values.
+  // Show the map by default at the opening question. Do the same in free play, where the user cuts
+  // cables on the map. Also prefer the map to a diagram of the replicas' values, because the map's
+  // labels already show those values.
   const prefersMap = isFree || isAtQuestion || (mechanism?.view ?? 'values') === 'values';
   const showsMap = isCovered || (choice.scene === scene ? choice.showsMap : prefersMap);
   // Use the smaller diagram at the question, and while the Faults or Inspect panel is open. The

@@ -19,8 +19,8 @@ export function focusOnDemo(
 
 /** Shows the `first` demo's data during the opening question. */
 export function focusOnQuestion({ actions }: App, system: SystemRecord, first: Demo): void {
-  // Do not focus a service that only the demo's strategy uses. The question shows the default
-  // run, in which that service is idle.
+  // Skip the focus if the demo's strategy changes the shown service. The question shows the default
+  // run, without that strategy, and the service is idle in that run.
   const { strategies } = system.scenario;
   const isIdle = strategies?.[first.strategy ?? '']?.some(({ path }) => path === 'shown.service');
   if (first.view && !isIdle) actions.setFocus(first.view);

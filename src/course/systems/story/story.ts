@@ -91,8 +91,9 @@ class Story {
       }
       if (this.resumesAfterPage && page === null) {
         this.resumesAfterPage = false;
-        // Check again in a microtask, because the page may be closing only because another run is
-        // being opened.
+        // The page that covered the run has closed, so resume the demo. But the page may have
+        // closed only because another run is being opened. So wait for a microtask, and check that
+        // `source` is still the same.
         queueMicrotask(() => this.store.getState().source === source && this.resume(source));
       }
       if ((isAtSummary || isAtExercise) && playhead !== before.playhead)
@@ -126,7 +127,8 @@ class Story {
     this.plans.clear();
     this.trials.clear();
     this.store.setState({ source, isAtExercise: false, watched: new Map(), pending: null });
-    // Stop a demo that is playing, because its captions quote the old prices.
+    // Stop any demo that is playing. Its captions quote values from the old `source`, such as the
+    // old prices.
     if (this.store.getState().current) this.app.player.stop();
     const first = demoAfter(system, null);
     if (before || guided || !first || lock !== 'none') return;
@@ -400,8 +402,9 @@ class Story {
         if (!asksFirst) seekDemoTime(this.app, plan, playhead);
       });
     };
-    // A demo normally matches only if its initial setup does. But a demo's steps may change the
-    // mode, so such a demo remains a candidate until its plan has been checked.
+    // Skip the demos that cannot match the restored run, which are those with a different initial
+    // setup. The exception is a demo whose steps change the mode. Its setup can differ even if it
+    // matches, so it remains a candidate until its plan has been checked.
     const mayMatch = (demo: Demo): boolean =>
       isEqualIgnoringKeyOrder(setup, playableRun(source.system, source, demo)) ||
       demo.steps.some(({ action }) => action?.kind === 'mode');
@@ -440,8 +443,9 @@ class Story {
     store.setState({ isAtQuestion: asksFirst, isPredicting: false });
     if (asksFirst && !isFirstDemoOfChapter(system, demo)) this.predict(null);
     const next = demoAfter(system, demo);
-    // Start simulating the exercise's options in the background. If this is a chapter's first demo
-    // and more demos follow, leave that to a later demo, so that this one gets the CPU.
+    // Start simulating the exercise's options in the background. But if this demo is the first of
+    // its chapter and more demos follow, leave that work to a later demo. The first demo then has
+    // the CPU to itself.
     if (!next || !isFirstDemoOfChapter(system, demo)) this.trials.measure(store.getState().source!);
     // Refill the table's rows for the demos that the learner watched before a reload.
     const seen = demosWatchedBefore(app, store.getState().source!);

@@ -95,8 +95,8 @@ function Heading({ text }: StoryProps) {
   const name = (!isBorrowed && message('name')) || system.scenario.name;
   const { words } = useShell();
   const { origin, close } = useSystemExit();
-  // Count a chapter that has only optional demos only while one of its demos is open. Otherwise the
-  // sequence of main demos would look longer than it is.
+  // While a main demo is open, do not count the chapters that have only optional demos. Counting
+  // them would make the sequence of main demos look longer than it is.
   const chapters = chaptersOf(system).filter(
     ({ demos }) =>
       !isMainDemo(system, demo!) || demos.some((chapterDemo) => isMainDemo(system, chapterDemo)),

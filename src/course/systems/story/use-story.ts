@@ -98,8 +98,9 @@ export function useDemoProgress() {
   );
   const shown = useHeldDuringSeek(latest);
   const progress = shown && shown.plan === latest.plan ? shown : NOT_STARTED;
-  // Times are shown as simulated time, as in Inspect. If the system has a clock, the time of day is
-  // shown first.
+  // Show times as simulated time, as the Inspect panel does. If the system has a clock, put the
+  // time of day first. Otherwise, show milliseconds for a demo that lasts under a second
+  // (`isBrief`).
   const isBrief = current && current.plan.end.at - current.demo.from < SECOND;
   const timeText = (time: Micros): string =>
     system.clock

@@ -72,8 +72,8 @@ function useDemos(text: StoryMessages): Strategy[] {
     [source, chapterIds],
   );
   const replays = useMemo(() => {
-    // Keep the user's own settings, such as the size of the stock, in every row. These are the
-    // settings that no demo changes.
+    // Carry the user's own settings, such as the size of the stock, over to every demo's replay. A
+    // setting counts as the user's own if no demo changes it.
     const paths = new Set(demos.flatMap(({ freeRun }) => freeRun.settings.map(({ path }) => path)));
     const own = run.settings.filter(
       ({ path }) => !paths.has(path) && path !== STRATEGY_SETTING_PATH,

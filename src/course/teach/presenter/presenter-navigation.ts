@@ -61,8 +61,8 @@ export function latencyComparisonOf(
   const voted = isConsensusMode(currentMode(state));
   // The tunable mode is not part of the CP versus AP comparison.
   if (isTunableMode(currentMode(state))) return null;
-  // `previousLatency` was measured before the mode switch. If `now` still has that value, no
-  // latency has been measured in the new mode yet.
+  // A comparison needs one latency from each mode. `previousLatency` was measured before the mode
+  // switch. If `now` still has that value, no latency has been measured in the new mode yet.
   if (
     previousLatency === null ||
     now === null ||
@@ -110,7 +110,8 @@ export function presenterNext(shell: PresenterShell): void {
     shell.screen.getState().captionOverride !== null;
   if (state.violationMoment !== null && !inLesson(state)) return actions.leaveViolationMoment();
   if (storyControllerOf(shell).next()) return;
-  // A system's demo has no caption area in which to announce the suggestion, so perform it at once.
+  // A suggestion is normally announced by one click and performed by the next. A system's demo has
+  // no caption area for the announcement, so perform the suggestion at once.
   if (currentDemoId(state) !== null) return showNext(shell);
   if (state.guided && !isScriptOver(state)) return actions.proceed();
   // Perform the next suggestion only once its caption is on screen. The caption is lazy-loaded and may appear late.

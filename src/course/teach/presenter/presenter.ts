@@ -7,8 +7,8 @@ export function enterPresenterView(shell: PresenterShell, entered?: () => void):
   const { actions, store } = shell.app;
   const { sound } = store.getState();
   actions.setSound(true);
-  // Set this before the code has loaded. Otherwise the opening sequence would advance by itself in
-  // the meantime.
+  // Set `isPresenterPaced` now, without waiting for `present.ts` to load. Otherwise the opening
+  // sequence would advance by itself during the download.
   store.setState({ isPresenterPaced: true });
   // Request full screen now, during the user gesture. Presenter view works even if it is refused.
   document.documentElement.requestFullscreen?.().catch(() => undefined);

@@ -9,8 +9,8 @@ const ESCAPE_MS = 60_000;
 
 export const EDITOR_INPUT_HANDLERS = Prec.highest(
   EditorView.domEventHandlers({
-    // Let Tab leave the editor after Escape. CodeMirror has this feature too, but skips it if
-    // Escape also closed a completion list or cleared a selection.
+    // After Escape, let Tab move the focus out of the editor. CodeMirror normally does this itself,
+    // but not if the Escape also closed a completion list or cleared a selection.
     keydown({ key }, view) {
       if (key === 'Escape') view.setTabFocusMode(ESCAPE_MS);
     },

@@ -139,7 +139,8 @@ export class HistoryBuilder {
   }
 
   add(raw: RawEvent, line: number): void {
-    // Nemesis events are faults, not client operations.
+    // Events of the nemesis, Jepsen's fault injector, are faults and not client operations. Count
+    // them separately against the limit.
     const isFault = isNemesisEvent(raw);
     if ((isFault ? this.nemesisCount : this.clientEventCount) === RECORD_LIMITS.events) {
       throw new HistoryFileError('too-many', line, { limit: RECORD_LIMITS.events });
@@ -384,9 +385,9 @@ export class HistoryBuilder {
     const isUntimed = this.lateInvokeError !== null;
     if (this.lateInvokeError && !isTransactional(model)) throw this.lateInvokeError;
     if (isUntimed) this.warnings.add('no-invocations', null);
-    // A first index above 1 suggests that the history is an excerpt. An index of 1 does not,
-    // because some tools count from 1. A history whose file gives the initial state is taken to be
-    // complete at the start, whatever its first index.
+    // Treat the history as an excerpt if its first index is above 1. An index of 1 is normal,
+    // because some tools count from 1. If the file gives the initial state, assume that nothing is
+    // missing at the start, whatever the first index is.
     const firstIndex = (order.events[0] && eventIndexField(order.events[0].raw)) ?? 0;
     const startsLate = firstIndex > 1 && init === undefined;
     let excerpt = this.completeExcerpt(startsLate, model);
@@ -425,9 +426,9 @@ export class HistoryBuilder {
       ...(stamps.some((stamp) => stamp && stamp.time !== null) && {
         timing: { stamps, faults: this.nemesis.spans },
       }),
-      // Some files identify operations by number, which normally causes a warning. Drop that
-      // warning if the data model was named explicitly, because the model confirms what the numbers
-      // mean.
+      // If a file identifies operations by number, their meaning is a guess, which normally causes
+      // a warning. Drop that warning if the data model was named explicitly, because the model
+      // confirms what the numbers mean.
       warnings: this.warnings.all.filter(({ kind }) => !named || kind !== 'numbered-operations'),
     };
   }

@@ -132,9 +132,9 @@ const MAY_HIDE_VIOLATION: Readonly<Record<HistoryWarningKind, boolean | 'unless-
   unchecked: true,
   behind: true,
   'not-registers': true,
-  // A history that has no results, or no reads, is trivially linearizable. It may look that way
-  // only because it was parsed wrongly, so it must not pass. The exception is a file that declares
-  // its data model, because such a file is in this app's own format.
+  // These two warnings prevent a pass. A history without results, or without reads, is trivially
+  // linearizable, but it may look that way only because it was parsed wrongly. The exception is a
+  // file that declares its data model, because such a file is in this app's own format.
   'no-answers': 'unless-declared',
   'no-reads': 'unless-declared',
   // These cannot hide a violation, because the history is checked under every possible

@@ -205,8 +205,10 @@ function doubtAbout(
 ) {
   if (verdict === 'violated' && hasGuessedOperations(record)) return 'guessed';
   const { model, events, isUntimed } = record.history;
-  // An excerpt can prove a violation, but never that there is none, so any other verdict on an
-  // excerpt is in doubt.
+  // An excerpt can prove a violation, but never that there is none. So doubt every verdict on an
+  // excerpt, unless it shows a violation and has no gap. Outside transactions, the excerpt must
+  // also explain every value that is read. Otherwise a missing write could be the cause of the
+  // violation.
   const isShown =
     verdict === 'violated' && (isTransactional(model) || explainsAllReadValues(model, events));
   if (record.excerpt && (!isShown || record.excerpt.hasGap)) return 'excerpt';
@@ -220,7 +222,7 @@ function doubtAbout(
   )
     return 'out-of-order';
   if (verdict !== 'ok') return null;
-  // If no operation has a result, the file may have been misparsed.
+  // Doubt a pass if no operation has a result, because the file may have been misparsed.
   if (!hasResults(record.history) && !record.declaresModel) return 'unanswered';
   if (isUntimed && !options.requestedModels && !options.weakerModel) return 'no-real-time';
   return record.otherReadings?.some((other) => verdictOf(other) !== 'ok') ? 'ambiguous' : null;

@@ -188,7 +188,8 @@ export class EdnParser {
 
   private lineAt(position: number): number {
     if (position < this.linesCountedTo) {
-      // Count lines backwards. This happens only when an error points to an earlier opening bracket.
+      // The position lies before the part that is already counted, so count backwards. This happens
+      // only when an error points to an earlier opening bracket.
       return this.line - newlines(this.text, position, this.linesCountedTo);
     }
     this.line += newlines(this.text, this.linesCountedTo, position);
@@ -453,9 +454,10 @@ export class ExactFormParser {
    */
   of(f: unknown, value: unknown, source: string): Edn | undefined {
     this.isSet ||= f === 'add' || f === 'broadcast';
-    // When a set is read, the checker compares only its elements, so only they can need an exact
-    // form. Looking at the elements alone avoids a second parse of most such reads, which make up
-    // most of the history.
+    // Decide from `parts` whether the value needs a second parse. For a read of a set, look at the
+    // elements and not at the whole set, because the checker compares only the elements. They are
+    // usually plain integers, which need no exact form. This saves much time, because such reads
+    // make up most of a set's history.
     const parts: readonly unknown[] =
       this.isSet && f === 'read' && Array.isArray(value) ? value : [value];
     const areNumbers = parts.every((part) => typeof part === 'number');

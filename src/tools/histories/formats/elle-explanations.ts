@@ -49,9 +49,9 @@ function recordOf(anomaly: readonly Quoted[], options: HistoryReadOptions): Pars
     const events = anomaly.map(({ text, line }) =>
       ednToRawEvent(parseEdnValue(text, line).value, line),
     );
-    // Elle lists transactions in the order of their dependency cycle, which need not be the order
-    // in time. If they have no indexes, the order within a process is unknown, so give each
-    // transaction its own process.
+    // If the transactions have no indexes, give each one its own process, so that no order between
+    // them is implied. Their order in time is unknown, because Elle lists them in the order of
+    // their dependency cycle.
     const isOrdered = events.every(({ otherFields }) => typeof otherFields?.['index'] === 'number');
     for (const [at, { name, line }] of anomaly.entries()) {
       const event = events[at]!;

@@ -105,9 +105,9 @@ export function findOrderConflict(
   const isIndexed = !byIndex && indexes.some((index) => index !== null);
   if (byTime?.isSlight && isIndexed) return null;
   if (byTime) return { field: 'time', ...byTime, orders: eventOrdersByStamp(events, times) };
-  // At this point the times, if there are any, are in order. If the events have times and some
-  // indexes repeat, then each client counts its own indexes, and a decreasing index is not a
-  // conflict.
+  // At this point any times are in order, so only the indexes can conflict. Ignore a decreasing
+  // index if the events have times and some indexes repeat. Repeated indexes show that each client
+  // numbers its own events.
   const given = indexes.filter((index) => index !== null);
   const isTimed = times.some((time) => time !== null);
   if (!byIndex || (isTimed && new Set(given).size < given.length)) return null;

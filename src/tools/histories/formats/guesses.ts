@@ -32,16 +32,18 @@ export function dependsOnGuessedInitialState(
   holdsFrom: (start: unknown) => boolean,
 ): boolean {
   if (initialCandidates.length === 0) return false;
-  // If the balances could not be inferred at all (`init` is null), a separate warning already
-  // covers that.
+  // A bank's initial balances are a guess unless they are read before the transfers. If they could
+  // not be inferred at all (`init` is null), return false, because a separate warning already
+  // reports that.
   if (model === 'bank') return init !== null && !readsBeforeTransfers(events);
   const isKeyed = initialCandidates.some(({ key }) => key !== null);
   const isTable = isKeyed || model === 'multi-register';
   const values = isTable && isMap(init) ? Object.values(init) : [init];
   const guessed = new Set(values.map((value) => JSON.stringify(value)));
   const usual = [...guessed].filter((value) => USUAL_STARTS.has(value));
-  // The initial state of a `multi-register` omits the keys that start as nil. So a single value in
-  // that state does not mean that all keys start with the same value.
+  // `isShared` means that all keys start with the same usual value, so the guess can be trusted.
+  // This cannot be concluded for a `multi-register`. Its initial state omits the keys that start as
+  // nil, so those keys may differ from the one value that it lists.
   const isShared = guessed.size === 1 && usual.length === 1 && model !== 'multi-register';
   if (guessed.size === 0 || isShared) return false;
   const startWith = (value: unknown): unknown =>
@@ -57,8 +59,8 @@ export function dependsOnGuessedInitialState(
  * doubtful if an operation has fields that do not fit its assumed meaning.
  */
 export const hasGuessedOperations = ({ compatibleModels, warnings }: BuiltHistory): boolean =>
-  // `compatibleModels` is empty if the user named the model, which confirms the meaning of the
-  // numbers.
+  // Never doubt the operations if the user named the model, because that confirms the meaning of
+  // the numbers. `compatibleModels` is empty in that case.
   compatibleModels.length > 0 &&
   warnings.some(({ kind }) => kind === 'numbered-operations') &&
   warnings.some(

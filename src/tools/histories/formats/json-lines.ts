@@ -170,8 +170,8 @@ export class JsonHistoryParser implements HistoryParser {
         items === value && !isEvent(value) && !items.some(isEvent) && items.some(isHistory);
       const isSpread = items === value && text!.includes('\n');
       const spans = isSpread || holdsHistories ? findJsonSpans(text!, 1, line) : [];
-      // There are fewer spans than items if an item is a number or a string, because only lists and
-      // objects have spans. A list with such an item is rejected below.
+      // A span gives an item's position in the text. Use the spans only if every item has one.
+      // Numbers and strings have none, and a list with such an item is rejected below.
       const hasSpans = spans.length > 0 && spans.length === items.length;
       const lineOf = (nth: number): number => (hasSpans ? spans[nth]!.line : line);
       if (items.length > 0 && items.every(isPorcupineItem)) {
@@ -225,8 +225,9 @@ export class JsonHistoryParser implements HistoryParser {
     const builder = new HistoryBuilder();
     const { model: asked, init: begun = init } = this.options;
     const declaresModel = model !== undefined;
-    // A record with no `id` or model may come from Jepsen, where values can be [key, value] pairs. An undefined
-    // `independent` tells the builder to detect such pairs itself.
+    // Leave `independent` undefined for a record without an `id` or a model. Such a record may come
+    // from Jepsen, where values can be [key, value] pairs. An undefined `independent` tells the
+    // builder to detect such pairs itself.
     const independent = 'id' in fields || declaresModel ? false : undefined;
     const metadata = { id, model: asked ?? model, init: begun, independent, declaresModel };
     try {

@@ -14,7 +14,8 @@ export class LineSplitter {
 
   /** Returns the newly completed lines, with null for each line that is too long. */
   push(text: string): (string | null)[] {
-    // A CRLF may be split across two chunks.
+    // If the previous chunk ended with CR, skip a leading LF. The two are one CRLF that was split
+    // across the chunks.
     const whole = this.isSplit && text.startsWith('\n') ? text.slice(1) : text;
     if (text !== '') this.isSplit = text.endsWith('\r');
     const parts = whole.split(/\r\n|\r|\n/);

@@ -39,8 +39,8 @@ const inEach =
   (replace: Replace): Replace =>
   (value, form) => {
     if (!Array.isArray(value)) return value;
-    // Rebuild a set's elements from the exact form, because the two forms are sorted differently
-    // and their positions do not match.
+    // For a set, rebuild the elements from the exact form alone. The elements of `value` and `form`
+    // cannot be paired by position, because the two are sorted differently.
     const elements = exactSetElements(form);
     if (elements) return elements.map((element) => replace(plainOf(element), element));
     return Array.isArray(form) ? value.map((element, at) => replace(element, form[at])) : value;

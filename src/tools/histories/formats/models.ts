@@ -232,8 +232,10 @@ export function inferModel(events: readonly RecordedEvent[], origin: HistoryForm
   const isOnlyRead = !used.has('write') && !used.has('cas') && answers.length > 0;
   if (isOnlyRead && answers.every(({ value }) => FITS.balances(value))) return 'bank';
   if (origin === 'log') return 'cas-strict';
-  // In Jepsen's register model, which Knossos uses, a read of nil matches any value. A violation
-  // under that lenient model is real. A pass is checked again later with nil as an ordinary value.
+  // Choose Jepsen's register model if the history has a compare-and-set, or if an EDN history reads
+  // nil. In that model, which Knossos uses, a read of nil matches any value. This leniency is safe:
+  // any violation that it finds is real, and a pass is checked again later with nil as an ordinary
+  // value.
   const nil = origin === 'edn' && answers.some(({ value }) => value === null);
   return used.has('cas') || nil ? 'cas-jepsen' : 'register';
 }

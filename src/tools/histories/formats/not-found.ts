@@ -15,9 +15,10 @@ export function keysReportedNotFound(
 ): ReadonlySet<string | null> {
   const absent = new Set<string | null>();
   if (notFoundIndexes.size === 0) return absent;
-  // `existing` has the keys that are known to exist so far, each with the kind of operation that
-  // showed it. A "not found" is suspicious only if the key already existed when the read began. So
-  // at each invocation, `before` notes for that process what was known about the key.
+  // A "not found" is suspicious only if the key already existed when the read began. Two maps track
+  // this. `existing` has the keys known to exist so far, each with the kind of operation that
+  // showed it. `before` has, for each process, the key's entry in `existing` at the time of the
+  // process's latest invocation.
   const existing = new Map<string | null, 'write' | 'read'>();
   const before = new Map<number | string, 'write' | 'read' | undefined>();
   events.forEach(({ process, type, f, key, value }, at) => {

@@ -140,7 +140,8 @@ const LOGGED =
 
 function formatOf(text: string): HistoryFileFormat | null {
   if (JSON_BEGINS.test(text)) return 'jsonl';
-  // A textbook's history may begin with a comment or with its initial values in brackets.
+  // Test for textbook notation before EDN, because both can begin with `(` or `#`. In textbook
+  // notation, these start the initial values or a comment.
   if (/^\s*[(#]/.test(text) && looksLikeTextbook(text)) return 'textbook';
   if (/^[\s,]*[{[(;#]/.test(text)) return 'edn';
   if (LOGGED.test(text)) return 'log';

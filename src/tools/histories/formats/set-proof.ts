@@ -109,8 +109,8 @@ export function findShortSetProof(
     operations: proof.operations.map(({ at }) =>
       describe(indexByCall.get(clash.positions[at!.call]!)!),
     ),
-    // Do not list the results that the read could validly have returned. They were computed for the
-    // restricted set, and would be wrong for the real one.
+    // Do not list the results that the read could validly have returned. They were computed for a
+    // history that was reduced to a few elements, and would be wrong for the whole set.
     validResults: [],
     elements: clash.elements,
   };

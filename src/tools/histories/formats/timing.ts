@@ -98,8 +98,9 @@ export class NemesisFaultTracker {
     const isSecond = this.acting === f;
     this.acting = isSecond ? null : f;
     if (isSecond) {
-      // The second event marks when a new fault took effect. If the fault was already active,
-      // `justBegun` is null, and its start time stays unchanged.
+      // The operation's second event is logged after it has acted, so move the start of the new
+      // fault to this time. If the operation began no new fault, `justBegun` is null. A fault that
+      // was already active thus keeps its start time.
       if (this.justBegun) this.justBegun.from = time;
       return;
     }

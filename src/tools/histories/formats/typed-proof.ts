@@ -55,8 +55,8 @@ export function toTextbookNotation(judged: JudgedRecord): string | null {
   });
   const processes = [...new Set(operations.map(({ process }) => process))];
   const text = printTextbookHistory({ processes, operations, initial, isTimed: true });
-  // Parse and check the text again, and use it only if it still shows the violation. Names and
-  // values can change their meaning in the notation.
+  // Parse and check the printed text, and use it only if it still shows the violation. A name or
+  // value from the original history can mean something else in textbook notation.
   const reread = parseTextbookHistory(text);
   const rung = reread.ok && checkModelsOfTextbook(reread.value).linearizable;
   return rung && rung.verdict === 'violated' && !rung.isUnwritten ? text : null;

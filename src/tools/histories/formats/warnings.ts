@@ -64,9 +64,9 @@ export class HistoryWarningCollector {
   ) {
     const subjects = this.subjects.get(kind) ?? new Set();
     const [subject = ''] = Object.values(parameters);
-    // Keep every warning about an unknown field, even beyond the limit. Such a warning prevents a
-    // pass. If the user chooses to ignore the first few fields, the warnings about the others must
-    // still be there.
+    // Do not limit the number of warnings about unknown fields, because each of them prevents a
+    // pass. The user can choose to ignore the first few fields, and the warnings about the other
+    // fields must then still exist.
     const isFull = subjects.size === MAX_WARNINGS_PER_KIND && kind !== 'unread-field';
     if (subjects.has(subject) || isFull) return;
     this.subjects.set(kind, subjects.add(subject));

@@ -267,8 +267,9 @@ function isConfirmed(trial: ChallengeTrial, { run, failure }: TrialResult): bool
   const { calm } = failure ?? {};
   if (!calm) return true;
   const steps = [run.interventions.filter(({ at }) => at <= calm.from)];
-  // Any failure in the longer run confirms the stall. For example, the waiting requests may pile up
-  // and exceed a limit of the sandbox before the run ends.
+  // Play the trial again with a longer fault-free period. Any failure in that run confirms the
+  // stall, even a failure of another kind. For example, the waiting requests may pile up and exceed
+  // a limit of the sandbox before the run ends.
   return fails(playTrial({ ...trial, steps, calm: prolongCalm(calm) }));
 }
 
@@ -353,8 +354,9 @@ export function* testAgainstRules(
     if (explorer.runs % RUNS_PER_REPORT === 0) yield { kind: 'searching', ...progress() };
     if (!finding) continue;
     // Replay the failing run from its recorded interventions, and report it only if it fails again.
-    // This ensures that anybody who opens the run sees the failure. The replay can differ from the
-    // search's run if an intervention falls in the same microsecond as the end of a delay.
+    // This ensures that anybody who opens the run sees the failure. The check is needed because the
+    // replay can differ from the search's run. That happens if an intervention falls in the same
+    // microsecond as the end of a delay.
     const trial = { ...finding, goals, properties };
     const failed = sandbox.using({ cache: unsafe ? cache : calms.cache }, () => {
       const played = playTrial(trial);

@@ -54,8 +54,9 @@ function withWitness(decision: DecisionInput): DecisionInput {
     (name) => !sites.some((site) => normalizeName(site.id) === normalizeName(name)),
   )!;
   const trips = roundTripsMs.map((row, i) => {
-    // Estimate the distance from the sites with replicas. Client-only sites do not indicate where
-    // replicas can be hosted, so they are used only as a fallback.
+    // Estimate the new site's distance from this site's round trips to the sites with replicas.
+    // Those sites show where replicas can be hosted. Use the round trips to client-only sites only
+    // if no other site has replicas.
     const toReplicas = row.filter((_, j) => j !== i && sites[j]!.replicas > 0);
     return distanceToNewSite(toReplicas.length > 0 ? toReplicas : row.toSpliced(i, 1));
   });
@@ -141,7 +142,8 @@ export function candidateLayoutChanges(
 ): GridPlan[] {
   const isMet = chosen && goalStatusOf(chosen.survival, decision.survive) === 'met';
   const spares = spareSitesOf(decision);
-  // Invent a new site only after trying the user's two nearest spare sites.
+  // Each choice is a list of the user's spare sites, nearest first. Try the nearest spare site,
+  // then the second nearest. The empty list comes last, and makes the plan invent a new site.
   const choices = [spares, spares.slice(1), []];
   return [
     ...new Set([chosen ?? [], isMet ? [] : sortByClosestFit(standings, decision.survive)].flat()),
@@ -228,8 +230,9 @@ export function evaluateLayoutChange(
   const yearlyCost =
     machineCostOf(plan.decision) - machineCostOf(today.plan.decision) + prices.changeYear;
   const known = today.recommendation.standings[levels.indexOf(level)]!.survival;
-  // Measure the saving per hour starting from 1 hour instead of 0. With 0, the hours could equal
-  // the defaults, and default hours are treated differently: they are not scaled with the layout.
+  // Compute the saving per hour of site loss, as the slope between two points. Put the first point
+  // at 1 hour instead of 0. With 0, `hours` could equal the defaults. Default hours are not scaled
+  // with the layout as other hours are, which would distort the slope.
   const perHour = (savingAt(1 + SLOPE_HOURS).value - savingAt(1).value) / SLOPE_HOURS;
   const lostHours = Math.max(0, 1 + (yearlyCost - savingAt(1).value) / perHour);
   return {

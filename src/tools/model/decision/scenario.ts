@@ -63,10 +63,10 @@ function networkOf(decision: DecisionInput, order: readonly number[]) {
   const hostsAt = hubs.map(({ id }, i) =>
     Array.from({ length: sites[i]!.replicas }, (_, n) => `${id}-${n + 1}`),
   );
-  // Compute the one-way latency from a replica to its data centre's hub, the site through which its
-  // replicas are connected. A round trip between two local replicas has four such hops, so the
-  // latency is a quarter of the data centre's shortest round trip. A local round trip of 0 counts
-  // as 0.1 ms.
+  // Compute the one-way latency between a replica and its hub. The hub is the site that connects
+  // all replicas of a data centre. A round trip between two local replicas has four such hops, so
+  // take a quarter of the data centre's shortest round trip. A local round trip of 0 counts as 0.1
+  // ms.
   const rackMs = trips.map((row, i) =>
     sites[i]!.replicas <= 1 ? 0 : Math.min(...row.with(i, row[i]! || 0.1)) / 4,
   );
@@ -84,8 +84,9 @@ function networkOf(decision: DecisionInput, order: readonly number[]) {
     const b = hubs[j]!.id;
     const latency = constant(oneWay(i, j));
     if (!hasShortcut) return { id: `${a}-${b}`, a, b, latency };
-    // Routing minimises `latency`, so give all links the same value to keep messages on the direct link. The real delay
-    // is set per message class, in `classes`.
+    // Some detour through a third data centre is as fast as a direct link, but messages must stay
+    // on the direct links. Routing picks the path with the least total `latency`, so give all links
+    // the same `latency`. Set the real delay per message class, in `classes`.
     const classes = Object.fromEntries(
       CLASSES.split(' ').map((messageClass) => [messageClass as LatencyClass, latency]),
     );

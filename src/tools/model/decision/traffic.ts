@@ -73,8 +73,8 @@ export function sampleTraffic(decision: DecisionInput): { traffic: SiteTraffic[]
   const usual = trafficOf(decision, 1);
   if (decision.keys === undefined) return { traffic: usual, keys: keyCountOf(usual) };
   const keyRate = totalRateOf(decision) / decision.keys;
-  // Round the number of keys down, and adjust the traffic so that each key still gets its real
-  // rate.
+  // Simulate as many keys as it takes for each key to get its real request rate (`keyRate`). That
+  // number is usually a fraction. So round it down, and scale the traffic by the same factor.
   const exact = totalRequestRate(usual) / keyRate;
   const keys = wholeKeys(Math.floor(exact + 0.001));
   const growth = exact > KEYS_MAX ? 1 : Math.min(GROWTH_MAX, keys / exact);

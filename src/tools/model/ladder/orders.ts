@@ -50,9 +50,9 @@ function viewOf(
     const { accesses, certain } = transaction;
     return {
       accesses: accesses.filter(({ f }) => f === 'write' || transaction.session === session),
-      // Treat an unanswered write as having happened if another session read it. Give the write a
-      // session of its own. It may have taken effect late, so its client's later operations need
-      // not be ordered after it.
+      // Treat an unanswered write as having happened if another session read it. Give each
+      // unanswered write a session of its own, so that its client's later operations need not be
+      // ordered after it. The write may have taken effect later than those operations.
       session: certain ? transaction.session : -1 - index,
       certain: dependencies.sessionOf[index] !== -1,
     };

@@ -109,8 +109,9 @@ function underLoad({ run, scenario }: RunWithScenario, times: number): RunWithSc
       ? { ...client, workload: { ...load, gapMin: gap(load.gapMin), gapMax: gap(load.gapMax) } }
       : client;
   });
-  // Prefer adding clients to speeding them up. A client sends one request at a time, so it can be sped up only if the
-  // gap between its requests still exceeds its timeout.
+  // Prefer adding clients (`twins`) to speeding up the existing ones (`faster`). A client sends one
+  // request at a time, so the gap between its requests must stay longer than its timeout. `fits`
+  // says whether that holds for the faster clients.
   const fits = faster.every(
     (client) => !('workload' in client) || client.workload.gapMin > client.deadline,
   );

@@ -235,11 +235,12 @@ function shrunk(
     (goal === 'outage' ? dropPhones : dropRequests)();
   }
   if (goal === 'outage') {
-    // First remove the requests that were never sent. Otherwise the shortened outage could depend
-    // on such a request.
+    // Before shortening the faults, remove the requests that were never sent. Otherwise the
+    // shortened outage could depend on such a request. The argument allows only removals that leave
+    // the number of sent requests unchanged.
     dropRequests(sentIn(reached(trial)!));
     shorten(() => true, ['to']);
-    // Remove a request only if that leaves the number of requests sent unchanged.
+    // Remove the unsent requests again, now that the faults are shorter.
     dropRequests(sentIn(reached(trial)!));
   } else for (const own of trial.faults.keys()) shorten((at) => at === own, ['to', 'from']);
   return trial;

@@ -216,8 +216,9 @@ function harmfulPromotionsOf(
       .map(({ version }) => {
         const write = simulation.operation(version);
         const own = all.filter(({ service }) => service === write?.service);
-        // Look for a promotion before the write first, because in a split brain the old primary
-        // keeps confirming writes after the new primary is promoted.
+        // Find the promotion to blame for this lost write. Prefer one that came before the write
+        // and caused a split brain, because the old primary then kept confirming writes. Otherwise
+        // take the first promotion after the write.
         const during = own.findLast(
           (promotion) => splitting.includes(promotion) && promotion.at <= write!.finishedAt,
         );
@@ -273,8 +274,9 @@ export function buildIncidentReport(
   const { wrong, breached: violatedInvariants } = anomaliesOf(watch, measures);
   const impact = impactOf(watch, due, stalls, relabelByOutcome(simulation, wrong));
   const { availability, anomalies, unchecked, lostWrite, notSent } = outcomes.wholeRun;
-  // Count the answers whose consistency was checked. Answers that no consistency checker covers are
-  // normally left out. They are counted if the audit of balances found errors in some of them.
+  // Count the answers whose consistency was checked. This normally excludes the `unchecked`
+  // answers, which no consistency checker covers. But include them if the audit of balances found
+  // errors among them, which is the case if `impact.inconsistent` exceeds `anomalies`.
   const checked = availability.answered - (impact.inconsistent > anomalies ? 0 : unchecked);
   const alerts = alertsOf(watch, measures, due, thresholds);
   const events = eventsOf(watch, measures, due, alerts, thresholds.window);

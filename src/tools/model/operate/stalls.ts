@@ -34,8 +34,9 @@ function stallsAtSite(requests: readonly DueRequest[], limits: Limits, least: Mi
   let previous = 0;
   let outstanding: DueRequest | null = null;
   for (const end of [...answers, Infinity]) {
-    // Some requests may already have been waiting when the previous answer arrived. Count only one
-    // of them towards this gap: the one that waits longest.
+    // Collect the requests that wait in the gap between the previous answer and the one at `end`.
+    // Some requests may have been waiting since before the gap. Of those, include only the one that
+    // waits longest (`outstanding`).
     const due: DueRequest[] =
       outstanding && outstanding.waitedUntil > previous ? [outstanding] : [];
     for (; next < requests.length && requests[next]!.dueAt <= end; next++) {
@@ -52,9 +53,10 @@ function stallsAtSite(requests: readonly DueRequest[], limits: Limits, least: Mi
     let detectableAt = Infinity;
     let until = since;
     for (const dueRequest of due) {
-      // A request that becomes due after the threshold has passed reveals a stall only when it has
-      // failed, or has itself waited too long. Otherwise a single refusal followed by idle time
-      // would look like an outage.
+      // `showsAt` is the time at which this request reveals a stall. Normally that is when the gap
+      // reaches the threshold (`limit`). A request that becomes due after that time must first
+      // fail, or itself wait too long. Otherwise a single refusal followed by idle time would look
+      // like an outage.
       const showsAt =
         dueRequest.dueAt <= since + limit
           ? since + limit

@@ -106,7 +106,8 @@ export class SuspicionObserver implements RunObserver {
       silentSince,
     );
     if (own !== null || !this.lastLeaderOf.has(by)) return own;
-    // The follower can still reach the leader that it suspects. Check whether a fault made that leader step down.
+    // No fault separated the follower from the leader that it suspects. But a fault elsewhere may
+    // have made that leader step down, and so fall silent. If so, return the start of that fault.
     const stepDown = this.all.findLast(
       (suspicion) =>
         suspicion.observer === of && suspicion.suspect === null && suspicion.since >= silentSince,

@@ -230,10 +230,9 @@ export function reasonDespiteReachability(
   const isWhole = epochs.every((epoch) =>
     epoch.isLiveByReplica.every((_, peer) => connectivity.reaches(epoch, slot, peer)),
   );
-  // Returns true if messages that were dropped with this fault can explain the failure. They must
-  // have been dropped during the request or just before it. They do not count if a service had no
-  // leader while a replica was unreachable, because the missing leader is then the better
-  // explanation.
+  // Returns true if this kind of message fault can explain the failure. The fault must have dropped
+  // messages during the request or just before it. It is not blamed if a service had no leader
+  // while a replica was unreachable. The missing leader is then the better explanation.
   const dropped = (messageFault: MessageFault): boolean =>
     hadFault(messageFault, from - AFTER_LOSS) && (isWhole || leaderless.length === 0);
   if (dropped('full')) return 'queue-full';

@@ -122,10 +122,10 @@ export function findSurvivalChange({
     const table = FAILURE_FAMILIES.map((family) =>
       family === missed.family ? cured : measure(family),
     );
-    // A change can make the system vulnerable to a kind of failure that it survived before. Accept
-    // that only if the change is needed to meet the user's goal. This rule does not apply to
-    // changes of voters, because spreading voters over sites always makes writes depend on the
-    // links between sites.
+    // `spoils` means that the change makes the system vulnerable to a kind of failure that it
+    // survived before. Accept such a change only if it is needed to meet the user's goal. Changes
+    // of voters (`promoted`) are exempt, because spreading voters over sites always makes writes
+    // depend on the links between sites.
     const spoils = !candidate.promoted && extraSurvivedFamilies(before, table).length > 0;
     const isNeeded = goalStatusOf(before, subject.goal) === 'missed';
     if ((isNeeded || !spoils) && isSurvivalImproved(before, table, subject.goal))

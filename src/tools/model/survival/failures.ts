@@ -125,8 +125,9 @@ export function interventionsForFailure(
     );
   const cut = isolateDataCentres(scenario, [place], span).slice(0, 1);
   if (kind === 'cut-off') return cut;
-  // Also block the site's hosts, because messages that have already passed the cut would still
-  // arrive. In the worst case none of them does.
+  // Besides cutting the site's cables, block messages between its hosts and all others. A cut alone
+  // still delivers the messages that have already passed it. The test should cover the worst case,
+  // in which none of them arrives.
   const rest = { id: '', sites: [], hosts: machines.filter((id) => !place.hosts.includes(id)) };
   const dropped =
     rest.hosts.length * place.hosts.length > 0

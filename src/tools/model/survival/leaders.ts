@@ -43,8 +43,9 @@ export function dependsOnLeader(
   failure: LayoutFailure,
 ) {
   const hit = possibleLeaderSites(scenario).filter(({ id }) => failure.sites.includes(id));
-  // Allow four round trips: to the coordinator, to the leader, to a majority, and a fourth as a
-  // margin.
+  // If a client's deadline is tight, the leader's position can decide whether a write succeeds. A
+  // deadline counts as tight if it is shorter than four of the longest round trips. A write needs
+  // three: to the coordinator, to the leader and to a majority. The fourth is a margin.
   const states = [[], interventionsForFailure(scenario, failure, 1)];
   const slowest = 4 * Math.max(...states.map((faults) => longestRoundTripOf(scenario, faults)));
   if (probes.some(({ client }) => client.deadline < slowest)) return true;

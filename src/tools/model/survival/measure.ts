@@ -85,8 +85,9 @@ function intervalOf(probes: readonly WriteProbe[], { longest }: Timing): Micros 
   const pilesUp = probes.some(
     ({ write }) => write.kind === 'change' && write.change.kind === 'act',
   );
-  // Keep the number of writes within the limit on a timeline's length. The worst case is replayed
-  // from a timeline that holds every write of the warm-up, the failure and the recovery.
+  // `toFit` is the shortest interval at which all writes fit in a scenario's timeline. They must
+  // fit because the worst case is replayed from a timeline. That timeline holds every write of the
+  // warm-up, the failure and the recovery.
   const toFit = (3.5 * longest * probes.length) / LIMITS.timeline;
   const toBeQuick = Math.min(longest / 12, (probes.length * SECOND) / WRITES_A_SECOND);
   return Math.ceil(Math.max(pilesUp ? 2 * SECOND : INTERVAL, toFit, toBeQuick));
@@ -385,8 +386,9 @@ function measureRow(task: FamilyTask, late?: readonly LayoutFailure[]): Survival
   warmUp(first, timing.warmUp);
   const failures = task.family === task.goal ? all : sampleFailures(scenario, task.family, all);
   const dependent = late ?? failures.filter((failure) => dependsOnLeader(first, failure));
-  // If each site's traffic is known, it matters which end of a broken link stops writing. That
-  // depends on the leader, so try the leader at both ends.
+  // For a broken link, try the leader at both ends if each site's traffic (`rates`) is known. The
+  // leader's position decides which end stops writing, and the two ends may have different amounts
+  // of traffic.
   const weighsEnds = task.family === 'link' && task.rates !== undefined;
   const led = (dependent.length > 0 || weighsEnds ? possibleLeaderSites(scenario) : []).map(
     (leader): Start => {

@@ -124,9 +124,10 @@ function originsOf(scenario: Scenario, service: string, clients: readonly Client
   const { distance } = reachabilityUnder(scenario, []);
   const placeOf = (site: string) => places.find(({ sites }) => sites.includes(site))!.id;
   const regionOf = (site: string) => scenario.sites.find(({ id }) => id === site)!.region;
-  // With `coordinator: 'outside'`, a host that receives clients' requests stores no data. So fail
-  // over only to the hosts that clients already use. Sending to any other machine would make it
-  // stop storing data.
+  // Choose the machines that a probe may fail over to. With `coordinator: 'outside'`, use only the
+  // hosts that clients already use. Under that setting, any host that receives clients' requests
+  // stores no data. So sending a probe to another machine would make that machine stop storing
+  // data.
   const asked =
     settings.dynamo?.coordinator === 'outside' ? clients.map(({ host }) => host) : settings.hosts;
   const machines = scenario.hosts.filter(({ id }) => asked.includes(id));

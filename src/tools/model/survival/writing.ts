@@ -118,9 +118,10 @@ export function judgeWriteAvailability(
   };
   const missed = stopped.filter((probe) => !isMinority(probe));
   const late = missed.filter((probe) => quorumViewOf(driver, probe).hasQuorum);
-  // Find the probes that stopped for lack of a quorum. Leave out a probe that would be in an
-  // allowed minority if the `late` probes had met their deadline. The real problem in that case is
-  // the deadline.
+  // Find the probes that stopped for lack of a quorum. The `late` probes had a quorum, and only
+  // missed their deadline. Suppose that those had kept writing: some other stopped probes would
+  // then be a minority, which is allowed to stop. Leave those probes out too, because the real
+  // problem is the deadline.
   const withoutQuorum = missed.filter(
     (probe) => !late.includes(probe) && !isMinority(probe, [...steady, ...late]),
   );
@@ -141,8 +142,8 @@ export function judgeWriteAvailability(
         : 'site';
   });
   const verdicts = [
-    // A probe also counts as stopped if none of its writes succeeded and they call another service.
-    // That other service may lack a quorum.
+    // Also give the verdict `stops` if a probe's writes call another service and none of them
+    // succeeded. The probe's own service may have a quorum, but the called service may not.
     [
       'stops',
       withoutQuorum.length > 0 ||

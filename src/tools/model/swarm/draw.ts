@@ -155,7 +155,8 @@ function drawClients(
   profile: RandomRunProfile,
   options: DrawnOptions,
 ): ClientSettings[] {
-  // The minimum gap between a client's requests. It also sets the client's timeout, so it must allow for a reply.
+  // Draw the minimum gap between a client's requests. The client's timeout is just under this gap,
+  // so the gap must be long enough for a reply.
   const drawn = dice.between(500, 900) * MS;
   const gapMin = profile.gap ?? drawn;
   const stops = profile.stops ?? dice.chance(30);

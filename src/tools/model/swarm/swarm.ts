@@ -126,7 +126,8 @@ export function shrinkFaults(
     ...run,
     scenario: { ...whole, timeline: [...faults, ...repair] },
   });
-  // Drop the faults after the violation at once, because they cannot have caused it.
+  // Before shrinking, drop all faults that come after the violation, because they cannot have
+  // caused it.
   const faults = whole.timeline.filter(({ at }) => at < repairedAt && at <= brokenAt);
   return runOf(shrinkList(faults, (fewer) => stillFails(runOf(fewer)), most));
 }

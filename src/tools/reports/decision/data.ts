@@ -71,9 +71,9 @@ function levelData(plan: GridPlan, standing: LevelRanking, row: readonly CellSum
         site: decision.sites[site]!.id,
         durable: !sitesWithUnreplicatedWrites.includes(site),
         destroyedWrites,
-        // The recovery point objective (RPO) must be a finite number. If writes are never
-        // replicated out of the lost site, all of them are lost, so report the time from the start
-        // of the run to the failure.
+        // The recovery point objective (RPO) is the loss window, but it must be a finite number.
+        // The window is infinite if writes are never replicated out of the lost site. All writes so
+        // far are then lost, so report the time from the start of the run to the failure.
         rpoMs: (loss?.lossWindow === Infinity ? loss.replay.at : (loss?.lossWindow ?? 0)) / 1000,
         rtoMs: loss?.writing === 'continues' ? loss.resumesAfter / 1000 : null,
       };

@@ -67,8 +67,9 @@ export function recommendationDoubts(
       isUserSupplied(decision, 'machine') &&
       totalRateOf(decision) > AT_CEILING * chosen.maxRequestsPerSecond,
     'busier-keys': usesPaxos(chosen.level) && keyRateRatio > 1,
-    // Check whether longer round trips could exceed the deadline. Latency grows at most in
-    // proportion to the round trips.
+    // Check whether the deadline could be missed if the real round trips are `margin` times longer.
+    // Latency grows at most in proportion to the round trips, so `margin * slowestMs` is the worst
+    // case.
     'rough-round-trips': margin > 1 && margin * slowestMs > decision.deadline / 1000,
   };
   return [...misread, ...(Object.keys(applies) as DoubtOfRuns[]).filter((kind) => applies[kind])];

@@ -118,9 +118,9 @@ export function incidentSummary(w: OperateWording, incident: IncidentReport): Re
     el('p', el('strong', headline)),
     findings.map((line) => el('p', line)),
     incident.harmfulPromotions.map((promotion) => el('p', promotionText(w, promotion))),
-    // If a harmful promotion has been described above, omit the general cause `chosen-availability`
-    // (the system chose availability over consistency). The promotion is the more specific
-    // explanation.
+    // Name the largest cause, with one exception. If a harmful promotion has been described above,
+    // omit `chosen-availability` (the system chose availability over consistency). The promotion is
+    // the more specific explanation.
     causes.length > 0 &&
       (incident.harmfulPromotions.length === 0 || largest !== 'chosen-availability') &&
       el('p', report.mostly({ causeName: name, description })),

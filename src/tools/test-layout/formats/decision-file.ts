@@ -96,9 +96,9 @@ export function withSitesFromTable(
     ...(file.sites.find((site) => normalizeName(site.id) === normalizeName(id)) ?? DEFAULT_SITE),
     id,
   }));
-  // Drop `hoursFor`, the size of the layout for which the hours of failure were entered. Keeping it
-  // would scale those hours to the new layout. That would be wrong, because a pasted table
-  // describes a different system and not a change to the old one.
+  // Drop `hoursFor`, so that the hours of failure are not scaled to the new layout. That field
+  // records the size of the layout that the hours were entered for. Scaling would be wrong here,
+  // because a pasted table describes a different system and not a change to the old one.
   const { hoursFor: _, ...rest } = file;
   return { ok: true, value: { ...rest, sites, roundTripsMs: read.value.matrix } };
 }

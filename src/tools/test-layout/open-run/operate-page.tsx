@@ -40,9 +40,9 @@ function Operate({ text }: { readonly text: OperateMessages }) {
   const state = useStore(operate.store);
   const { goal, targets, watched } = state;
   const open = useApp((now) => now.run);
-  // The user may have opened one of this page's own test cases on the map. In that case, keep
-  // testing the original run, because the test case may have replaced the system's clients with
-  // test clients.
+  // Normally, test the open run. But if that run is one of this page's own test cases, opened on
+  // the map, keep testing the original run. The test case may have replaced the system's clients
+  // with test clients.
   const subject = watched?.seed === open.seed && isSameSystem(watched, open) ? state.tested! : open;
   const run = useMemo(() => ({ ...subject, interventions: [] }), [subject]);
   const subtitle = useRunTitle();

@@ -68,9 +68,9 @@ function Decide({ text, gridText, problems }: DecideProps) {
   const grid = useDecisionGrid(typed, unread, hasCosts || hasExports);
   const { file, resolved, problem, plan } = grid;
   const { results = null, priced = null } = grid.value ?? {};
-  // Exports include costs, which need extra simulations whose results are in `priced`. Offer
-  // exports only once the screen shows those same results, so that an export never differs from the
-  // screen.
+  // Offer exports only once the screen shows `priced`, so that an export never differs from the
+  // screen. Exports include costs, which need extra simulations, and `priced` holds the results
+  // with those simulations.
   const exported = priced === results ? results : null;
   const printed = hasCosts ? exported : results;
   const imported = useMemo(

@@ -72,8 +72,8 @@ export function targetSpaces(start: Board, target: TargetHistory) {
       const shift = client * HOME_BITS;
       const home = (homes >> shift) & HOME_MASK;
       const others = homes & ~(HOME_MASK << shift);
-      // Forget the client's replica after its last request, because it no longer matters. This lets
-      // more states be merged.
+      // Forget which replica the client is fixed to (its `home`) after its last request, because it
+      // no longer matters. States that differ only in that replica can then be merged.
       const keepsHome = isSticky && began + 1 < target[client]!.length;
       for (const [at, event] of moves[client]![began]!.entries())
         if (home === 0 || home === at + 1)

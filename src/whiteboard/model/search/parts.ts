@@ -129,8 +129,9 @@ export class StatePartTable {
     );
     const known = this.replicas.get(id);
     if (known) return known;
-    // Compare log-based replicas by their whole state, because the log entries decide which writes
-    // a failover loses.
+    // `holdings` identifies the data that a replica holds. Normally that is its versions and hints.
+    // For a log-based replica, use its whole state (`id`) instead, because the log entries decide
+    // which writes a failover loses.
     const holdsVersions = state && protocol.agreesBy !== 'log';
     const part: ReplicaPart = {
       ...partNumbered(id),
@@ -152,8 +153,9 @@ export class StatePartTable {
   message(simulation: Simulation, flight: Flight, ticks: RankedTimes): MessagePart {
     const { from, to, serves, payload, cause, index } = flight as TransitMessage;
     const { timeout, loss } = this.allows;
-    // When exact times matter, include the event that caused the message. If the message sets a
-    // timer, the timer's random deadline is seeded from that cause.
+    // If exact times matter and timers can fire, make the message's cause part of its identity. A
+    // timer that the message sets gets a random deadline, which is seeded from that cause. So equal
+    // messages with different causes can behave differently.
     const draws = this.isExact && timeout && [cause, index];
     const id = this.numberOf(this.context(simulation, ticks).text([from, to, payload, draws]));
     const known = this.messages.get(id);

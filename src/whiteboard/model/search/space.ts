@@ -130,8 +130,8 @@ export class StateSpace {
     const { settings, simulation, steps } = start;
     const { promotes = false } = MODE_TRAITS[settings.mode];
     this.allows = allows;
-    // Exact times matter if a follower can be promoted and timers can fire, because a promoted
-    // primary uses the clock to pace its snapshots.
+    // The search must track exact times if a follower can be promoted and timers can fire. A
+    // promoted primary uses the clock to decide how often to send snapshots.
     const isPaced = promotes && allows.crash === true && allows.timeout === true;
     const source = Object.values(simulation.scenario.services)[0]!.custom?.source ?? '';
     const isSkewed = steps.length > 0 && !options.hasOnlyStoppedClocks;
@@ -141,7 +141,8 @@ export class StateSpace {
     this.hosts = simulation.scenario.hosts.map(({ id }) => id);
     this.clients = clientIdsOf(settings).map((client) => {
       // Adapt the requests to the board's settings, so that each names the replica that will really
-      // receive it. The search updates only the replica that a move names.
+      // receive it. When the search plays a request, it updates only the replica that the request
+      // names.
       const own = adaptRequestsToSettings(settings, requests).filter(
         (request) => request.client === client,
       );
@@ -290,8 +291,9 @@ export class StateSpace {
     slot: number,
     id: number,
   ): Transition | null {
-    // Normally, the way a client handles a reply depends only on the replica that sends it. After a
-    // client fault, it also depends on the history, so include the history in the cache key.
+    // After a client fault, include the clients' history in the cache key. How a client handles a
+    // reply then depends on that history. Without such a fault, it depends only on the replica that
+    // sends the reply.
     const history = state.faults & USED.clientFault ? state.history.id + 1 : 0;
     const context = history * 2 ** 20 + this.clockOf(state, event.kind === 'reply');
     const byContext = (this.known[state.replicas[slot]!.id] ??= new Map());
@@ -323,7 +325,8 @@ export class StateSpace {
     const transition = this.transitionOf(state, event, slot, id);
     const history = transition && this.histories.after(state.history, transition.events);
     if (!history) return null;
-    // Hot path: `with` and `toSpliced` take several times as long as these loops.
+    // This code runs very often, so it uses plain copies and loops. `with` and `toSpliced` take
+    // several times as long.
     const replicas = state.replicas.slice();
     replicas[slot] = transition.replica;
     const messages: (MessagePart | null)[] = [];

@@ -137,7 +137,8 @@ export const EXPECTED_RESULTS = [
   on('local-quorum')('local-answered', 'answered', [0.995, 1]),
   on('local-quorum')('local-stale', 'stale-share', [50 / 15_000, 200 / 15_000]),
   on('by-load')('load-answered', 'mumbai-at-peak', [0.95, 1]),
-  // The `by-load` policy keeps half the clients at QUORUM. Expect 50 to 200 fewer stale reads than with all at ONE.
+  // Expect 50 to 200 fewer stale reads with the `by-load` policy than with all clients at ONE,
+  // because the policy keeps half the clients at QUORUM.
   on('by-load')('load-stale', 'fewer-stale', [50, 200]),
 
   on(null, 'mixed', ms(12_000))('mixed-stale', 'stale', 0),

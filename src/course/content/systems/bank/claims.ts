@@ -68,8 +68,8 @@ const hyderabad = { site: 'hyderabad' } as const;
 export const READINGS = {
   lost: { measure: 'lostWrites', unit: 'count' },
   rpo: { measure: 'recoveryPoint', unit: 'ms' },
-  // Recovery time (RTO) is measured at the standby's site, Hyderabad, because the primary's clients are not redirected
-  // after a failover.
+  // Measure the recovery time (RTO) at the standby's site, Hyderabad. The primary's clients are not
+  // redirected after a failover, so their outage would not show when the standby took over.
   rto: { measure: 'longestOutage', ...hyderabad, unit: 'ms' },
   'rto-mumbai': { measure: 'longestOutage', site: 'mumbai', unit: 'ms' },
   'split-brain': { measure: 'splitBrainTime', service: ACCOUNTS_SERVICE, unit: 'ms' },

@@ -40,8 +40,9 @@ const demo = (id: string, strategy: string, steps: DemoStep[]): Demo => ({
 const failover = (id: string): Demo =>
   demo(id, id, [
     { after: ms(300), action: pays('asha') },
-    // Show the caption as late as possible before the crash, to give the follower time to apply the
-    // payment. A follower does so only after learning that the payment is committed.
+    // Show the caption as late as possible before the crash, so that the follower has applied
+    // Asha's payment by then. A follower applies a payment only after learning that it is
+    // committed.
     { after: FAULT_DELAY - ms(10), caption: `demo.${id}.1` },
     { after: FAULT_DELAY, action: { kind: 'crash', host: 'mumbai' }, caption: 'say.crash' },
     captionWhen(`demo.${id}.3`, ['reopened', '>=', 20]),

@@ -62,8 +62,8 @@ export const EXPECTED_RESULTS = [
   story('promised', [4500, ANY]),
   roomFirst('paid-in-3-hours', [5900, 6400]),
   roomFirst('let-in', [0.97, 1]),
-  // At most 200 customers are charged although their request timed out. Up to 40 such requests
-  // arrive per second, during the 5 s before admission control starts.
+  // At most 200 customers are charged although their request timed out. This happens in the 5 s
+  // before admission control starts, to as many as 40 requests a second.
   roomFirst('untold-in-3-hours', [0, 200]),
   roomFirst('promised', [2300, 2500]),
   roomFirst('left', 0),

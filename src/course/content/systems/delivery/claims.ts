@@ -67,8 +67,8 @@ export const READINGS = {
   availability: { measure: 'availability', operation: 'read', unit: 'share' },
   'cut-off-reads': { measure: 'requests', operation: 'read', ...cutOff, unit: 'count' },
   'cut-off-answers': { measure: 'ok', ...cutOff, unit: 'count' },
-  // The largest forward jump in a rider's position during the partition. The riders are at the
-  // isolated site Andheri, and their positions are read at the site Vashi.
+  // How far a rider's position advances in one jump during the partition, at most. The riders
+  // report from the isolated site Andheri, and this metric reads their positions at the site Vashi.
   'cut-off-riders': metresTravelledIn({ measure: 'largestRise', ...cutOff, site: 'vashi' }),
   'healed-standstill': { measure: 'longestUnchanged', ...asha, from: HEAL_EVENT.at, unit: 'ms' },
   'healed-worst': positionLagMetric(100, { ...asha, from: HEAL_EVENT.at + ms(7000) }),
@@ -96,8 +96,9 @@ const atHeal = { at: HEAL_EVENT.at };
 const soonAfter = { at: ms(80_000) };
 
 export const EXPECTED_RESULTS = [
-  // The median error in a rider's displayed position is about 18 m. The rider moves at 6.94 m/s. A
-  // position is 0 to 5 s old when it is read, and spends another 0.1 s in transit.
+  // The median error in a rider's displayed position is about 18 m. A position is 0 to 5 s old when
+  // it is read, and spends another 0.1 s in transit. So its median age is 2.6 s, and the rider
+  // moves at 6.94 m/s.
   clock('calm-median', 'calm-median', [14, 21]),
   clock('calm-worst', 'calm-worst', [0, 40]),
   clock('available', 'availability', 1),

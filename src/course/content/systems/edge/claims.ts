@@ -165,7 +165,8 @@ export const EXPECTED_RESULTS = [
   // A half-speed clock stretches the 5 s staleness bound to 10 s, so the replica serves reads that violate the bound.
   slow('stalest', [7000, 10_000]),
   slow('cut-too-old', [12, 20]),
-  // Under AP, payments 20 ms apart both succeed (Rs 700 in total), because replication takes 41 ms.
+  // Under AP, two payments 20 ms apart both succeed (Rs 700 in total). Replication takes 41 ms, so
+  // the second payment does not see the first.
   claimBuilder('race', 'everywhere', ms(4000))('paid', 700),
   claimBuilder('no-race', 'everywhere', ms(4000))('paid', 400),
   claimBuilder('race', 'home', ms(4000))('paid', 400),

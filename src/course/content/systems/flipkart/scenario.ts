@@ -54,7 +54,8 @@ const CASH = {
       onTimeout: 'no-stock-reply',
     },
     ordering: { call: ['order'], onOk: 'ordered', onDeclined: 'no-stock-reply' },
-    // Release the stock even after a declined reservation, as a duplicate request in flight could still reserve it.
+    // Release the reservation even if it was declined. A duplicate of the `reserve` request may
+    // still be in flight, and could reserve the stock later.
     'sold-out': { call: ['release'], reply: 'insufficient', onOk: 'declined' },
     'no-stock-reply': { call: ['release'], reply: 'timed-out', onOk: 'cancelled' },
     ordered: { reply: 'ok' },

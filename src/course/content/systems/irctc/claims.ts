@@ -82,7 +82,8 @@ function outcome(
       }),
     );
   return [
-    // Without a partition, all 240 clients get a reply, so every booking is acknowledged to its client.
+    // Without a partition, all 240 clients get a reply. So no berth is taken without its buyer
+    // being told (`taken-untold`).
     ...claims('whole', { ...whole, answered: 240, 'taken-untold': 0 }),
     ...claims('cut', cut),
   ];

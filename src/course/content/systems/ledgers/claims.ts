@@ -40,7 +40,8 @@ export const READINGS = {
   'delhi-paid': count(paid({ site: 'delhi' })),
   'south-paid': count(paid({ site: SOUTH })),
   'delhi-answered': count(answered({ site: 'delhi' })),
-  // Availability in the southern cities from 13 s on, after any election caused by cutting off Delhi.
+  // Availability in the southern cities. The measurement starts at 13 s, to leave out any election
+  // that cutting off Delhi causes.
   'south-settled': { measure: 'availability', site: SOUTH, from: ms(13_000), unit: 'share' },
   answered: count(answered()),
   // Count only answers that took at most 50 s. The last payment starts 50 s before the partition

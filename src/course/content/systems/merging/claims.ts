@@ -52,7 +52,8 @@ export const EXPECTED_RESULTS = [
   merged('list-kept', 'lists-merged', ALL, { at: LIST_READ_TIME }),
   // Each city has written its own version of the list, so there is one sibling per city.
   siblings('list-versions', 'list-siblings', ALL, { at: LIST_READ_TIME }),
-  // Removed items come back, because the sibling versions from Delhi and Bengaluru still contain them.
+  // Removed items come back in every city, because the sibling versions from Delhi and Bengaluru
+  // still contain them.
   siblings('list-back', 'lists-with-removed-items', ALL),
   // Words typed concurrently stay whole after a merge, since the text CRDT orders characters by id, not by time.
   merged('page-whole', 'pages-whole', ALL),

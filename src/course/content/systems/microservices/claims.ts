@@ -39,8 +39,8 @@ export const READINGS = {
   lists: { ...LISTS, unit: 'count' },
   'stale-lists': { measure: 'staleReads', unit: 'count' },
   'no-list': { measure: 'unanswered', operation: 'read', unit: 'count' },
-  // Count the reads that were forwarded to the `orders` service. They can be recognized by their
-  // latency: the read model alone answers in 2 ms, and forwarding adds another 2 ms.
+  // Count the reads that were forwarded to the `orders` service, which are those that took over 3
+  // ms. The read model alone answers in 2 ms, and forwarding adds another 2 ms.
   forwarded: { op: 'minus', of: [LISTS, { ...LISTS, within: ms(3) }], unit: 'count' },
 } as const satisfies Readings;
 
@@ -63,8 +63,9 @@ export const COLD_START_TIME = 5 * SECOND;
  * until then.
  */
 const COLD_START = {
-  // Give the host a service time, so that it finishes one call before it starts the next. Otherwise
-  // Raft would merge a retry with the original call while that call is still being written.
+  // Give the host a service time, so that it finishes one call before it starts the next. This lets
+  // a retry run as a second call. Otherwise the original call would still be being written, and
+  // Raft would merge the retry with it.
   settings: [{ path: 'hosts.pay.serviceMicros', value: ms(5) }],
   timeline: [
     { kind: 'pause', at: COLD_START_TIME - SECOND, host: 'pay' },

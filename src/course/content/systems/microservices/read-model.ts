@@ -55,9 +55,10 @@ const readModel = (session: boolean, ...faults: Intervention[]): SystemVariant =
     set('raft.shipEvery.desk', SECOND),
     set('raft.reads', 'local'),
     set('raft.session', session),
-    // Redirect the saga's calls from `orders` to another service. Validation requires these calls
-    // to target accounts, but in this variant `orders` holds counters. The redirection has no other
-    // effect, because the saga never runs here.
+    // Point the saga's `save` and `cancel` calls at the service `points`, only to pass validation.
+    // These calls must target a service that holds accounts, but in this variant their usual
+    // target, `orders`, holds counters. The saga never runs here, so the change has no other
+    // effect.
     ...['save', 'cancel'].map((call) => ({
       path: `${SAGA_SETTINGS_PATH}.calls.${call}.service`,
       value: 'points',
@@ -65,7 +66,8 @@ const readModel = (session: boolean, ...faults: Intervention[]): SystemVariant =
     { path: 'clients.*.service', value: 'orders' },
     // Fix the clients' access latency, so that a read's latency reveals which replica answered it.
     { path: 'clients.*.access.max', value: ms(1) },
-    // Delay the background workloads beyond the demos, because the timeline supplies all requests.
+    // Delay the background workloads until after the demos have ended, so that all requests come
+    // from the timeline.
     { path: 'clients.diner-*.workload.phase', value: 60 * SECOND },
   ],
   timeline: [...ORDERS_AND_READS, ...faults].toSorted((a, b) => a.at - b.at),

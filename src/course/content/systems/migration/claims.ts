@@ -158,11 +158,12 @@ export const EXPECTED_RESULTS: Claim[] = [
   // Requests go unanswered during two elections: after the mode switch, and when Mumbai's replicas stop being voters.
   ...claimsFor('calm', 'in-place', 'moved', ['unanswered', [40, 150]], ['lost', 0]),
   ...claimsFor('calm', 'in-place', 'back', ['lost', 0]),
-  // The slow new hosts are overloaded. Between 180 and 210 payments have ended since the migration.
-  // Only the first few of them succeeded, while the queue was still short.
+  // Expect nearly all payments to fail, because the slow new hosts are overloaded. Between 180 and
+  // 210 payments have ended since the migration. Only the first few of them succeeded, while the
+  // queue was still short.
   ...inPhases('at-once-slow', 'tried', ['failed-payments', [150, 215]]),
-  // Of 150 reads, only those in the first 0.5 to 1.5 s are answered, because reads and log
-  // replication share one queue on the slow host.
+  // Most of the 150 reads fail. They wait in the same queue as log replication on the slow host, so
+  // only those of the first 0.5 to 1.5 s are answered.
   ...inPhases(
     'reads-first-slow',
     'undone',
@@ -171,8 +172,8 @@ export const EXPECTED_RESULTS: Claim[] = [
     ['lost', 0],
     ['last-answered', 1],
   ),
-  // Reads and writes go to different databases for 10 s in total, which covers 300 reads. These
-  // reads lag by 0.27 s on average, and each wallet changes every 2 s. So about 40 of them are
-  // stale.
+  // Expect about 40 stale reads. Reads and writes go to different databases for 10 s in total, and
+  // 300 reads are made in that time. Their data is 0.27 s old on average, and each wallet changes
+  // every 2 s. That gives 300 × 0.27 / 2 stale reads.
   ...inPhases('phases', 'undone', ...UNNOTICED, ['stale', [22, 60]]),
 ];

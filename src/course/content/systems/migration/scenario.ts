@@ -166,8 +166,8 @@ export const migrationScenario: Scenario = {
   ],
   hosts: [...SITES.map(({ id }) => ({ id, site: id, disk })), { id: 'app', site: 'mumbai' }],
   services: {
-    // Only the dual-write migration uses the services `old`, `new` and `app`. They are listed first
-    // because the UI shows only the first service of each host.
+    // Only the dual-write migration uses the services `old`, `new` and `app`. List them first so
+    // that they are visible: the UI shows only the first service of each host.
     old: { ...alone('mumbai'), ...ACCOUNTS },
     new: { mode: 'cp', hosts: NEW_HOSTS, raft: ELECTIONS, ...ACCOUNTS },
     app: {

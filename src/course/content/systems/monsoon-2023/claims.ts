@@ -65,8 +65,9 @@ export const EXPECTED_RESULTS = [
   // The `stay` strategy stays in AP mode longer, so the cut-off site is unavailable for only 10 s of 178 s.
   ...outcome('stay', [0.92, 0.95], 0.97, [120, 300]),
   claimBuilder('stay')('stay-violations', 'violations', [210, 340]),
-  // The `forward` strategy resolves conflicts by keeping the greatest value. The linearizability check skips keys that
-  // merge this way, so check instead that values never decrease.
+  // Check that values never decrease, instead of checking linearizability. The `forward` strategy
+  // resolves conflicts by keeping the greatest value, and the linearizability check skips keys that
+  // merge this way.
   ...outcome('forward', [0.98, 1], 0.98, 0),
   claimBuilder('forward')('forward-regressions', 'regressions', 0),
 ];

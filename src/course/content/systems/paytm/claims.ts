@@ -114,8 +114,8 @@ export const EXPECTED_RESULTS = [
   // Escrow refuses many payments in the partition: a city may spend only Rs 76 (a fifth of the wallet), and a payment
   // is about Rs 60.
   escrow('share-approved', 'approved-in-cut', [0.25, 0.55]),
-  // Under escrow, each city may spend only its own share of a wallet. Most refused payments exceed
-  // that share, although the whole wallet could cover them.
+  // Under escrow, availability is low because each city may spend only its own share of a wallet.
+  // Most of the refused payments exceed that share, although the whole wallet could cover them.
   escrow('share-answered', 'wallet-availability', [0.5, 0.65]),
   merged('merge-approved', 'approved-in-cut', [0.88, 1]),
   // Expect about 15 offline sales: 10 card terminals make 3 sales each, and half are small enough to approve offline.

@@ -73,8 +73,8 @@ export const PAGE_CONTROLS: SystemControls = {
       scoreboard: scoreboardOf(
         'neft',
         { reading: 'neft-unposted' },
-        // Accepting a bank transfer order promises only that it will be processed later. So
-        // declining the transfer at that later point violates no guarantee.
+        // A transfer that is declined later violates no guarantee, so this count is only ideally
+        // zero. By accepting a transfer order, the bank promises only to process it later.
         ideallyZero('neft-declined-later'),
       ),
     },

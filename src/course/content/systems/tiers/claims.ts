@@ -78,9 +78,9 @@ export const EXPECTED_RESULTS: Claim[] = [
   // Some replica is out of date for 0.85 s in every 6 s, so about 24 reads are stale in the 43 s
   // measured.
   ...claimsFor('dry', 'one', ['village-wait', LOCAL], ['stale', [12, 45]]),
-  // Each of the village's 7 writes takes 0.175 s to reach the town, but a read from the metro gets
-  // there in 0.04 s. So a read can overtake a write during 0.135 s. At 4 reads a second, that gives
-  // 7 × 0.135 × 4 = 3.8 stale reads.
+  // Expect about 3.8 stale reads in the metro. Each of the village's 7 writes takes 0.175 s to
+  // reach the town, but a read from the metro gets there in 0.04 s. So a read overtakes a write if
+  // it starts within 0.135 s of that write. At 4 reads a second, that gives 7 × 0.135 × 4 = 3.8.
   //
   // The count is nearly Poisson distributed. It is 0 in one run out of 45, and above 11 in one run
   // out of 1,500. The mean of 100 runs has a standard error of 0.2.

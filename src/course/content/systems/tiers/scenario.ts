@@ -139,8 +139,8 @@ export function variantAddingReplicasAt(at: number) {
   return {
     settings: [
       set('mode', 'cp'),
-      // Keep the policy off even under the `by-tier` strategy, because the policy sets consistency
-      // levels, which Raft does not have.
+      // The first setting of the `by-tier` strategy turns the policy on. Override that setting to
+      // keep the policy off. The policy sets consistency levels, which Raft does not have.
       { path: 'strategies.by-tier.0.value', value: true },
       set('hosts', hosts),
       set('raft.members', TIER_SITE_IDS),

@@ -20,7 +20,8 @@ const bystanders = {
 export const READINGS = {
   'payment-availability': { measure: 'availability', ...payments, unit: 'share' },
   'bystander-availability': { measure: 'availability', ...bystanders, unit: 'share' },
-  // Percentile 50.001 matches the UI's median, which takes the higher of the two middle values.
+  // Use percentile 50.001 to get the same median as the UI. With an even number of values, both
+  // then take the higher of the two middle values.
   'payment-median': { measure: 'latency', percentile: 50.001, ...payments, unit: 'ms' },
   'timed-out': { measure: 'requests', ...timedOut, unit: 'count' },
   'timed-out-since-cut': { measure: 'requests', ...timedOut, from: 'partition', unit: 'count' },

@@ -85,8 +85,9 @@ export const GUIDED_DEMOS: SystemStory = {
         value: ms(pause),
       })),
     })),
-    // Check the goal long after the partition heals. The payment switch works through its backlog
-    // after the heal, and may start to refuse other banks' customers only then.
+    // Check the goal long after the partition heals, because the harm can come late. After the
+    // heal, the service that routes payments (`switch`) works through its backlog. It may start to
+    // refuse other banks' customers only then.
     at: ms(164_000),
     goal: ['bystanders-refused', 'is', 0],
     price: 'news-delay',

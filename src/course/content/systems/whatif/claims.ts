@@ -61,8 +61,9 @@ export const EXPECTED_RESULTS = [
   wholeCp('nothing')('nothing-cp-p50', 'payment-p50', roughly(0.016)),
   wholeAp('nothing')('nothing-ap-p50', 'payment-p50', roughly(0.004)),
 
-  // How many ms slower the median payment is under CP than under AP. The gap comes from the distance between cities, so
-  // straight-line fibre shrinks it but faster mobile links do not.
+  // These ranges say how many ms slower the median payment is under CP than under AP. The gap comes
+  // from the distance between cities. So straight-line fibre (`straight`) shrinks it, but faster
+  // mobile links (`radio`) do not.
   wholeCp('today')('today-consensus', 'p50-above-ap', [81, 91]),
   wholeCp('radio')('radio-consensus', 'p50-above-ap', [80, 90]),
   wholeCp('straight')('straight-consensus', 'p50-above-ap', [17, 27]),

@@ -23,7 +23,8 @@ const cutOf = (
     { kind: 'cut', at: CUT, fibres },
     { kind: 'heal', at: HEAL, fibres },
   ],
-  // Stop posting at the heal; otherwise distant regions would never catch up with all posts.
+  // Stop posting when the partition heals. Otherwise there would always be new posts that the
+  // distant regions have not received, and the replicas would never agree.
   settings: [postsEndAt(HEAL), ...settings],
 });
 
@@ -39,7 +40,8 @@ export const SCENARIO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
         path: `clients.${who}-*.follows.after`,
         value: ms(after),
       })),
-      // Stop posting at 100 s, since posts still unread when the run ends would bias the share of stale reads.
+      // Stop posting at 100 s, so that every post is read before the run ends. Posts that stayed
+      // unread would bias the share of stale reads.
       postsEndAt(ms(100_000)),
     ],
   },

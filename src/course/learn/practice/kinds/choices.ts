@@ -138,8 +138,8 @@ export const drawChooseModeQuestion: QuestionGenerator = (random) => {
       id: setting.mode,
       label: () => setting.mode.toUpperCase(),
       gloss: ({ text }) => text.modes[setting.mode],
-      // For the product `metro` under AP, heal the partition. A fare is lost only when the two
-      // sides merge.
+      // In the question about the metro, heal the partition in the AP run. The run must show a lost
+      // fare, and a fare is lost only when the two sides merge.
       scene: { ...rest, setting, layout, repairs: id === 'metro' && setting === AP_SETTING },
       if: goal,
     })),

@@ -66,8 +66,9 @@ export function paymentAttemptsFigureData(seen: ObservedRun): PaymentAttemptsDat
         arrived.idsSeen ??= simulation.inside(to)!.operations.filter((id) => id !== 0);
     },
     stepped(_, slot) {
-      // Ignore the steps that replicas take before the first attempt. Some of those steps happen
-      // inside the simulation's constructor, when the variable `simulation` is not yet assigned.
+      // Do nothing before the first attempt. This check also protects the use of `simulation`
+      // below: replicas already take steps inside the simulation's constructor, before that
+      // variable is assigned.
       if (tries.length === 0) return;
       const held = simulation.held(slot, seen.key);
       const debited = latest(held?.id);

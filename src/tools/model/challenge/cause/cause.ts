@@ -165,8 +165,8 @@ function weightsOf({ steps, summaries }: StepRecorder): (number | undefined)[] {
     if (!isSameLog || before.stamp[1] !== after.stamp[1]) return DISTANCE.log;
     const fields = ['role', 'term', 'votedFor', 'commitIndex'] as const;
     const isRaft = after.isDeclared || after.log.length > 0;
-    // Any change of a candidate's state matters, because it is usually a counted vote, and each
-    // vote helps to explain the election.
+    // For a Raft candidate, count any change of state, and not only a change of these fields. Such
+    // a change usually records a received vote, and each vote helps to explain the election.
     const matters =
       fields.some((name) => before[name] !== after[name]) ||
       ((!isRaft || after.role === 'candidate') && changes.length > 0);

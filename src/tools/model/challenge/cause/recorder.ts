@@ -163,8 +163,9 @@ export class StepRecorder implements RunObserver {
   sent({ id, from, to, payload, sentAt }: Flight): void {
     const step = this.steps.at(-1);
     if (from < 0 || !step) return;
-    // Attach a reply to a client to the last step only if that step really sent it. A replica that
-    // is down refuses requests without running a handler, so its replies belong to no step.
+    // A negative `to` means a reply to a client. Attach the reply to the last step only if that
+    // step really sent it. A replica that is down refuses requests without running a handler, so
+    // its replies belong to no step.
     if (to < 0) {
       if (step.replica === from && step.at === sentAt)
         step.answered.push((payload as ReplyMessage).id);

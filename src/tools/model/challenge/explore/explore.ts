@@ -206,9 +206,9 @@ export class SafetySearch {
     if (!this.observer.sendsUnasked) return dice.chance(30) ? interruptRequests : undefined;
     if (dice.chance(30)) return changeLeaders;
     if (!hasClients || suspicion > 0) return undefined;
-    // Use `reelectFormerLeader` only with five replicas. That sequence needs a leader that is cut
-    // off with a minority and collects acknowledgements, which later become stale. With three
-    // replicas, the minority is the leader alone.
+    // Use `reelectFormerLeader` only with five replicas. In that sequence, a leader is cut off with
+    // a minority and collects acknowledgements from it, which later become stale. With three
+    // replicas, the minority is the leader alone, so nobody could acknowledge.
     if (simulation.replicas.length > 3) return dice.chance(20) ? reelectFormerLeader : undefined;
     return dice.chance(4) ? askStaleLeader : undefined;
   }

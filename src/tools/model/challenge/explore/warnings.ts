@@ -56,7 +56,8 @@ function canVoteAgain(all: Replicas, { replica, term, votedFor }: VoteRetraction
     id !== votedFor &&
     (candidate.term < term || (candidate.term === term && candidate.votedFor === id)) &&
     isAsUpToDate(candidate, voter);
-  // A second vote is harmful only while the candidate that got the first vote can still count it.
+  // `isInUse` says whether `receiver`, the candidate that got the first vote, can still count that
+  // vote. A second vote is harmful only in that case.
   const receiver = all[votedFor ?? replica]!;
   const isInUse = voter.term < term || (votedFor !== replica && receiver.term === term);
   return isInUse && voter.term <= term && all.some(canStand);

@@ -125,7 +125,8 @@ function neverWentBack({ simulation }: SwarmObservation): boolean {
       const [date = INITIAL_STAMP] = dates.get(returned!.id) ?? [];
       if (compareStamps(date, newest.get(op.key) ?? INITIAL_STAMP) > 0) newest.set(op.key, date);
     }
-    // A retried write can have several timestamps. Take the newest, to avoid reporting a false violation.
+    // A retried write can have several timestamps. Use the newest for the version that was read,
+    // because an older one could make the read look stale when it is not.
     const date = dates.get(seen!.id)?.at(-1) ?? INITIAL_STAMP;
     return compareStamps(date, newest.get(key) ?? INITIAL_STAMP) >= 0;
   });
@@ -151,7 +152,8 @@ function withinReportedStaleness({ simulation }: SwarmObservation): boolean {
         if (compareStamps(date, newest.get(before.key) ?? INITIAL_STAMP) > 0)
           newest.set(before.key, date);
       }
-      // A retried write can have several timestamps. Use the newest, to avoid a false violation.
+      // A retried write can have several timestamps. Use the newest for the version that was read,
+      // because an older one could make the read look stale when it is not.
       const date = dates.get(seen!.id)?.at(-1) ?? INITIAL_STAMP;
       return compareStamps(date, newest.get(op.key) ?? INITIAL_STAMP) >= 0;
     });

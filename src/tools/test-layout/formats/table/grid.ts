@@ -66,9 +66,10 @@ function blocksOf(rows: readonly LatencyTableRow[], labels: ReadonlySet<string>)
     const block = blocks.at(-1);
     const [first, ...others] = cells.filter(isNameCell);
     const hasTime = cells.some(isTimeCell);
-    // If the current header was only guessed, this row may be the real header. Include the row's
-    // first name when comparing it with the names of the rows. In a small triangular matrix, it may
-    // be the only heading that matches one.
+    // If the current header was only guessed, this row may be the real header. A header is
+    // recognised by having a heading that is also a row's name. The first name in a row is normally
+    // left out of that test, but include it here. In a small triangular matrix, it may be the only
+    // heading that matches a row.
     const mayBeHeader =
       block?.isHeaderGuessed &&
       cells[0] === '' &&
@@ -83,8 +84,8 @@ function blocksOf(rows: readonly LatencyTableRow[], labels: ReadonlySet<string>)
     if (first === undefined) continue;
     captions.push([first, ...others].filter((cell) => !isRowName(cell)).join(', '));
     const below = rows.slice(i + 1, i + 50);
-    // If a header shares no name with the rows, it can be recognised only by being directly above
-    // them.
+    // Also accept a row as the first header if it is directly above a row of times (`isOnTop`).
+    // This is the only way to recognise a header that shares no name with the rows.
     const next = below.find((later) => later.cells.some(isNameCell))?.cells ?? [];
     const isOnTop =
       !block && others.length > 0 && next.filter(isTimeCell).length > (cells[0] === '' ? 0 : 1);

@@ -106,8 +106,8 @@ function layoutOf(rows: readonly LatencyTableRow[]) {
   const times = new Set(pairs.flatMap((row) => columnsWhere(row, isTimeCell)));
   const anyTimes = new Set(timed.flatMap((row) => columnsWhere(row, isTimeCell)));
   const above = rows.slice(0, rows.indexOf(pairs[0]!));
-  // Rule out a matrix with two columns of labels. Unlike a list of pairs, it has site names above
-  // its times.
+  // A matrix with two columns of labels can look like a list of pairs. Recognise such a matrix by
+  // the site names above its columns of times, which a list of pairs does not have.
   const isGrid = above
     .slice(-10)
     .some(({ cells }) =>
@@ -115,7 +115,8 @@ function layoutOf(rows: readonly LatencyTableRow[]) {
         (cell, at) => anyTimes.has(at) && (isSite(cell) || parsePlaceTags(cell).hasOnlyKnownParts),
       ),
     );
-  // Also rule out a matrix whose header comes after a preamble row that looks like a pair.
+  // Also look for such site names below the first pair. That "pair" may be just a line of
+  // introduction, with the matrix's header after it.
   const isGridBelow = rows
     .slice(above.length, rows.indexOf(pairs.at(-1)!))
     .some(

@@ -86,7 +86,9 @@ function sentenceCells(line: string): string[] {
     const listed = isMarked && isTimeCell(time) && !splitSitePair(pair) ? pair.split(', ') : [];
     if (listed.length === 2) return [...listed, time];
     if (!isTimeCell(time) || !splitSitePair(pair) || /,(?! ?\p{L})/u.test(pair)) continue;
-    // Without a colon, this could also be a row of a grid or of several statistics.
+    // Without a colon or an equals sign, the line could also be a row of a grid, or of several
+    // statistics. So require a separator such as "to" or an arrow between the sites, and no further
+    // number before the time.
     const isSentence =
       (ARROW_PATTERN.test(pair) || / (?:to|[-–—]) /.test(pair)) && !/ [\d.]+(?: ?ms)?$/.test(pair);
     if (isMarked || isSentence) return [pair, time];

@@ -95,8 +95,9 @@ export function buildTableSites({
  * them to that earlier entry. A name that could mean two different sites is not merged with either.
  */
 function aliasesAmong(sites: readonly TableSite[], isGrid: boolean): Map<TableSite, TableSite> {
-  // In a triangular matrix without a diagonal, it is normal for one site to have only a row and
-  // another only a column. Such sites are distinct if there is a time between them.
+  // A site with only a row and a similarly named site with only a column are normally the same
+  // site. But a triangular matrix without a diagonal always has one site of each kind. In such a
+  // matrix, keep the two apart if there is a time between them.
   const isTriangle = !hasDiagonal(sites) && sites.filter(({ row }) => row < 0).length === 1;
   const areSame = (a: TableSite, b: TableSite): boolean => {
     if (!areTagsCompatible(a.tags, b.tags)) return false;

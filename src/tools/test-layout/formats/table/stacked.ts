@@ -58,9 +58,9 @@ export function rejoinSplitNames(rows: LatencyTableRow[]): LatencyTableRow[] {
       for (const cell of cells.slice(1)) above.push(cell);
     } else whole.push({ cells: [...cells], line });
   }
-  // Use the joined rows only if there were enough joins. In a table with two-line names, every name
-  // is split twice: in its row and in the header. If there were fewer joins, the line breaks were
-  // ordinary ends of rows.
+  // Use the joined rows only if the joins clearly outnumber the rows of times. A table with
+  // two-line names needs two joins per site, one in the site's row and one in the header. With
+  // fewer joins, the line breaks were ordinary ends of rows.
   const breaks = rows.length - whole.length;
   return breaks > rows.filter(({ cells }) => cells.some(isTimeCell)).length + 1 ? whole : rows;
 }

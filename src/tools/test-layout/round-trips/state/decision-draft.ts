@@ -95,9 +95,9 @@ export function createDecisionDraft() {
     if (!read.ok) return store.setState({ problem: read.problem, ...more });
     const checked = parseDecisionFile(read.value);
     if (!checked.ok) return store.setState({ problem: checked.problem, ...more });
-    // Validation normalises the sites' names, so take the sites from the validated copy. Take
-    // nothing else from it. The other fields must stay the same objects, because
-    // `decision-storage.ts` compares them by identity to tell an edit from an import.
+    // Take the sites from the validated copy, because validation normalises their names. Take
+    // nothing else from it, so that the other fields remain the same objects. `decision-storage.ts`
+    // compares those fields by identity to tell an edit from an import.
     const { sites } = checked.value;
     const file = isEqualIgnoringKeyOrder(sites, read.value.sites)
       ? read.value

@@ -106,7 +106,8 @@ export const getDecisionStorage = perApp((app, draft: ReturnType<typeof createDe
         return switchTo(app.work.list().find(({ text }) => text === content.text));
       if (selectedSites === tickedBefore) holdsOnlyTable = false;
       else if (table !== lastTable) {
-        // A table replaces every site and round trip, so it starts a new item.
+        // A newly imported table replaces every site and round trip, so save it as a new item.
+        // Reuse the current item only if it holds nothing but an earlier table.
         if (!holdsOnlyTable) switchTo();
         holdsOnlyTable = true;
         lastTable = table;
