@@ -136,7 +136,8 @@ export function faultSpansOf(
         since: intervention.at,
         until: intervention.at + intervention.duration,
       });
-    // A crash ends a pause, and a crashed host cannot be paused.
+    // A crash ends any pause of the same host, so close that pause. A crashed host cannot be
+    // paused, so skip such an intervention.
     if (intervention.kind === 'crash')
       change(intervention.at, ['pause', [intervention.host], false]);
     if (intervention.kind === 'pause' && open.has(`crash ${intervention.host}`)) continue;

@@ -81,8 +81,8 @@ function recentOutcomes(
   const { now } = simulation;
   const named = counter.window(scope);
   const isNamed = named.kind === 'named';
-  // Use the period of the latest request instead of the current period, so that the meters keep
-  // their numbers when no new requests arrive.
+  // Unless `scope` names a window, count the period in which the latest request was due. The
+  // current period may have no requests yet, and the meters would then lose their numbers.
   const window = isNamed ? named : faults.periodAt(seconds.latestDueAt ?? now, now);
   const { since } = window;
   const until = (window.until ?? now + 1) - 1;
@@ -98,8 +98,8 @@ function recentOutcomes(
   const all = counted.flatMap(({ requests }) => requests);
   const overall =
     lanes.length > 1 ? countRecentRequests(judge, seconds, span, () => true) : counted[0]!;
-  // The consistency verdict is reset when the mode is switched, so leave out the answers from
-  // before the switch.
+  // Count only the answers since `judgedSince`. A mode switch resets the consistency verdict, and
+  // the counts should cover the same time as that verdict.
   const answersOf = (requests: readonly AnyRequest[]): AnswerCounts =>
     countAnswers(
       judge,

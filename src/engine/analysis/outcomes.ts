@@ -136,9 +136,10 @@ export class OutcomeCounter {
       events < this.eventsCounted
     )
       return false;
-    // The counts are invalid if a write that was counted as lost turns out to have survived. For
-    // example, the log branch that holds the write may win after all. Or an update that had read
-    // the write may be stored later.
+    // Check that every write that was counted as lost is still in the list of lost writes. If one
+    // has left the list, the counts so far are wrong and cannot be reused. A write can turn out to
+    // have survived, for example if the log branch that holds it wins after all. It also survives
+    // if an update that had read it is stored later.
     const isGone = (loss: LostWrite, index: number): boolean => {
       const retained = requests.lostWrites[index];
       return loss.version !== retained?.version || loss.at !== retained.at;
@@ -272,8 +273,9 @@ export function expectedBalance(
   keySubset?: KeySubset,
 ): AmountRange | null {
   const { balances, judge } = outcomeCounterFor(simulation, keySubset);
-  // A run with flows (operations that call other services) has no expected balance, because those
-  // calls also change accounts but are not among the clients' requests.
+  // The expected balance is computed from the clients' requests. A flow (an operation that calls
+  // other services) also changes accounts through its calls, which are not client requests. So a
+  // run with flows has no expected balance.
   const change = simulation.flows ? null : balances.changeOf(judge.source, service, key);
   const start = simulation.initialContent(service, key).data ?? 0;
   return change && { least: start + change.least, most: start + change.most };

@@ -108,8 +108,8 @@ function effectInVersions(
   const holding = replicas.filter(({ id }) => versions.is('has', position, id));
   if (holding.length === 0)
     return { result: 'dropped', why: 'overwritten', hosts: holdersOf(simulation, payment) };
-  // A replica that is down cannot undo the payment when it returns, provided that it holds only an
-  // older version.
+  // `isBehind` is true for a replica that is down and holds only an older version. Such a replica
+  // cannot undo the payment when it restarts, so `hasSpread` does not wait for it.
   const isBehind = ({ slot, up }: ReplicaView): boolean => {
     const latest = writes.ofReplica(slot).latest.get(payment.key) ?? INITIAL_VERSION_ID;
     const at = versions.positionOf(latest);

@@ -25,7 +25,8 @@ export function promisesLinearizability(
       own.slots.some((slot) => Math.abs(slots[slot]!.drift) > own.driftBound);
     return settings.raft?.reads !== 'local' && !isForked && !outrunsLease;
   }
-  // A blockchain can fork if a single replica can add blocks on its own.
+  // Ask whether a single replica can accept a write, and so add blocks, on its own. If it can, the
+  // blockchain can fork and is not linearizable.
   if (agreesBy === 'blocks')
     return !simulation.abilities(service, key, settings.hosts.slice(0, 1))?.[0]?.write;
   const { rawTimestamps, timestampSource, commitLog } = settings.dynamo ?? {};

@@ -53,8 +53,8 @@ export function judgeDomainOfRun({
     };
   };
   return judgeDomain(history, (service, key) => services[service]?.initial[key] ?? 0, {
-    // A double booking is two changes that are based on the same version. CRDTs allow that, so
-    // check only registers.
+    // Check only registers for double booking, which means two changes based on the same version.
+    // CRDTs allow such changes by design.
     doubleBooking: keysWhere(isRegisterKey),
     // Check only registers and CRDTs for overselling. Other data types, such as orders, have no quantity to oversell.
     overselling: keysWhere(
@@ -109,8 +109,8 @@ export function convergenceStatusOf(
   const hadTime = (since: Micros): boolean =>
     now - since >= settlingTime(scenario, (service) => snapshot.mode(service));
   return {
-    // `due` says whether the replicas ought to have converged by now. That is required only at the end of a run, with
-    // no fault active, and once they have had enough time to catch up.
+    // `due` says whether the replicas ought to have converged by now. It is true only if the run
+    // has ended, no fault is active, and the replicas have had enough time to catch up.
     due:
       isFaultFree(snapshot) &&
       isUndegraded(snapshot) &&

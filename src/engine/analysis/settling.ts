@@ -29,7 +29,8 @@ export function settlingTime(scenario: Scenario, modeOf: (service: string) => Mo
       protocolSetup(service, scenario),
     );
   });
-  // Timers take longest on the host with the slowest clock.
+  // Find the drift of the slowest clock. Timers take longest on that host, so `waits` below is
+  // stretched by this drift.
   const slowest = Math.min(0, ...scenario.hosts.map(({ clockDrift = 0 }) => clockDrift));
   const disks = scenario.hosts.map(({ disk }) =>
     disk ? sampleDelay(disk, SLOW_SYNC_QUANTILE) : 0,

@@ -120,8 +120,8 @@ export const DEFAULT_PROFILE: RandomRunProfile = {
   rolling: false,
   nemesis: 0,
   switches: null,
-  // Faults on individual messages and leadership transfers are off by default, so that existing
-  // seeds keep producing the same runs.
+  // By default, do not tamper with individual messages (`touches`) or transfer leadership
+  // (`transfers`). Turning either on would change the runs that existing seeds produce.
   touches: 0,
   transfers: 0,
   disk: null,

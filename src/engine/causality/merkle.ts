@@ -47,7 +47,8 @@ function levelAbove(below: readonly number[]): number[] {
   for (let parent = 0; parent < level.length; parent += 1) {
     const from = parent * MERKLE_FANOUT;
     let hash = 0;
-    // Combine in order, so that swapping two children changes the hash.
+    // Combine the children's hashes in a way that depends on their order, so that swapping two
+    // children changes the parent's hash.
     for (let child = 0; child < MERKLE_FANOUT; child += 1) {
       hash = mix32(Math.imul(hash, 31) ^ below[from + child]!);
     }

@@ -167,8 +167,9 @@ export function blindWriteAnomaly(
       .map((lower) => searchAt(lower, units))
       .find((search) => search.run(stepBudgetFor(2 * units.length)))?.orderedInvokeIndexes ??
     readOrder(units).map(({ invokeIndex }) => invokeIndex);
-  // Under snapshot isolation, a transaction appears twice in `order`: once for its reads and once
-  // for its commit. `places` keeps the later position, which is the commit.
+  // Map each transaction to its position in `order`. Under snapshot isolation, a transaction
+  // appears twice: first for its reads and then for its commit. The map keeps the later position,
+  // which is the commit.
   const places = new Map(order.map((call, at) => [call, at]));
   const inOrder = <T extends { readonly invokeIndex: number }>(list: readonly T[]): T[] =>
     list

@@ -39,8 +39,8 @@ export function explainViolation(
   let members = operations.flatMap((id) => operationOf(id) ?? []);
   let found = kind === 'thin-air' ? null : findContradictionAmong(members, blame);
   while (!found) {
-    // The violation's own operations form no cycle. Try again after adding the writes that they
-    // read from.
+    // No cycle of ordering constraints was found among `members`. Add the writes that those
+    // operations read from, and search again.
     const writers = members.flatMap(({ seen }) => (seen ? (operationOf(seen.id) ?? []) : []));
     const more = [...new Set([...members, ...writers])];
     const isAll = more.length === members.length || more.length > MAX_OPERATIONS;

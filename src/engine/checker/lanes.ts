@@ -140,7 +140,8 @@ export function laneChartOf(
     if (begun.time === null) return null;
     const from = begun.time;
     const to = Math.max(begun.time, ended?.time ?? begun.time);
-    // A compare-and-set that fails without an error still counts as answered.
+    // A compare-and-set can fail without an error, when the value simply did not match. The server
+    // did reply in that case, so count the request as answered.
     const isAnswered = type === 'ok' || (type === 'fail' && f === 'cas' && !ended?.hasError);
     const state = index === unexplained ? 'violation' : markedState(marks, index, isAnswered);
     const isFinal =
@@ -337,8 +338,8 @@ function cellsOf(requests: readonly Request[], cellAt: (time: number) => number)
   const begunIn = Array.from({ length: LANE_CELL_COUNT }, (): Request[] => []);
   for (const request of requests)
     begunIn[Math.min(LANE_CELL_COUNT - 1, Math.floor(cellAt(request.from)))]!.push(request);
-  // Clients take turns, so a lane's first request may come a little after the history's first
-  // request. If the delay is short, fill the lane from its start instead of leaving a gap.
+  // If the lane's first request begins soon after the history starts, fill the lane from its first
+  // cell instead of leaving a gap. Such a short delay only means that the clients take turns.
   const isPrompt = requests.length > 0 && cellAt(requests[0]!.from) <= reach;
   let state: LaneState = isPrompt && requests[0]!.state === 'answered' ? 'answered' : 'idle';
   let until = reach;

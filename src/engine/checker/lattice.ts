@@ -44,8 +44,8 @@ export const IMPLIED_MODELS: Readonly<Record<ConsistencyModel, readonly Consiste
   'causal-convergence': ['weak-causal', 'read-atomic'],
   pram: SESSIONS,
   'weak-causal': [...SESSIONS, 'writes-follow-reads'],
-  // Read atomic implies read-your-writes, because the definition used here includes session order
-  // (Biswas & Enea).
+  // Read atomic implies read-your-writes here. In the definition by Biswas & Enea, a transaction
+  // must see the earlier transactions of its own session.
   'read-atomic': ['read-committed', 'read-your-writes'],
   'read-committed': [],
   'read-your-writes': [],
@@ -74,8 +74,8 @@ export const AVAILABILITY_UNDER_PARTITION: Readonly<
   'causal-convergence': 'sticky',
   'weak-causal': 'sticky',
   pram: 'sticky',
-  // A client must see its own last transaction. During a partition, it must therefore keep using a
-  // replica that has the transaction.
+  // These models require a client to see its own last transaction. During a partition, the client
+  // must therefore stick to a replica that has that transaction.
   'read-atomic': 'sticky',
   'read-your-writes': 'sticky',
   'read-committed': 'total',

@@ -95,12 +95,13 @@ function finalReads(
     events[call]!.isFinal ?? events[end]?.isFinal;
   const marked = reads.filter(isMarked);
   if (marked.length > 0) return marked;
-  // Find the index of the last write event. For an operation with an unknown outcome, use its
-  // invocation, because it has no end and no read is required to show it.
+  // Find the event index at which the last write ended; only a read that began later can be final.
+  // A write with an unknown outcome has no end, and no read is required to show it, so use its
+  // invocation instead.
   const lastWriteIndex = operations
 
-    // Ignore reads, because they change nothing. The exception is a read that is flagged as final
-    // but got no answer. The reads before such a read must not count as final.
+    // Ignore reads, because they change nothing. But keep a read that is flagged as final and got
+    // no answer. It was meant to be the final read, so the reads before it must not take its place.
     .filter((operation) => operation.f !== 'read' || isMarked(operation))
     .reduce((latest, { call, end }) => Math.max(latest, end < Infinity ? end : call), -1);
   return reads.filter(({ call, end }) => call > lastWriteIndex && end > reads.at(-1)!.call);
@@ -119,7 +120,9 @@ const markSet: Marker = (operations, history, marked, finalIndices) => {
   const finals = finalReads(reads, operations, history);
   for (const { index } of finals) finalIndices.add(index);
   if (finals.length === 0) {
-    // Without a final read, a member is known to have survived only until the last read that shows it.
+    // There is no final read, so a missing member may be either lost or only missing from a stale
+    // read. Record when each member was last shown. A read that misses the member before that time
+    // is certainly stale.
     const lastShownAt = new Map<Name, number>();
     for (const { answered, call } of reads)
       for (const member of answered as readonly unknown[]) lastShownAt.set(nameOf(member), call);
@@ -130,7 +133,8 @@ const markSet: Marker = (operations, history, marked, finalIndices) => {
     for (const { index } of stale) marked.stale.add(index);
     return lacking.length > stale.length ? [] : ['stale'];
   }
-  // Each node may make its own final read. A member is not lost if any of these reads shows it.
+  // A member survived if at least one final read shows it. There can be several final reads,
+  // because each node may make its own.
   const survivors = new Set(finals.flatMap(membersOf));
   const finalCall = finals.at(-1)!.call;
   const survivesUntil = (name: Name): number => (survivors.has(name) ? Infinity : -1);

@@ -119,7 +119,8 @@ export function modelReportOfRecorded(
   if (!found) return null;
   const { records, ambiguousReadCount } = found;
   const searched = ambiguousReadCount > 0 ? (judgement ?? judgeLinearizable(history)) : null;
-  // Imported histories have event indices instead of times, so the time bound on staleness cannot be checked.
+  // Turn off the time limit on staleness (`t`). It cannot be checked, because imported histories
+  // have event indices instead of times.
   const bounds = { k: options.bounds?.k ?? DEFAULT_BOUNDS.k, t: Infinity };
   return buildReport(records, { ...options, bounds }, ambiguousReadCount, searched);
 }
@@ -179,7 +180,8 @@ function buildReport(
   ): ModelResult => {
     const operations = found.proof?.operations ?? [];
     const all = { why: null, basis: 'values', checked: reads, operations, proof: null } as const;
-    // Downgrade `ok` to `unknown` if some read could not be matched to a single write.
+    // `exact` is false if some read could not be matched to a single write. Such a read may hide a
+    // violation, so downgrade an `ok` verdict to `unknown`.
     const open = { verdict: 'unknown', why: 'undecided' } as const;
     return { ...all, ...found, ...(exact || found.verdict !== 'ok' ? {} : open) };
   };
@@ -210,8 +212,8 @@ function buildReport(
     proof: first === null ? null : proofOfStaleRead(records, replay.positionOf(first)),
   });
   const wrongValue = valueRules && replay.proofOfWrongValue(valueRules);
-  // An impossible amount violates all of these models, because no order of the operations can
-  // explain it.
+  // If an operation returned an impossible amount, mark linearizability and every weak model as
+  // violated. No order of the operations can explain such an amount.
   if (wrongValue)
     for (const model of ['linearizable', ...WEAK_MODELS] as const)
       results[model] = result({ verdict: 'violated', proof: wrongValue });
@@ -362,7 +364,8 @@ class HistoryReplay {
 
   private proofOf({ blame, returned, expected }: SessionViolation, models: WeakModelChecker) {
     const from = this.positionOf(returned);
-    // The read returned a value that nobody wrote, so it is invalid rather than stale.
+    // If nobody wrote the returned value, the read is invalid rather than stale. Prove that flaw
+    // instead of looking for a newer write that the read missed.
     if (from < 0 && returned !== INITIAL_VERSION_ID) return models.proofOfFlaw();
     return models.proofOfOld(this.positionOf(blame), from, this.positionOf(expected));
   }

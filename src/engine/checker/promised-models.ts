@@ -77,9 +77,9 @@ function verdictUnder(
   }
   const { verdict, holds = null, isUnproven, anomalies } = found;
   if (verdict !== 'violated') return verdict;
-  // Ignore the anomalies that list no dependency edges. They involve blind writes (writes that do
-  // not read the key first), whose order is unknown. Such an anomaly was named by assuming one
-  // order, and another order may satisfy `model`.
+  // Keep only the anomalies that list dependency edges. The others involve blind writes, which do
+  // not read the key first and so have no known order. Each of those anomalies was found by
+  // assuming one order of the writes, and another order may satisfy `model`.
   const cycles = anomalies.filter(({ edges }) => edges.length > 0);
   if (weakerLevel(holds, level) !== level || cycles.some(({ name }) => forbids(model, name)))
     return 'violated';

@@ -134,8 +134,9 @@ export class RegisterChecker implements RegisterVersions {
       return null;
     }
     if (event.f === 'read') {
-      // A declined update read a value but wrote nothing. Treat it as a read, and discard the version that it would
-      // have written (`own`).
+      // This event is a read, or an update that was declined. A declined update read a value but
+      // wrote nothing, so first discard the version that it would have written (`own`). Then check
+      // either one as a read.
       const dismissed = own ? this.onFailedWrite(event, own) : null;
       if (dismissed || event.version === undefined) return dismissed;
       return this.observe(event, event.version, call);
@@ -322,8 +323,9 @@ export class RegisterChecker implements RegisterVersions {
     if (this.preSwitch?.isFirstSighting(version)) {
       const newer = this.clusters.newestBefore(call, 0);
       if (newer) {
-        // This version predates the mode switch and has been overwritten. Record that, so that reading it counts as a
-        // stale read rather than a read of a value never written.
+        // `version` was written before the mode switch, and `newer` has overwritten it. Record it
+        // as retired, so that a read of it is reported as stale. Otherwise the read would seem to
+        // return a value that nobody wrote.
         const proof = proofOfOverwriteBy(newer);
         const firstCompletedOp = event.operation;
         const retiredVersion = {

@@ -43,8 +43,9 @@ export function horizonOf(
 
 /** Retires the versions that are known to have been overwritten before event index `horizon`. */
 export function retireOverwrittenVersions(register: RegisterVersions, horizon: number): void {
-  // Among the blocks with a completion before `horizon`, find the two with the latest invocations.
-  // The second is needed because a block cannot overwrite itself.
+  // Consider the blocks in which some operation completed before `horizon`. Find the one with the
+  // latest invocation (`first`), which the second loop uses to prove other blocks overwritten. A
+  // block cannot overwrite itself, so also find the runner-up (`second`) to compare with `first`.
   let first: ChainBlock | null = null;
   let second: ChainBlock | null = null;
   for (const block of register.blocks.values()) {

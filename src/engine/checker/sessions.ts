@@ -75,7 +75,8 @@ export class SessionChecker {
     const key = this.keyOf(event);
     const seen = event.f === 'read' ? event.version : event.seen;
     if (event.f !== 'read' && seen !== undefined) this.lineage.setParent(record.id, seen);
-    // A compare-and-set is not a read: its `seen` is only the version that it expected.
+    // Check `seen` as a read, except for a compare-and-set. There, `seen` is only the version that
+    // the client expected, not a version that it was shown.
     const broken =
       seen === undefined || op.f === 'cas'
         ? NO_VIOLATIONS

@@ -87,8 +87,8 @@ function staleness(
 ): Staleness {
   let k = 0;
   let earliest = Infinity;
-  // Count the missed writes. Such a write began after `finish`, when the write of the returned
-  // value ended, and was acknowledged before the read began.
+  // Count the writes that the read missed. `finish` is when the write of the returned value ended.
+  // A write was missed if it began after `finish` and was acknowledged before the read began.
   for (let i = (writes?.length ?? 0) - 1; i >= 0; i--) {
     const write = writes!.at(i)!;
     if (write.finishedIndex <= finish) break;

@@ -162,7 +162,8 @@ function strongestSatisfied(
   if (most === null) return { holds: null };
   if (units === 'ambiguous') return { holds: most, isUnproven: true };
   for (const holds of ISOLATION_LEVELS.slice(ISOLATION_LEVELS.indexOf(most))) {
-    // These two levels need no search for a serial order: they only forbid cycles among known dependencies.
+    // Read committed and read uncommitted only forbid cycles among the known dependencies. So they
+    // need no search for a serial order.
     if (holds === 'read-committed' || holds === 'read-uncommitted') return { holds };
     if (units === 'impossible') continue;
     if (holds === 'serializable') for (const unit of units) unit.sessionPredecessor = null;
@@ -185,7 +186,8 @@ function firstBadOf(
     return hasAnomaly(known, analysisOf(history, known));
   });
   if (isGraphComplete) return firstBad;
-  // The dependency graph is incomplete and may have missed an earlier violation, so search before `firstBad`.
+  // `firstBad` is the first violation that the dependency graph shows. But this graph is incomplete
+  // and may miss an earlier violation, so run the full search on the events before `firstBad`.
   const before = { ...history, events: events.slice(0, firstBad) };
   const options = { maxSteps: MAX_STEPS_TO_LOCATE, explained: false };
   return judgeLinearizable(before, options).firstBad ?? firstBad;

@@ -36,7 +36,9 @@ export function causalPastOf(
   const arrived = hops
     .filter(({ delivered }) => delivered !== null && delivered.eventIndex <= event.eventIndex)
     .toSorted((a, b) => b.delivered!.eventIndex - a.delivered!.eventIndex);
-  // Go from the latest delivery to the earliest, so that one pass follows every chain of messages backwards.
+  // If a message was delivered in the causal past, add its sending to the causal past too. Go from
+  // the latest delivery to the earliest, so that one pass follows every chain of messages
+  // backwards.
   for (const hop of arrived) {
     if (!isInCausalPast(cone, hop)) continue;
     const known = cone.get(hop.from);

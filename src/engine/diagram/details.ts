@@ -162,8 +162,8 @@ function statusIn(
   const content = contentInReply(reply);
   if (!content || op.f !== 'update') return {};
   const { storedResult } = dataKindLookupFor(simulation.scenario.services[service]!)(op.key);
-  // If the client has already learned the payment's outcome, report that earlier time instead of
-  // this reply's arrival time.
+  // `at` is when the client heard the payment's status. That is normally when this reply arrives,
+  // but it is earlier if the client had already learned the outcome.
   const inquiry = simulation.flows?.inquiry(serves);
   const at = Math.min(dueAt, inquiry?.outcome ? inquiry.seen!.at : Infinity);
   const lateReply = storedResult?.(content, serves, op.change) ?? null;

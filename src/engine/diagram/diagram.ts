@@ -149,8 +149,8 @@ class DiagramBuilder {
       first?.service ?? query.service,
       first?.op.key ?? query.key,
     );
-    // Include every replica of the key if the query gives a time range, or if no request succeeded.
-    // In the second case, the replicas that could not be reached are what explains the failure.
+    // Include every replica of the key if the query gives a time range. Do the same if no request
+    // succeeded, because the replicas that could not be reached then explain the failure.
     const isAboutAll =
       query.from !== undefined || requests.every(({ outcome }) => outcome !== 'ok');
     return [
@@ -184,8 +184,9 @@ class DiagramBuilder {
     if (messageClass === 'vote' && shows.has('logs')) sender?.markLog(sentAt);
     const { op, reply } = requests.find((request) => request.id === this.served.get(id)) ?? {};
     if (!op || this.partyOf(Math.max(from, to)).kind === 'service') return;
-    // Check whether the reply carries the sender's own value. A coordinator answers with the newest
-    // of several replicas' values, which need not be its own.
+    // Check whether this reply to a client carries the sender's own value. That is certain only if
+    // the sender alone answered the read. Otherwise the sender chose the newest of several
+    // replicas' values, which need not be its own.
     const isOwnValue =
       to < 0 && op.f === 'read' && reply?.answeredBy.join() === `${simulation.replicas[from]!.id}`;
     const isLeadersValue = kind === 'forward-reply' && op.f === 'read' && reply?.outcome === 'ok';

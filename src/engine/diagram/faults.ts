@@ -36,9 +36,10 @@ export function diagramFaultsOf(
   const splits = new Set(timeline.faultChangeTimes.flatMap((at) => timeline.partitionAt(at) ?? []));
   for (const { since, until: end, sideOf } of splits) {
     const sides = parties.flatMap(({ kind, site }) => (kind === 'client' ? [] : sideOf(site)));
-    // A client's lane is at the edge of the diagram, whichever side of the partition the client is
-    // on. So draw a partition line next to a client only if the client is cut off from every
-    // server, or the query asks for `sides`.
+    // A partition line is drawn between adjacent lanes that are on different sides. But a client's
+    // lane is always at the edge of the diagram, so the lane next to it may be on another side by
+    // chance. A client therefore `counts` only if it is cut off from every server, or if the query
+    // asks to show `sides`.
     const counts = ({ kind, site }: DiagramParticipant) =>
       kind !== 'client' || trace.shows.has('sides') || !sides.includes(sideOf(site));
     parties.slice(1).forEach((next, lane) => {

@@ -57,7 +57,8 @@ export function createParticipantLookup({
         byService.set(service, { ...own, id: name, kind: 'service', slots });
       return byService.get(service)!;
     }
-    // Draw a coordinator that stores no data in its client's lane, as textbooks do.
+    // If this host only coordinates requests and stores none of the keys, give it no lane of its
+    // own. Draw it in the lane of the client on that host, as textbooks do.
     const isBare =
       settings.dynamo?.coordinator === 'outside' &&
       !keys[service]?.some((key) => simulation.replicaHosts(name, key).includes(id));
@@ -91,8 +92,8 @@ export function orderLanes(
   }
   const clients = participants.filter(({ kind }) => kind === 'client');
   const servers = participants.filter(({ kind }) => kind !== 'client');
-  // Keep services in the order in which they took part, because calls pass from one service to the
-  // next.
+  // If the lanes are whole services, keep them in the order in which they took part. Calls then run
+  // from each lane to the next.
   if (servers[0]?.kind === 'service') return [...clients, ...servers];
   const splits = [from, ...timeline.faultChangeTimes.filter((at) => from < at && at <= until)]
     .flatMap((at) => timeline.partitionAt(at) ?? [])
@@ -109,8 +110,9 @@ export function orderLanes(
       requests.find((request) => partyOf(-1 - request.client) === client) ?? {};
     const host = service && scenario.services[service]!.hosts[replica!];
     const place = ordered.findIndex(({ id }) => id === host);
-    // The client contacted none of the drawn replicas, for example because it coordinates its own
-    // requests. In that case, put the first client above the replicas and the other clients below.
+    // Place the client by the replica that it contacted. It may have contacted none of the drawn
+    // replicas, for example because it coordinates its own requests. In that case, put the first
+    // client above the replicas and the other clients below.
     return place >= 0 ? place : clients.indexOf(client) * ordered.length;
   };
   const placed = clients.toSorted((a, b) => placeOf(a) - placeOf(b));
@@ -142,7 +144,8 @@ export function electionStatusOf(
   const isLeader = state.role === 'leader';
   return {
     votedFor: state.votedFor === null ? null : hosts[state.votedFor]!,
-    // A leader stops counting votes once it has a majority, so report exactly the majority.
+    // For a leader, report exactly a majority of votes, because it stopped counting when it had
+    // that many.
     votes: isLeader ? majority : state.votes.length,
     majority,
     timeoutAt: isLeader ? null : (last.timer(slot!, 'election')?.deadline ?? null),

@@ -45,9 +45,9 @@ export function requestsOfMessages({ messages, requests }: DiagramTrace): Map<nu
   const served = new Map<number, OperationId>();
   for (const [id, { flight, causedBy }] of messages) {
     const parent = messages.get(causedBy ?? -1)?.flight;
-    // Assign a reply to the same request as the message that it answers. The reply's own `serves`
-    // field can be misleading, because Raft may send a write in a batch that is attributed to
-    // another request.
+    // If this message is a reply, find the request of the message that it answers. The reply's own
+    // `serves` field is not enough. Raft may send a write in a batch whose `serves` names another
+    // request, and the reply to that batch still belongs to the write.
     const answered = isReply(flight) && parent?.from === flight.to ? served.get(parent.id) : 0;
     const isOthers = flight.serves !== 0 && flight.kind !== 'append-entries';
     const carried = isReply(flight) || isOthers ? [] : flight.carries;

@@ -98,9 +98,9 @@ export class ReplicaMarks {
     if (this.party.kind !== 'replica') return;
     if (shows.has('end') || shows.has('values')) this.repeat(until, true);
     if (!shows.has('logs')) return;
-    // If the diagram has no election, show the log at the diagram's start and end. An election
-    // needs neither, because the log is shown wherever the replica asks for votes or casts a vote.
-    // Later entries do not affect the election.
+    // Show the log at the diagram's start and end, but only if the diagram has no election
+    // (`showsFirstLog`). In an election, the log is already shown wherever the replica asks for
+    // votes or casts a vote. Entries added after that do not affect the election.
     if (showsFirstLog) for (const at of [from, until]) this.markLog(at);
   }
 
@@ -132,15 +132,17 @@ export class ReplicaMarks {
       const isSame = (other?: ValueMark) =>
         other?.version === value.version && other.value.data === value.value.data;
       if (this.party.kind === 'service') {
-        // In a lane for a whole service, mark a value only at the first replica that applies the
-        // call.
+        // This lane stands for a whole service, whose replicas all store the same values. Mark the
+        // key's first value. After that, mark only a value that a drawn request produced, and only
+        // at the first replica that stores it.
         const isOwn = requests.some(({ id }) => id === parentOperation(value.version));
         const isShown = this.marks.some((mark) => mark.is === 'value' && isSame(mark));
         if (!this.lastShown(value.key, at) || (isOwn && !isShown)) this.mark(value, at);
         return;
       }
-      // Skip the writes of other clients. Make an exception if such a write changes which of the
-      // drawn writes the replica's value is built on.
+      // Skip a value written by a request that the diagram does not draw (`isOfOthers`). But do
+      // show it if `value.write` has changed, which means that the value is now built on a
+      // different drawn write.
       const isOfOthers = value.version !== 0 && !requests.some(({ id }) => id === value.version);
       if (last && (isSame(last) || (isOfOthers && last.write === value.write))) return;
       if (!last && isSame(this.lastShown(value.key, at))) return;

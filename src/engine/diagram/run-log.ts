@@ -84,7 +84,8 @@ export class RunLog implements RunObserver {
 
   delivered(flight: Flight): void {
     const loggedMessage = this.end(flight, flight.dueAt);
-    // A replica may process the message later than it arrives. Keep it so that `stepped` can log that later time.
+    // A replica may process a message some time after it arrives. Remember the message, so that
+    // `stepped` can log the time of processing.
     this.unprocessedDelivery = flight.to >= 0 ? loggedMessage : null;
   }
 

@@ -73,9 +73,9 @@ function evidenceFor(simulation: Simulation, judge: RequestJudge, record: Operat
   const isByOrderAlone = outcome === 'staleRead' && !judge.source.measurer.lackedBy(record.id);
   const own = isByOrderAlone && record.seen && ownWriteMissedBy(simulation, record);
   if (own) return [own];
-  // One other write is usually enough to explain the anomaly. But a read that went back in time
-  // must be shown together with the earlier read, so use all the operations of the violation in
-  // that case.
+  // One other write (`single`) is usually enough to explain the anomaly. But a read that went back
+  // in time makes sense only next to the earlier read. In that case leave `single` undefined, so
+  // that all the operations of the violation are returned.
   const single =
     replacedBy ??
     (violation?.kind === 'backwards' && outcome !== 'staleRead' ? undefined : missedWrite);
@@ -93,8 +93,8 @@ function recentRequestIds(
       .slice(-MAX_RECENT)
       .flatMap(({ id, invokedAt }) => (last.invokedAt - invokedAt <= RECENT_WINDOW ? id : []));
   // The user has made no request, so show a write from the background traffic. Choose the last
-  // write before the latest whole second, so that the diagram changes only once a second and can be
-  // read.
+  // write before the latest whole second. The diagram then changes only once a second, which leaves
+  // time to read it.
   const second =
     SECOND * Math.floor((operations.at(operations.length - 1)?.invokedAt ?? 0) / SECOND);
   for (let at = operations.length - 1; at >= 0; at--) {

@@ -66,7 +66,8 @@ export function recordTraceOfSubject(
       : [query];
   const keys = Object.keys(simulation.scenario.services).map((service) => {
     const own = targets.flatMap((target) => (target.service === service ? target.key : []));
-    // Skip the keys of multi-step payments, which hold a list of payments and no value to show.
+    // Skip each key that stores multi-step payments. Such a key holds a list of payments instead of
+    // a value that the diagram could show.
     return own.length > 0
       ? [...new Set(own)].filter((key) => !flows?.tableOf(service, key))
       : undefined;

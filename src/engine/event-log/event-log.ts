@@ -138,9 +138,10 @@ export class EventLog implements CloneableObserver {
   }
 
   noted(now: Micros, slot: Slot, note: { readonly kind: string }): void {
-    // A "converged" line must come after the protocol events that caused it. But the kernel reports
-    // a replica's step before the events of that step, so the line may have been added too early.
-    // If so, remove the line now and add it again after this event.
+    // A `reunited` entry says that the replicas have converged, so it must follow the protocol
+    // events that caused the convergence. But the kernel reports a replica's step before the events
+    // of that step, so the entry may have been added too early. If so, remove the entry now and add
+    // it again after this event.
     const last = this.entries.at(-1);
     const isAfterConvergence = last?.lastAt === now && last.event.kind === 'reunited';
     if (isAfterConvergence) {
@@ -170,7 +171,8 @@ export class EventLog implements CloneableObserver {
   died({ id, death, messageClass, from, to, serves }: Flight): void {
     if (!death || id === this.lastDroppedMessageId) return;
     const { why, fibre, at } = death;
-    // Attribute lost background messages, such as heartbeats, to no replica, so they share one log line.
+    // A lost message that serves no request, such as a heartbeat, is attributed to no replica
+    // (`NOWHERE`). That lets all such losses share one log line.
     const slot = serves === 0 ? NOWHERE : from >= 0 ? from : to;
     this.add(at, slot, { kind: 'died', why, fibre, messageClass, from, to, serves });
     this.report(at);
@@ -301,7 +303,7 @@ export class EventLog implements CloneableObserver {
       listedIds: listed,
       line: null,
     });
-    // Trim in batches, so that most additions copy nothing.
+    // Let the list grow to twice its limit before trimming it, so that most additions copy nothing.
     if (this.entries.length > 2 * MAX_EVENT_LOG_LINES) {
       this.entries = this.entries.slice(-MAX_EVENT_LOG_LINES);
       this.packedEntryKeys = this.packedEntryKeys.slice(-MAX_EVENT_LOG_LINES);

@@ -144,8 +144,9 @@ const LOG_POLICIES: {
   'lost-leader': { joins: (a, b) => a.leader === b.leader && term(a, b), chorus: true },
   'granted-vote': { joins: (a, b) => term(a, b) && to(a, b), chorus: true },
   'refused-vote': { joins: (a, b) => term(a, b) && why(a, b) && to(a, b), chorus: true },
-  // Do not merge the clients' entries with Raft's own entries in one log line. Raft appends its own
-  // entries after a mode switch, and they have negative ids.
+  // Merge two appended entries into one log line only if their ids have the same sign. The entries
+  // that Raft itself appends after a mode switch have negative ids, and must stay apart from the
+  // clients' entries.
   appended: { joins: (a, b) => a.id < 0 === b.id < 0, names: id },
   'changed-members': { joins: (a, b) => a.index === b.index },
   transfer: { joins: () => false },

@@ -106,9 +106,9 @@ export class VersionTable {
     if (position === undefined || acknowledged.at(position) !== 0) return;
     const all = by.reduce((set, replica) => set | (1 << replica), 0);
     acknowledged.set(position, all);
-    // Mark late arrivals on acknowledgement, and not only in `store`. A replica that holds a newer
-    // version acknowledges a write without storing it. The acknowledgement is then the only
-    // evidence that the write arrived.
+    // If a fault or repair has happened since this version was created, mark it as `late` for each
+    // acknowledging replica that never had it. Doing this in `store` is not enough, because a
+    // replica that holds a newer version acknowledges a write without storing it.
     if (position < this.marked) late.set(position, late.at(position)! | (all & ~had.at(position)!));
   }
 

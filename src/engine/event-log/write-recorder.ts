@@ -144,8 +144,9 @@ export class WriteRecorder implements CloneableObserver {
     const { protocol, state } = view;
     const log = protocol.log?.(state);
     if (log) this.compareLog(now, view, log);
-    // A user-written protocol reports no commit events, so read its commit index directly. Keep the
-    // maximum, because that index may fall at a restart.
+    // Update `committed` for a user-written protocol, which reports no commit events, by reading
+    // its commit index directly. Keep the highest index seen, because the protocol's index may fall
+    // at a restart.
     if (log && protocol.agreesBy !== 'log') {
       const replica = this.replicas[slot]!;
       replica.committed = Math.max(replica.committed, protocol.facts(state).commitIndex);
@@ -163,8 +164,9 @@ export class WriteRecorder implements CloneableObserver {
     if (note.kind === 'committed') this.replicas[slot]!.committed = note.index;
     else if (note.kind === 'acknowledged' || note.kind === 'paxos-chosen')
       versions.acknowledge(note.operation, note.by);
-    // Add a version as soon as it is coordinated. Replicas that hold a newer version may
-    // acknowledge it without ever storing it.
+    // Add a version to the table as soon as its coordinator starts the write. Waiting until a
+    // replica stores it could miss it, because a replica that holds a newer version acknowledges
+    // the write without storing it.
     else if (note.kind === 'coordinated' && note.phase === 'write' && isOfClient(note.operation))
       versions.add(note.operation, now);
   }
@@ -217,8 +219,9 @@ export class WriteRecorder implements CloneableObserver {
     const { entries, first, length } = log;
     replica.log = { entries, first, length };
     if (old.entries === entries && old.length < length) return;
-    // If the log has moved to another branch, compare the old and the new log by operation id. A
-    // forced failover replaces the log with a snapshot, and a snapshot lists only operation ids.
+    // `isGone` normally compares the old and the new log by each entry's term. But a forced
+    // failover moves the log to another branch and replaces it with a snapshot, which lists only
+    // operation ids. So after a change of branch, compare by operation id (`retained`).
     const branch = branchRankOf(view);
     const retained =
       branch !== replica.branch && new Set(view.protocol.branches!.operations(view, 0));
@@ -248,8 +251,8 @@ export class WriteRecorder implements CloneableObserver {
     const id = held?.value.id ?? INITIAL_VERSION_ID;
     if (id === before || !isOfClient(id)) return;
     latest.set(key, id);
-    // If a write read no version, its base is the version that it replaced on the first replica
-    // that stored it.
+    // The base is the version that this write read. If the write read nothing, use the version that
+    // it replaced on the first replica to store it.
     const base = held?.seen?.id ?? before;
     // Make sure that the base version is in the table. It can be missing after a change of
     // protocol, because a replica may then start from a version whose base has never been reported.

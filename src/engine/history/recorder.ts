@@ -213,8 +213,9 @@ function typeOf({ id, op, outcome, seen }: OperationRecord): HistoryEvent['type'
     case 'ok':
       return 'ok';
     case 'declined':
-      // A declined update is recorded as `ok`, because it shows which version it read. A declined CAS, or a decline
-      // without a version, tells the checker nothing, so it is recorded as `fail`.
+      // Record a declined update as `ok`, because it still shows which version it read. Record it
+      // as `fail` if that version is unknown, or if the operation is a compare-and-set. Those cases
+      // tell the checker nothing.
       return op.f === 'cas' || seen === undefined ? 'fail' : 'ok';
     case 'failed':
       return 'fail';

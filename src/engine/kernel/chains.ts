@@ -14,7 +14,7 @@ const stepId = (at: Endpoint, cause: number, depth: number, index: number): stri
 
 /** Returns the id of the step (a replica's handling of one input) that sent this message. */
 export function sendingStepId(flight: Flight): string {
-  // Every `Flight` that the kernel creates is a `TransitMessage`.
+  // The cast is safe, because every `Flight` that the kernel creates is a `TransitMessage`.
   const { from, reason } = flight as TransitMessage;
   const { cause, depth, index } = reason;
   return stepId(from, cause, depth, index);

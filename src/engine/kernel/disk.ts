@@ -40,7 +40,8 @@ export class Disk {
 
   /** Starts a sync if one is needed. Returns its end time, or Infinity if none was started. */
   beginSync(now: Micros, replicas: readonly Replica[], draws: KeyedRandom): Micros {
-    // A sync in progress takes its full time, even if the slow-disk fault has since ended.
+    // If a sync is in progress, let it take its full time. Check this before `takesNoTime`, because
+    // the slow-disk fault may have ended since that sync began.
     if (this.syncEndsAt < Infinity) return Infinity;
     if (this.takesNoTime) {
       for (const replica of replicas) replica.sync(replica.appended);

@@ -142,7 +142,8 @@ export class EventQueue {
     this.nextSequence = 0;
     const waiting = this.farFutureEvents;
     this.farFutureEvents = [];
-    // Push in insertion order, so that ties keep their order.
+    // Push the events in the order in which they were first added, so that events with the same
+    // time keep their order.
     for (const { time, value } of waiting) this.push(time, value);
   }
 

@@ -162,9 +162,9 @@ export class MessageInterceptor {
     core.traced(TRACE_EVENT_CODES.message, transit?.id ?? -1);
     core.trace.integer(MESSAGE_ACTIONS.indexOf(act.action));
     if (transit) return this.handle(act, transit);
-    // `isOwn` marks the automatic release at the end of a timed hold. The message that was held no
-    // longer exists, so there is nothing to release. Return now, because the code below could
-    // cancel a newer hold.
+    // No matching message was found. If `act` is the automatic release at the end of a timed hold
+    // (`isOwn`), its message is gone and there is nothing to do. Return now, because the code below
+    // could cancel a newer hold.
     if (act.isOwn) return;
     if (act.action === 'release') {
       // A release cancels any hold that is still waiting for the message to be sent.
@@ -224,8 +224,9 @@ export class MessageInterceptor {
     const end = { at: now, why: 'loss', fibre: -1, where: -1 } as const;
     mail.die(transit, leg ? lossOnLeg(leg, now, 'loss') : end);
     const place = mail.inFlight.places.indexOf(transit);
-    // A message can be blocked behind an earlier message that was lost. It then has no delivery
-    // event queued, so nothing else would remove it from `inFlight`.
+    // Remove the message from `inFlight` if it has no delivery event queued, because nothing else
+    // would remove it. That happens when the message is blocked behind an earlier message that was
+    // lost.
     if (place >= 0 && transit.queued === 0) mail.inFlight.remove(place);
   }
 

@@ -21,7 +21,8 @@ export class Journal {
   }
 
   push(record: JournalRecord): void {
-    // Clones share the `records` array. If another clone has appended to it, copy this journal's part first.
+    // Clones of a journal share the `records` array, and each uses only its first `length` items.
+    // If another clone has appended to the array, copy this journal's items before appending.
     if (this.records.length !== this.length) this.records = this.slice();
     this.records.push(record);
     this.length++;

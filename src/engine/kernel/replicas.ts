@@ -285,8 +285,9 @@ export class ReplicaRunner implements HostPort {
   switchMode({ service, protocol, succeed }: SwitchIntervention): boolean {
     const protocolChanged = this.protocolNames[service] !== protocol.name;
     this.protocolNames[service] = protocol.name;
-    // Use message ids to distinguish the old protocol's messages from the new protocol's, because
-    // their send times could be equal.
+    // Record the id of the next message in `replica.since`, so that the replica can recognise the
+    // old protocol's messages by their lower ids. Send times would not do, because messages from
+    // before and after the switch can have the same time.
     const { sent } = this.transport;
     for (const replica of this.all) {
       if (replica.service !== service) continue;

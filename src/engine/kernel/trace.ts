@@ -103,7 +103,8 @@ export class TraceHasher {
     words[end + 4] = this.hashOfKind(transit);
     end = put(put(end + 5, transit.serves), transit.reason.cause);
     if (carries.length > 0) end = this.putAll(end, carries);
-    // Hash a client message's whole payload, but only the top-level numbers of a message between replicas.
+    // Hash the payload. If the caller supplied its `numbers`, use those. Otherwise hash all of a
+    // request or reply, but only the top-level numbers of a message between replicas.
     if (numbers) end = this.putAll(end, numbers);
     else if (isRequestOrReply(transit)) end = this.putDeeply(end, payload);
     else end = this.hashNumericFields(end, payload as Fields);

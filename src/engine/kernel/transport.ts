@@ -148,7 +148,8 @@ export class Transport implements TcpStreamsPort {
     const { places } = this.inFlight;
     const gone = places.flatMap((transit, place) => {
       if (transit?.status !== 'flying') return [];
-      // A message that the crashed replica already sent can still arrive, but is not resent if lost (`abandoned`).
+      // Mark the messages that the crashed replica has already sent as `abandoned`. They can still
+      // arrive, but they are not resent if they are lost.
       if (transit.from === slot) transit.abandoned = true;
       const isLostOutgoing = transit.from === slot && (losesMessages || transit.sentAt > now);
       return isLostOutgoing || (transit.to === slot && transit.waits) ? [place] : [];

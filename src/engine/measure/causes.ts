@@ -292,8 +292,9 @@ export class ViolationCauseTracker {
       const lag = Math.max(0, answeredAt - wait.since);
       return { cause: { kind: 'lag', lag, waited: wait.reason, ...sent }, dueAt };
     }
-    // An overdue message may still be queued at the receiver. So treat a message in flight as arriving at its due time
-    // or at the read's reply, whichever is later.
+    // Find when the write arrives at the replica. If its message is still in flight, use the due
+    // time, but no earlier than the read's answer. The due time alone could be too early, because
+    // an overdue message may still be queued at the receiver.
     const arrival = earliest.status === 'flying' ? Math.max(dueAt, answeredAt) : earliest.at;
     if (arrival < reader.invokedAt) {
       return { cause: this.causeOfOverwrite(miss, slot, reader.seen?.id ?? null, earliest), dueAt };
@@ -348,8 +349,8 @@ export class ViolationCauseTracker {
       const lag = Math.max(0, (carrier?.at ?? reader.invokedAt) - reader.invokedAt);
       return { kind: 'lag', lag, ...flight };
     }
-    // No other write replaced the missed write, so the replica never applied it. At most, the
-    // replica stored it as a hint.
+    // No other write replaced the missed write, so the replica never applied it, except perhaps to
+    // store it as a hint. Look for the reason why the write did not reach the replica.
     if (!winner || winner.id === write.id) return this.outOfReach(miss, slot);
     const isOlder = (orderOf(winner.id, write.id) ?? 0) < 0;
     if (isOlder && carrier?.status !== 'beaten') return this.outOfReach(miss, slot);
@@ -398,8 +399,8 @@ export class ViolationCauseTracker {
     const unseen = this.origins.get(write.id) ? Infinity : origin.at;
     const madeAt = this.firstStoredTimes.get(write.id) ?? unseen;
     const leftAt = Math.min(madeAt, ...carried.map(({ sentAt }) => sentAt));
-    // If the write had not been sent anywhere yet when the read was answered, this is an ordinary
-    // race.
+    // If no replica had stored or sent the write when the read was answered, no fault kept it away.
+    // This is an ordinary race, so blame lag.
     if (leftAt > answeredAt) return { kind: 'lag' };
     const carriers = carried.map(({ to }) => to);
     const holders = [...(origin.storesKey ? [origin.slot] : []), ...carriers];
@@ -410,8 +411,9 @@ export class ViolationCauseTracker {
     const wasSent = carried.some(({ to, sentAt }) => to === slot && sentAt <= answeredAt);
     const isGone = (holder: Slot): boolean => this.crashedSince(holder, origin.at, answeredAt);
     if (holders.length > 0 && holders.every(isGone)) return { kind: 'crash' };
-    // Hinted handoff stores no hint for a replica that has been down too long. If that happened to this write and the
-    // replica is reachable again, the missing hint is the cause of the stale read.
+    // Blame a missing hint if no hint of this write was stored for the replica, although the
+    // replica was reachable again during the read. Hinted handoff stops storing hints for a replica
+    // that has been down too long.
     const isBack = !others.some((other) => this.werePartitioned(other, slot, ...readWindow));
     if (isBack && this.notHintedFor.get(write.id)?.includes(slot)) return { kind: 'lost-hint' };
     for (const [from, to] of moments) {

@@ -226,9 +226,10 @@ export class ConvergenceMeter {
     let lacks = 0;
     for (const [key, { stamp, value }] of newestVersions) {
       const own = held(key);
-      // A replica that holds the same value under an older timestamp is not behind. Timestamps can
-      // differ like this after a retry on another replica. They can also differ after a switch away
-      // from Raft, if only some replicas had compacted the value's log entry.
+      // The replica is behind if it lacks the key, or holds a different value with an older
+      // timestamp. An older timestamp alone is not enough, because the same value can have two
+      // timestamps. That happens after a retry on another replica. It also happens after a switch
+      // away from Raft, if only some replicas had compacted the value's log entry.
       const isBehind =
         !own ||
         (older(own.stamp, stamp) &&

@@ -87,12 +87,14 @@ export class CrdtConsistencyMeter {
       const value = protocol.held(state, key);
       const name = `${service}/${key}`;
       this.lowestValues.set(name, Math.min(this.lowestValues.get(name) ?? 0, value.data ?? 0));
-      // Compare only CRDT states, which have a `mark` (a hash of their changes). Other values come from a replicated
-      // log and are checked elsewhere. Stop after the first mismatch.
+      // Skip a value that is not a CRDT state, which shows in its having no `mark` (a hash of its
+      // changes). Such a value comes from a replicated log and is checked elsewhere. Also skip
+      // everything once a mismatch has been found (`unlike`).
       if (value.mark === undefined || this.unlike) continue;
       const displayedValue = hashText32(this.world.shows!(service, key, value));
-      // Replicas that have merged the same updates must show the same value. Identify those updates by version vector,
-      // since hashes could collide.
+      // Replicas that have merged the same updates must show the same value, so group the
+      // observations by the updates merged. Identify those updates by the version vector (`merged`)
+      // instead of by `mark`, because hashes could collide.
       const { merged } = protocol.versions(state).find((version) => version.key === key)!;
       const stateKey = `${name}/${merged!.join()}`;
       const known = this.observations.get(stateKey);

@@ -153,7 +153,9 @@ export class LeadershipMeter implements RunObserver {
       this.world.services[service]!.slots.some(
         (other) => (other !== slot || slot === tally.leader) && this.isLeading(other),
       );
-    // The leaderless period starts at the old leader's last message, unless a fault has already started it.
+    // The old leader has stepped down or been replaced, so a period without a leader has begun.
+    // Date it from the old leader's last message (`lastLedAt`), unless a fault has already started
+    // the period.
     if (!isStillLed && (isElected || (kind === 'stepped-down' && slot === tally.leader)))
       tally.leaderlessSince ??= tally.lastLedAt;
     if (isElected) tally.leader = slot;

@@ -151,7 +151,8 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
   withDataType('text', dynamoBug('replays-positions', 'same-knowledge-same-answer', MERGING)),
   dynamoBug('promise-not-synced', 'serial-is-linearizable', {
     ...SERIAL,
-    // Crash often and briefly: an acceptor must restart between one proposer's Prepare and another's Propose.
+    // Make crashes frequent and brief. The bug shows only if a Paxos acceptor restarts between one
+    // proposer's Prepare and another proposer's Propose.
     weather: { ...NO_FAULT_WEIGHTS, crash: 60, block: 3 },
     downtime: SECOND / 1000,
     pace: SECOND / 10,

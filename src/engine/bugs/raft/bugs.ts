@@ -43,7 +43,8 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
     weather: { ...NO_FAULT_WEIGHTS, cut: 30, crash: 30 },
   }),
   raftBug('vote-not-persisted', 'election-safety', {
-    // Near-equal timeouts often give two candidates in one term, so a replica that forgot its vote can vote twice.
+    // Make the election timeouts nearly equal, so that two candidates often stand in the same term.
+    // A replica that forgot its vote in a crash can then vote for both.
     raft: {
       preVote: false,
       electionTimeoutMin: 150_000,
@@ -85,8 +86,9 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
     retries: 3,
   }),
   raftBug('lease-with-drifting-clock', 'linearizable', {
-    // The leader's clock runs slow and the followers' clocks run fast, so a 2 s timer really takes 2.9 s on the leader
-    // and 1.5 s on a follower.
+    // This bug needs clocks that disagree, so `drifts` below slows the leader's clock and speeds up
+    // the followers' clocks. A 2 s timer then really takes 2.9 s on the leader and 1.5 s on a
+    // follower.
     raft: {
       reads: 'lease',
       driftBound: 300_000,
@@ -99,8 +101,9 @@ export const RAFT_BUG_CASES: readonly Bug[] = [
     weather: { cut: 60 },
   }),
   raftBug('membership-before-own-term-commit', 'leader-completeness', {
-    // To trigger this bug, two successive leaders must each remove a different one of four voters, which leaves two
-    // disjoint majorities. That takes a partition right after each election.
+    // This bug shows when two successive leaders each remove a different one of the four voters.
+    // The two resulting sets of voters have majorities that do not overlap. For that to happen, a
+    // partition must follow right after each election.
     raft: {
       membership: 'single-server',
       preVote: true,

@@ -38,7 +38,8 @@ export const PAYMENT_BUG_CASES: readonly Bug[] = [
     weather: { crash: 30, cut: 20 },
   }),
   paymentBug('forgets-undos', 'account', 'no-rupee-made-or-gone', {
-    // Pauses expose this bug: a call to a bank waits at a paused host, and its compensating call overtakes it.
+    // Pause hosts often. The bug shows when a call to a bank waits at a paused host, so that the
+    // later call to undo it arrives first.
     weather: { ...NO_FAULT_WEIGHTS, pause: 60 },
     pace: 2 * SECOND,
     gap: SECOND / 4,

@@ -55,7 +55,8 @@ export function judgeSet(
     if (same) same.push({ read, returnedElements });
     else reads.set(read.key, [{ read, returnedElements }]);
   }
-  // Elements that may have been removed need not appear in reads.
+  // Collect the elements that any operation tried to remove. The remove may have taken effect, so a
+  // read is allowed to omit these elements.
   const removed = new Set(
     operations.filter(({ f }) => f === 'remove').map((remove) => idOf(remove, remove.asked)),
   );

@@ -228,7 +228,8 @@ function withAddition(sums: Set<number>, amount: number): Set<number> | null {
 
 function checkCounter(first: number, adds: Operations, reads: Operations): ConvergenceFindings {
   const unexpected: ConvergenceBreach[] = [];
-  // A read may return the initial value plus any subset of the adds invoked so far. Track those sums.
+  // Track the values that a read may return: the initial value plus any subset of the adds invoked
+  // so far. `sums` lists these values, and `low` and `high` are their bounds.
   let low = first;
   let high = first;
   let next = 0;

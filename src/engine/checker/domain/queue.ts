@@ -45,8 +45,8 @@ function breachesOf(init: readonly unknown[], operations: readonly RecordedOpera
   };
   for (const value of init)
     itemOf(value).enqueues.push({ at: -1, isAcknowledged: true, endIndex: -1 });
-  // A dequeue with an unknown outcome may have removed any one item. A drain with an unknown
-  // outcome may have removed any number of items.
+  // Count how many items may have left the queue unobserved. A dequeue with an unknown outcome may
+  // have removed one item. A drain with an unknown outcome may have removed any number.
   const open = operations
     .filter(({ f, type }) => f !== 'enqueue' && type === 'info')
     .reduce((sum, { f }) => sum + (f === 'drain' ? Infinity : 1), 0);

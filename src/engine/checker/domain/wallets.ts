@@ -52,8 +52,8 @@ export function judgeOverselling(
   initial: (service: string, key: Key) => number,
 ): InvariantJudgement<'overselling'> {
   const stocks = new Map<string, Stock>();
-  // Skip keys that a write or a compare-and-set overwrites. After an overwrite, the amount
-  // available no longer follows from the adds and payments.
+  // Collect the keys that a write or a compare-and-set overwrites, so that the check can skip them.
+  // After an overwrite, the amount available can no longer be computed from the adds and payments.
   const written = new Set(
     records
       .filter(({ op }) => op.f === 'write' || op.f === 'cas')
@@ -70,7 +70,9 @@ export function judgeOverselling(
     if (!stock)
       stocks.set(name, (stock = { maxAvailable: initial(service, op.key), sold: 0, sales: [] }));
     const { kind, amount } = op.change;
-    // An add may take effect as soon as it is invoked; a payment is certain only once acknowledged.
+    // Count an add when it is invoked, because it may take effect at once. Count a payment only
+    // when it is acknowledged, because only then is it certain. A reported oversell is therefore
+    // always real.
     if (kind === 'add' && !isCompletion) stock.maxAvailable += Math.max(amount, 0);
     if (kind !== 'pay' || !isCompletion || outcome !== 'ok') continue;
     checked++;

@@ -64,7 +64,9 @@ export function appendableStringSpec(
       const text = f === 'put' ? (asked as string) : `${state!}${asked as string}`;
       return isPrefixOfAnswer(text) ? text : null;
     },
-    // Appends only extend the string. So if `state` is not a prefix of the read's result, a `put` must come first.
+    // Appends only extend the string. So if the read's result does not start with `state`, appends
+    // alone cannot produce it. The result is then required from a `put`, which must precede the
+    // read.
     requiredValues: (state, { answered }) =>
       state === null || !(answered as string).startsWith(state) ? [answered] : [],
     writesValue: ({ f, asked }, answer) =>
@@ -234,9 +236,9 @@ export function multiRegisterSpec(
         if (!isReadStep) after[key] = returned.has(name(step)) ? value : null;
         else if (valueIn(after, key) !== value) return undefined;
       }
-      // To keep the state small, drop the keys that are never read again. A read-only transaction
-      // must not drop any, because the search assumes that read-only operations leave the state
-      // unchanged.
+      // Drop the keys that are never read again, to keep the state small. But a read-only
+      // transaction returns `state` as it is, because the search assumes that read-only operations
+      // leave the state unchanged.
       if (this.isReadOnly(operation)) return state;
       const live = Object.entries(after).filter(([key]) => readUntil(key) > operation.call);
       return sorted(Object.fromEntries(live));

@@ -91,8 +91,8 @@ function cycleOfAppends(operations: Operations, blame: number): readonly Orderin
         order.add({ from: reader, to: index, why: 'overwrite' });
       }
     }
-    // The appends that were matched to this read must account for the whole length of its result.
-    // If they do not, it is unclear which appends the read saw, so give up.
+    // `unexplained` is the length of the read's result minus the lengths of the appends found in
+    // it. If that is not 0, it is unclear which appends the read saw, so give up.
     if (unexplained !== 0) return [];
   }
   return order.shortestCycle(blame) ?? [];
@@ -159,8 +159,9 @@ function observationsIn(
           write.key === key &&
           isSameRecordedValue(write.value, readValue),
       );
-      // Find the writes that could have supplied the value read. Exclude a write if the same value
-      // was written again between that write and the start of the read.
+      // Find the writes that could have supplied the value read; `same` holds all the writes of
+      // that value. Exclude a write if another write in `same` ran entirely between it and the
+      // read. `again` is the latest invocation among the writes that ended before the read began.
       const again = Math.max(
         -1,
         ...same.map(({ invokeIndex, completeIndex }) =>

@@ -46,7 +46,9 @@ function hasOrder(
     if (names.size < members.length) return false;
     for (const name of [...first, ...seen]) if (!names.has(name)) return false;
     // `begun` is the earliest point at which this read can be linearized. The read must follow all
-    // reads that saw fewer elements. Reads that saw the same elements may come in any order.
+    // reads that saw fewer elements, so move `begun` past their invocations when the size grows.
+    // Reads that saw the same elements may come in any order, so they do not move `begun` for each
+    // other.
     if (names.size !== same) begun = Math.max(begun, sameBegun);
     same = names.size;
     let latestAdd = begun;

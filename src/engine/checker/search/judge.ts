@@ -130,7 +130,8 @@ export class LinearizabilityJudge {
         this.verdict = 'violated';
         culprit = object;
         bad = yield* this.findFirstViolation(object, pending.search, until);
-        // Event `bad` reveals a violation. From now on, look only for violations that come before it.
+        // This object's first violation shows at event `bad`. Only the earliest violation is
+        // reported, so restart the searches of the remaining objects on the events before `bad`.
         until = bad - 1;
         left.push(...pendingObjects.slice(at + 1));
         for (const other of left) other.search = null;

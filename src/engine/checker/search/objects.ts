@@ -103,7 +103,8 @@ function fastCheckFor(
   const transactions = known.map((operation) => {
     const transaction = transactionOf({ ...operation, key: null });
     if (model === 'rw-register') return transaction;
-    // Drop reads that returned nil, which means "no result" in histories for Jepsen's Knossos checker.
+    // Drop the reads that returned nil. In histories written for Jepsen's Knossos checker, nil
+    // means that the read has no result, so there is nothing to check.
     const microOperations = transaction.microOperations.filter(
       ({ f, value }) => f !== 'r' || value !== null,
     );

@@ -79,7 +79,8 @@ export function serialUnitsOf(
       known.set(key, name);
     }
   }
-  // Drop transactions that were neither acknowledged nor read from; they need not have happened.
+  // Drop each transaction that was never acknowledged and whose writes nobody read. Such a
+  // transaction may never have happened, so the order need not include it.
   return units.filter(({ completeIndex }) => completeIndex !== Infinity);
 }
 

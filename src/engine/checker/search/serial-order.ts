@@ -157,8 +157,9 @@ export class SerialOrderSearch implements IncrementalSearch {
     if (isTimed && nodes[this.firstUnplaced]!.completeIndex < invokeIndex)
       return mustFollow(this.firstUnplaced);
     for (const { register, lastReadInvokeIndex } of isTimed ? writes : []) {
-      // Suppose that another write to this register completed, and a later read still saw this
-      // transaction's value. The other write must then precede this transaction.
+      // Look for another write to this register that completed before some read of this
+      // transaction's value began. That write must precede this transaction. Otherwise it would
+      // have replaced the value before the read.
       const writer = register.writers.firstUnplaced(isPlaced, at);
       if (writer !== NOBODY && nodes[writer]!.completeIndex < lastReadInvokeIndex)
         return mustFollow(writer);

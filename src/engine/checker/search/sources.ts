@@ -31,8 +31,9 @@ const MAX_COLLECTION_OPERATIONS = 3000;
 export function findSourceWrites(model: RecordedModel, known: Operations): SourceIndices | null {
   if (known.length > MAX_OPERATIONS) return null;
   const last = Math.max(...known.map(({ end }) => end).filter((end) => end < Infinity));
-  // If the last operation to complete is a failure, treat its outcome as unknown. A read may have
-  // seen the operation's value before the failure.
+  // If the last operation to complete has failed, treat its outcome as unknown (`info`). A read may
+  // have seen that operation's value before the failure, so the operation must remain a possible
+  // source.
   const adjusted = known.map((operation): RecordedOperation => {
     const refused = operation.type === 'fail' && operation.end === last;
     return refused ? { ...operation, type: 'info' } : operation;
@@ -162,8 +163,8 @@ function sourcesOfValues(
       const ofKey = writes.get(access.key) ?? [];
       const sources = visibleWrites(ofKey, known[reader]!).filter(fits);
       if (sources.length > 0 || !sees) return sources.map(({ at }) => at);
-      // The read is stale. Among the writes of the value read, take the last one that began before
-      // the read ended.
+      // No write that the read could legally see has this value, so the read is stale. As its
+      // source, take the last write of the value that began before the read ended.
       const old = ofKey.findLast((made) => made.invokeIndex < known[reader]!.end && fits(made));
       return old ? [old.at] : [];
     }),

@@ -107,10 +107,10 @@ function hasOrder({ elements, emptyDequeues, pendingDequeues }: QueueHistory): b
   if (!canRemoveLeftovers(-Infinity)) return false;
   const full = fullTimes(elements);
   return emptyDequeues.every(({ call, end }) =>
-    // For each dequeue that found the queue empty, look for a moment during that dequeue when the
-    // queue could have been empty. Search forwards from the dequeue's start. A dequeue with an
-    // unknown outcome may have removed the last element, so search from the start of each of those
-    // too.
+    // For each dequeue that found the queue empty, look for a moment during that call when the
+    // queue could have been empty. Search forwards from the start of the call. Also search from the
+    // start of each pending dequeue that began during the call. A pending dequeue has an unknown
+    // outcome, so it may have removed the last element.
     [call, ...pendingDequeues.filter((other) => other > call && other < end)].some((at) => {
       const over = full.find((time) => time.call <= at && at < time.end)?.end ?? at;
       return over < end && canRemoveLeftovers(over + 0.5);

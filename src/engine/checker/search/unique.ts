@@ -51,16 +51,17 @@ function hasOrder(register: RegisterHistory): boolean {
     if (first.writer && first.writer.readValue !== NO_VALUE_ID) continue;
     const chain = { earliestCompletion: Infinity, latestInvocation: -Infinity };
     for (let value: WrittenValue | null = first; value; value = value.next) {
-      // Detect a stale read: an operation saw an older value of this chain, although it began after
-      // `value` was written.
+      // Fail on a stale read: some operation began after `value` was written, but still saw an
+      // older value of this chain.
       if (value.earliestCompletion < chain.latestInvocation) return false;
       widen(chain, value.latestInvocation, value.earliestCompletion);
       chained++;
     }
     chains.push(chain);
   }
-  // Every value must be in a chain of updates that starts at a blind write or the initial value. A value left over
-  // means that updates form a cycle.
+  // Check that the loop above visited every value. It followed each chain of updates from a blind
+  // write or from the initial value. So it misses a value only if updates form a cycle, which no
+  // order can explain.
   return chained === values.size && areOrderable(chains);
 }
 
@@ -84,7 +85,8 @@ function currentValues({
     writer: null,
     next: null,
   });
-  // Start with the completed operations; a write of unknown outcome is added once its value is observed.
+  // `happened` lists the operations that certainly took effect. It starts with the completed ones.
+  // A write of unknown outcome joins the list once some operation is found to have read its value.
   const happened = claims.filter(({ completeIndex }) => completeIndex !== Infinity);
   for (const { readValue, writtenValue } of happened) {
     for (const number of [readValue, writtenValue]) {

@@ -75,8 +75,9 @@ export class HistorySubset {
   }
 
   private isLink({ f, type }: RecordedOperation): boolean {
-    // Keep a read-modify-write operation even if the write that it read from is removed. The
-    // operation then counts as a blind write.
+    // In a `chained` subset, a read-modify-write operation is a link. A link stays in the subset
+    // even if the write that it read from is removed, and then counts as a blind write. Reads and
+    // failed compare-and-sets write nothing, so they are not links.
     return this.chained && f !== 'read' && (f !== 'cas' || type !== 'fail');
   }
 }

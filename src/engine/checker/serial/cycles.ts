@@ -95,7 +95,8 @@ export class CycleFinder {
   ): readonly DependencyEdge[] | null {
     const { graph, componentOf, visitedBySearch, predecessors, predecessorEdgeKinds } = this;
     const walk = ++this.searchCount;
-    // Only nodes that precede `start` in topological order can lead back to it, so the search skips the others.
+    // `rank` is each node's position in reverse topological order. A node with a lower rank than
+    // `start` has no path back to `start`, so the search below skips it.
     const rank = this.rankBy(shape.otherEdgesMask);
     let level = [2 * start];
     for (let length = 1; length < below && level.length > 0; length++) {

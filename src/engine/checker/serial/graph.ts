@@ -231,8 +231,8 @@ export class BuiltDependencyGraph {
       stack.push(state);
       path.push(state);
     };
-    // Start from the latest transaction, so that the topological order follows time. Later searches
-    // for cycles use this order to skip nodes.
+    // Start from the latest transaction, so that `rank` follows time as far as the edges allow. The
+    // searches for cycles later use `rank` to skip nodes.
     for (let at = 0, found = 0; at < this.nodeCount; at++) {
       const root = 2 * (at < this.transactionCount ? this.transactionCount - 1 - at : at);
       if (index[root] !== 0) continue;

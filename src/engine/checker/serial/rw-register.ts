@@ -140,8 +140,8 @@ export class RwRegisterAnalysis {
     register.writers = [...writers].toSorted(
       (a, b) => this.transactions[a]!.invokeIndex - this.transactions[b]!.invokeIndex,
     );
-    // The order of all versions is known only if every write first read the version that it
-    // replaced. The register's very first write is exempt.
+    // Count the blind writes, which did not first read the version that they replaced. The order of
+    // all versions is known only if there are none, except for the register's very first write.
     const [first, ...others] = [...register.versions.values()];
     const updates =
       others.flatMap(({ readersThatWrote }) => readersThatWrote).length +

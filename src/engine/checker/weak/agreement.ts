@@ -64,7 +64,7 @@ export function judgeConvergenceFromReads(records: readonly OperationRecord[]): 
   for (const { service, op, outcome, finishedIndex } of records) {
     if (op.f === 'read' || outcome === 'failed') continue;
     const key = `${service}/${op.key}`;
-    // A write of unknown outcome may take effect at any later time.
+    // A write of unknown outcome may take effect at any later time, so treat it as never ending.
     const end = outcome === 'ok' || outcome === 'declined' ? finishedIndex : Infinity;
     written.set(key, Math.max(written.get(key) ?? -Infinity, end));
   }

@@ -96,8 +96,9 @@ function cycleIn(size: number, edges: readonly OrderEdge[]): readonly OrderEdge[
   };
   const isLeft = ({ from, to }: OrderEdge): boolean => !clear[from] && !clear[to];
   clearSorted(edges);
-  // Prune the graph so that every node has a successor. The topological sort above removed the nodes upstream of all
-  // cycles. Sorting the reversed graph now removes those downstream.
+  // Prune the graph until every remaining node has a successor, and so leads to a cycle. The
+  // topological sort above removed the nodes that no cycle leads to. Sorting the reversed graph now
+  // removes the nodes that lead to no cycle.
   const left = edges.filter(isLeft);
   clearSorted(left.map((edge) => ({ ...edge, from: edge.to, to: edge.from })));
   const core = left.filter(isLeft);

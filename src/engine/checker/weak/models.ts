@@ -119,8 +119,8 @@ export class WeakModelChecker {
     const [reader, from, seen] = [read, returned, expected].map((at) => positions.indexOf(at));
     const graph = new OrderGraph(transactionCount, edges);
     const between = from === INITIAL_WRITER ? [] : shortestPath(graph, from!, seen!);
-    // Proving the read stale needs a dependency path `returned` → `expected` → `read`. Without one, look for another
-    // anomaly, such as a value that was never written.
+    // To prove the read stale, there must be a dependency path `returned` → `expected` → `read`. If
+    // there is no such path, prove another anomaly instead, such as a value that was never written.
     if (!between || !shortestPath(graph, seen!, reader!)) return this.proofOfFlaw();
     const old = overwriteEdge(seen!, from!, reader!, edges.length);
     const contradiction = { edges: [...edges, old], cycle: [old, ...between] };
@@ -204,7 +204,8 @@ function noInterleaving(
   budget: number,
 ): EdgeCycle | 'budget' | null {
   const { transactionCount, edges } = dependencies;
-  // Try a short search for a valid order first. It usually succeeds, which avoids the slower `saturateEdges`.
+  // First try a short search for a valid order. If it finds one, as it usually does, the slower
+  // `saturateEdges` is not needed.
   const quickBudget = Math.min(budget, transactionCount + QUICK_BUDGET);
   if (new InterleavingSearch(dependencies, edges).search(quickBudget) === true) return null;
   const found = saturateEdges(dependencies, order);

@@ -39,8 +39,8 @@ function accessesOf({
     case 'unknown':
     case null:
       if (op.f === 'read') return [];
-      // The outcome is unknown, so no reply says what the operation read. Only a compare-and-set
-      // gets a read here, because it must have read `expected` if it succeeded.
+      // The outcome is unknown, so no reply says what the operation read, and only its write is
+      // listed. The exception is a compare-and-set: if it succeeded, it must have read `expected`.
       return op.f === 'cas' ? [read(op.expected), write] : [write];
   }
 }

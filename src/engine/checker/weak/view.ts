@@ -47,9 +47,9 @@ export class SessionView {
     const { sessionOf, positionInSession } = this.chains;
     const sharedClock = this.causalOrder.clockOf(by);
     const clock = new Int32Array(sharedClock.length);
-    // Merge the clock of every added edge that comes before the transaction. If edge A comes before
-    // edge B, then B's clock already includes A's. Going from the newest edge to the oldest
-    // therefore lets us skip most of the merges.
+    // Merge into `clock` the clock of every added edge that precedes transaction `by`. If edge A
+    // precedes edge B, then B's clock already includes A's. So go from the newest edge to the
+    // oldest, and skip each edge that `clock` already covers. That saves most of the merges.
     for (let i = this.addedEdges.length - 1; i >= 0; i--) {
       const added = this.addedEdges[i]!;
       const { to } = added.edge;

@@ -43,7 +43,9 @@ export function findCycleInSessionViews(
     if (!happened.contradiction) {
       const shared = { order: happened, edges: dependencies.edges };
       const found = contradictionOfView(dependencies, shared, reads, []);
-      // Causal consistency implies PRAM (pipelined RAM), so skip the PRAM check if the causal check passed.
+      // The causal check above settles this session in two cases. Either causal consistency is the
+      // model being checked, or the check passed, which implies PRAM (pipelined RAM) too.
+      // Otherwise, go on to the PRAM check below.
       if (!found || memory === 'causal') {
         if (found) return found;
         continue;

@@ -76,8 +76,9 @@ function change(seen: Content, request: Change, { id = 0 }: ChangeContext): Cont
   if (of !== undefined) {
     const posting = postingOf(account, Number(of));
     const isSettled = request.name === 'settle';
-    // `settle` commits a debit or credit only if it is reserved (`held`). `undo` is always recorded, because it may
-    // arrive before the debit or credit that it cancels.
+    // This request settles or undoes an earlier debit or credit (`posting`). Ignore a `settle`
+    // unless the posting is reserved (`held`). Record an `undo` even if the posting is unknown,
+    // because the `undo` may have overtaken it.
     if (isSettled && posting?.status !== 'held') return seen;
     const known = posting ?? { id: Number(of), amount: 0 };
     return contentOf(post(account, { ...known, status: isSettled ? 'done' : 'undone' }));

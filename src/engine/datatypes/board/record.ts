@@ -11,8 +11,8 @@ export const noticeBoardKind: DataKind = {
   name: 'board',
   initial: (data) => ({ data }),
   change: (_, change) => (change.kind === 'act' ? null : { data: change.amount }),
-  // This variant is a max-register, for values that only increase, such as a time or an order's
-  // status.
+  // The `greatest` variant keeps the largest value written (a max-register). It suits values that
+  // only increase, such as a time or an order's status.
   greatest: {
     mergesWrites: true,
     change: (seen, change) => (change.kind === 'act' ? null : max(seen, { data: change.amount })),

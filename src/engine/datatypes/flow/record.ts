@@ -145,8 +145,9 @@ function applyCallResult(table: FlowTable, seen: Content, result: ChangeFields):
   const call = Number(result['of']);
   const payment = paymentIn(seen, parentOperation(call));
   const step = ordinalOf(call) % CALL_IDS_PER_OPERATION;
-  // Ignore a result that no payment is waiting for. A `pay-to` flow must still return a rebuilt
-  // copy of the content, because returning `seen` would change the trace hashes of existing runs.
+  // Ignore a result that no payment is waiting for. For a `pay-to` flow, return a rebuilt copy of
+  // the content instead of `seen` itself. Returning `seen` would change the trace hashes of
+  // existing runs.
   if (!payment || !openSteps(table, payment).includes(step))
     return table.request === 'pay-to' ? contentOf(table, payments) : seen;
   const at = payments.indexOf(payment);
@@ -163,7 +164,8 @@ function change(table: FlowTable, seen: Content, asked: Change, id: OperationId)
   if (result) return applyCallResult(table, seen, result);
   const cancelled = actionFieldsOf(asked, 'call-off');
   if (cancelled && onCancel !== undefined) {
-    // A cancellation may arrive before its payment. Store a placeholder so that the payment never starts.
+    // A cancellation may arrive before its payment. For that case, prepare a placeholder with the
+    // payment's id. The payment then finds its id taken and never starts.
     const placeholder = {
       id: Number(cancelled['of']),
       to: '',

@@ -68,7 +68,7 @@ const change: DataKind['change'] = (seen, request, { id = 0, replica }) => {
     });
   if (ledger.entries.some(({ undoes }) => undoes === id)) return null;
   if (has(seen, id)) return seen;
-  // An undo is never refused, even if the ledger is full.
+  // Handle an undo before checking `MAX_ENTRIES`, so that even a full ledger never refuses it.
   const undo = actionFieldsOf(request, 'undo');
   if (undo) return withEntry(0, { undoes: Number(undo['of']) });
   if (ledger.entries.length >= MAX_ENTRIES) return null;

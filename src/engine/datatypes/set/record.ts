@@ -35,7 +35,7 @@ const changeWithTags =
     const removed = actionFieldsOf(change, 'remove');
     if (!removed) return null;
     // A remove deletes only the adds that the client has seen (`at.shown`). If the client has never
-    // read the set, the remove deletes all adds of the item.
+    // read the set, use the current `state` instead, which deletes all adds of the item.
     const shown = at.shown ? stateOf(at.shown) : state;
     return contentOf(removeFromOrSet(state, String(removed['item']), shown));
   };

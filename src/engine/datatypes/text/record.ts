@@ -105,9 +105,9 @@ export const textKind: DataKind = {
   initial: () => contentOf([]),
   change: (content, change, at) => {
     const state = lettersIn(content);
-    // Returns the character ids of the text that the client saw, because the client's edit
-    // positions refer to that text. Characters that a last-write-wins merge has since discarded are
-    // left out.
+    // Returns the ids of the characters in the text that the client saw (`at.shown`). The positions
+    // in the client's edit refer to that text, not to the current one. A character is left out if a
+    // last-write-wins merge has since discarded it.
     const visibleTags = () =>
       at.shown
         ? tagsPresentInText(state, visibleCharacterTags(lettersIn(at.shown)))

@@ -43,7 +43,8 @@ function inReadingOrder(letters: TextCharacters): TextCharacter[] {
   type Children = Record<TextCharacter['side'], number[]>;
   const children = letters.map((): Children | undefined => undefined);
   const first: number[] = [];
-  // `letters` is sorted by character id, so each list of children is sorted too.
+  // Collect each character's left and right children. `letters` is sorted by character id, so each
+  // list of children comes out sorted too.
   for (const [at, { parent, side }] of letters.entries()) {
     if (parent === null) first.push(at);
     else (children[indexOf(letters, parent)] ??= { left: [], right: [] })[side].push(at);
@@ -107,8 +108,9 @@ function placeAfter(
   if (!isTaken) return { parent: after, side: 'right' };
   const all = inReadingOrder(letters);
   const place = after === null ? -1 : all.findIndex((letter) => isSameTag(letter.tag, after));
-  // The text is a tree of characters, and `after` already has a right child. So the new character becomes the left
-  // child of the character that follows `after` in the text, which is sure to exist.
+  // The text is a tree of characters, and the place to the right of `after` is already taken by a
+  // child. So make the new character the left child of the next character in reading order. That
+  // next character must exist, because something follows `after`.
   return { parent: all[place + 1]!.tag, side: 'left' };
 }
 

@@ -78,7 +78,8 @@ export class Ancestry {
     if (!contexts) this.seenBySession.set(key, (contexts = []));
     const known = contexts[client] ?? NONE;
     if (known.includes(version)) return;
-    // Ancestors of `version` are redundant in `known`. Pruning them is slow, so wait until the list is long.
+    // Drop the ancestors of `version` from `known`, because having seen `version` implies them.
+    // This is slow, so do it only once the list is long.
     const news =
       known.length < CONTEXT_PRUNE_SIZE
         ? known

@@ -52,8 +52,9 @@ export function judgeWriteLoss(
   const { holdings, stamps } = evidence;
   if (holdings.include(write)) return 'kept';
   const held = holdings.heldVersions(holdings.slotsOf(write), write.op.key);
-  // Wait if a crashed replica had the write, because that replica may restart with it, and a later
-  // update may build on it.
+  // Leave the write undecided if no live replica holds a version of the key, or if a crashed
+  // replica had the write. The crashed replica may restart with the write, and a later update may
+  // then build on it.
   if (held.length === 0 || holdings.crashedWith(write)) return 'undecided';
   // If every replica holds a later timestamp, the write is lost, because a late copy of it would be
   // rejected everywhere.
@@ -71,8 +72,9 @@ function mayStillArrive(write: OperationRecord, evidence: LossEvidence): boolean
   if (propagation.carriersOf(write.id).some(({ status }) => status === 'flying')) return true;
   const replicas = holdings.slotsOf(write).map((slot) => watched.replicas[slot]!);
   if (replicas.some(({ state }) => !state)) return true;
-  // If a hint for the write exists, it is usually near the end of one replica's list. So search all
-  // the lists in step, from their ends, to avoid reading long lists in full.
+  // Check whether any replica holds a hint for the write. Such a hint is usually near the end of
+  // one replica's list. So check the last hint of every list, then the one before, and so on, to
+  // avoid reading long lists in full.
   const hintLists = replicas.map(({ state, protocol }) => protocol.hintsFor(state!));
   const longest = Math.max(...hintLists.map(({ length }) => length));
   for (let age = 1; age <= longest; age++) {

@@ -76,7 +76,8 @@ export class ReplicaHoldings {
     let searched: VersionId | undefined;
     for (const slot of this.slotsOf(write)) {
       const held = this.bySlot[slot]!.get(write.op.key);
-      // Replicas usually hold the same version, so avoid repeating the search.
+      // Skip a replica whose version was just searched. Replicas usually hold the same version, so
+      // this saves most searches.
       if (held === undefined || held === searched) continue;
       if (this.ancestry.isAncestor(version, held)) return true;
       searched = held;

@@ -182,9 +182,9 @@ export class LackedWritesFinder {
     history: History,
   ): VersionEntry {
     const { ancestry, attempts } = this.holdings;
-    // The ancestor's list may name writes that `version` does include, because they lie on the path
-    // from the ancestor to `version`. So reuse only the writes that were confirmed before any write
-    // on that path.
+    // The ancestor's entry lists the writes that the ancestor lacks. `version` may include some of
+    // them, namely the writes on the path from the ancestor to `version`. So reuse the list only up
+    // to `keptUntil`, the earliest confirmation of a write on that path.
     let keptUntil = Infinity;
     let ancestor: VersionEntry | undefined;
     // Walk up the chain of versions. Limit the number of steps, because a retry across a mode
@@ -196,7 +196,8 @@ export class LackedWritesFinder {
       const parent = (isInLog ? undefined : ancestry.baseOf(at)) ?? parents[0];
       if (write?.op.f !== 'update' || parent === undefined || steps > 2 * history.length) {
         ancestor = rootEntry(at, write);
-        // The entry is not cached while the blind write is open, because `countsAfter` depends on when it ends.
+        // If the chain starts at a write that has not finished, return the entry without caching
+        // it. Its `countsAfter` depends on when that write ends, so it may still change.
         if (write?.outcome === null) return ancestor;
         break;
       }
@@ -224,8 +225,9 @@ export class LackedWritesFinder {
     const positions: number[] = [];
     for (let position = from; position < confirmed.length; position++) {
       const write = confirmed.at(position)!;
-      // Skip the writes in the current log, because their ancestry is incomplete. A log orders its
-      // writes, so `StalenessMeter` already detects reads that miss them.
+      // Consider only updates, and skip those in the current replicated log, because their ancestry
+      // is incomplete. Nothing is missed by that: a log orders its writes, so `StalenessMeter`
+      // already detects a read that lacks one.
       const counts = write.op.f === 'update' && !this.isInLog(write);
       if (counts && write.id !== version && write.invokedIndex > entry.countsAfter)
         positions.push(position);

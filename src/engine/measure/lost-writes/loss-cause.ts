@@ -57,7 +57,8 @@ function causeOfLoss(
 ): LostWrite['cause'] {
   if (write.invokedAt < switchedAt) return 'mode-switch';
   if (!byStamp && slots.some((slot) => causes.crashedSince(slot, write.invokedAt))) return 'crash';
-  // Blame a crash if a replica lost this write in a crash and also acknowledged the write that replaced it.
+  // Look at the replicas that acknowledged `winner`, the write that replaced the lost write. If one
+  // of them forgot the lost write in a crash, blame that crash.
   const answeredBy = winner?.reply?.answeredBy ?? [];
   if (answeredBy.some((replica) => crashedState.hasForgotten(slots[replica]!, write.id)))
     return 'crash';
