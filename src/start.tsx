@@ -125,17 +125,17 @@ function fetchTheRestLater({ store, preloadQueries }: App, gate: Gate): void {
   };
   const acted = new Promise<void>((resolve) => {
     // Ignore a press while the app is offering an update, because the user may be pressing the
-    // Reload button. Filling the cache now would keep the old service worker busy, which delays the
-    // new one by 30 s.
+    // Reload button. A press starts filling the offline cache. That would keep the old service
+    // worker busy, and so delay the new one by 30 s.
     const onPress = (): void => {
       if (!newerBuildStore.getState().reload) resolve();
     };
     for (const type of ['pointerdown', 'keydown']) addEventListener(type, onPress);
   });
   void acted.then(preload).then(async () => {
-    // Skip the offline cache in development. Also skip it for a page opened from the file system,
-    // which works offline anyway. Plain HTTP needs no check here: it has no service workers, so the
-    // registration below returns nothing.
+    // Skip the offline cache in development, and for a page opened from the file system, which
+    // works offline anyway. A page served over plain HTTP cannot have the cache either, but needs
+    // no check here. It has no service workers, so the registration below returns nothing.
     if (!import.meta.env.PROD || !location.protocol.startsWith('http')) return;
     // Skip the offline cache in an embed. A press there does not show interest in the app, because
     // a finger that scrolls the host page also counts as a press.
@@ -146,7 +146,7 @@ function fetchTheRestLater({ store, preloadQueries }: App, gate: Gate): void {
       if (language !== before.language) saveForOffline(language);
     });
   });
-  // Do not always wait for a press. Also preload the panels as soon as a run has loaded, unless the
+  // Preload the panels without a press too, as soon as a run has loaded. But wait while the
   // introduction is still playing by itself.
   const stopWatching = store.subscribe((state) => {
     const { summary, embedded } = state;

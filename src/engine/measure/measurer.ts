@@ -419,12 +419,11 @@ export class Measurer implements CloneableObserver {
     const later =
       this.checkersSinceSwitch.size > 0 ? this.checkersSinceSwitch.get(event.service) : undefined;
     const sinceSwitch = later ? later.push(event, wrongValue) : inWholeRun;
-    // If the whole run is linearizable, so is the part since the protocol switch, and `sinceSwitch`
-    // can be ignored.
+    // `underRule` is the violation found in the part of the run since the last protocol switch. If
+    // the whole run is linearizable, so is that part, so ignore `sinceSwitch` in that case.
     const underRule = this.checker.verdict() === 'ok' ? null : sinceSwitch;
-    // Either linearizability checker may miss a violation that the other checker finds.
-    // `inWholeRun` is the result for the whole run, and `underRule` is the result for the part
-    // since the last protocol switch.
+    // Report a violation if either checker found one, because each may miss a violation that the
+    // other finds. Prefer the one found since the last protocol switch (`underRule`).
     const violation = underRule ?? inWholeRun;
     if (!violation) return false;
     const cause = this.missedWrites?.causeOf(violation, this.attached()) ?? BUG;

@@ -128,8 +128,8 @@ export class MissedWriteTracker {
     const service = this.world.services.findIndex(({ name }) => name === blamed.service);
     if (violation.kind === 'thin-air' || !hasForked(this.world.services[service]!, watched))
       return cause;
-    // The log has forked. Report `rollback` as the cause if a rollback undid the missed write, or
-    // if the cause would otherwise be `bug`.
+    // The log has forked, so a rollback may explain the violation. Blame a rollback if one undid
+    // the missed write, or if no other explanation was found (`bug`).
     const isExplained =
       cause.kind === 'bug' ||
       this.lostWrites.rolledBack(service, watched).some(({ version }) => version === cause.missed);
@@ -182,9 +182,9 @@ export class MissedWriteTracker {
     // the write is in the log.
     if (protocol.agreesBy === 'log') return;
     const { key, f } = request.op;
-    // Find the versions that this write is meant to replace. Normally that is the version on the
-    // write's coordinator. If the coordinator does not store the key, a blind write (a write that
-    // reads nothing) replaces the versions on all reachable replicas.
+    // Find the replicas whose versions this write is meant to replace. Normally that is just the
+    // write's coordinator. But the coordinator may not store the key. A blind write (one that reads
+    // nothing) then replaces the versions on all the reachable replicas that do.
     const others = f === 'write' ? reached.filter((view) => isResponsibleFor(view, key)) : [];
     const there = storesKey ? [replicas[slot]!] : others;
     this.lostWrites.onCoordinating(request, there);
@@ -306,7 +306,9 @@ export class MissedWriteTracker {
       const version = flight.carries[i]!;
       const key = history.operation(version)?.op.key;
       if (key === undefined) continue;
-      // A replica that does not own the key is a sloppy-quorum fallback, so it keeps the version as a hint.
+      // Find which version the receiver holds now. A receiver that does not own the key is standing
+      // in for an owner (sloppy quorum). It keeps `version` as a hint, so count it as holding
+      // `version`.
       const held = protocol.responsible(state, key) ? protocol.held(state, key).id : version;
       this.propagation.arrived(flight, version, now, held);
     }

@@ -32,7 +32,9 @@ function outagesIn<R extends Timed>(requests: readonly R[], isFailed: IsFailed<R
     outages.push({ duration: end - unanswered[0]!.invokedAt, unanswered });
     unanswered = [];
   };
-  // A success ends an outage only if at least half of the requests in the next `RECOVERY_WINDOW` succeed.
+  // A success ends an outage only if at least half of the requests in the next `RECOVERY_WINDOW`
+  // succeed. `lead` is the number of successes minus failures in that window, and `ahead` is the
+  // index at which the window ends.
   let ahead = 0;
   let lead = 0;
   const score = (request: R): number => (isFailed(request) ? -1 : 1);

@@ -32,7 +32,8 @@ export class ExactQuantiles {
     const others = other.ascending;
     if (own.length + others.length === 0) return null;
     const rank = nearestRank(own.length + others.length, share);
-    // Find, by binary search, how many of the `rank` smallest values come from this list.
+    // Consider the `rank` smallest values of the two lists together. Find by binary search how many
+    // of them come from `own`; the rest come from `others`.
     const least = Math.max(0, rank - others.length);
     const most = Math.min(rank, own.length);
     const low = binarySearchFirst(least, most, (at) => own[at]! >= others[rank - at - 1]!);

@@ -167,8 +167,9 @@ export class RaftSafetyChecker {
 
   private checkComplete(leader: RaftStateSnapshot, position: number): void {
     const committer = this.committedBy[position]!;
-    // Check only leaders of later terms. A delayed vote may legitimately elect a leader of an
-    // earlier term that does not have the entry.
+    // A committed entry must be in the log of every leader of a later term, so check only those
+    // leaders. A delayed vote may still elect a leader of an earlier term, and that leader may
+    // legitimately lack the entry.
     if (leader.term <= committer.term) return;
     if (!isSameEntry(leader.log[position], committer.log[position]))
       this.report('leader-completeness', position + 1, committer, leader);
@@ -200,8 +201,8 @@ export class RaftSafetyChecker {
       this.committedBy[position] = now;
       const holders = this.holders.get(`${position} ${now.log[position]!.term}`)!;
       if (!isMajority(holders.length, this.replicaCount)) this.hasLostReplication = true;
-      // Check each leader's log as it was at its election. That is enough, because a leader only
-      // appends entries of its own term.
+      // Check that the leaders seen so far have this entry. It is enough to check each log as it
+      // was at the election, because a leader appends only entries of its own term.
       for (const leader of this.leaderOfTerm.values()) this.checkComplete(leader, position);
     }
   }

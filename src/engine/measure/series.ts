@@ -39,8 +39,9 @@ function closedPeriod(
 ): ReachabilityPeriod {
   const sides = [...new Set(sideOf)].map((id) => {
     const own = byPlace.filter((_, site) => sideOf[site] === id);
-    // Sum by hand, because importing d3-array here would slow down the page's start. The bundler
-    // would then put all the d3-array code that the workers use into the page's first script.
+    // Sum with `reduce` instead of importing `sum` from d3-array. With that import, the bundler
+    // would put all the d3-array code that the workers use into the page's first script, and the
+    // page would start more slowly.
     const sum = (field: 'answered' | 'closed'): number =>
       own.reduce((all, count) => all + count[field], 0);
     return { id, answered: sum('answered'), closed: sum('closed') };
@@ -74,7 +75,8 @@ export class PeriodMeter {
     const fibres = new Set(cut);
     const sideOf = siteComponents(this.world, fibres);
     if (sideOf.every((side, site) => side === this.period.sideOf[site])) return;
-    // Simultaneous cuts should start only one period, so discard a period that began just now and has no requests.
+    // Save the current period, unless it began just now and has no requests. Otherwise several cuts
+    // at the same moment would each leave an empty period.
     if (this.period.since < now || this.period.hasRequests)
       this.periods.push(closedPeriod(this.period, now));
     this.period = openPeriod(now, [...fibres], sideOf);

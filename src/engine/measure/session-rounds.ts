@@ -32,7 +32,8 @@ export class BatchedSessionChecker {
     this.checker = checker;
     this.stamps = stamps;
     this.onViolation = onViolation;
-    // The checker reads the current timestamps, so check the buffered operations before any timestamp changes.
+    // Check the buffered operations before any version's timestamp changes. The checker reads the
+    // current timestamps, so checking later would judge those operations by the wrong ones.
     if (stamps) stamps.beforeChange = () => this.flush();
   }
 

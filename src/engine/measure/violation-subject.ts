@@ -45,7 +45,8 @@ export function subjectOfViolation(
     return { reader: history.operation(staleEdge?.to ?? violation.blame), missedVersion: first };
   }
   if (second === violation.blame || violation.kind === 'order') {
-    // `violation.blame` is the operation that revealed the violation. The stale read may be a different operation.
+    // `violation.blame` is the operation that revealed the violation, which need not be the stale
+    // read. So prefer the operation at the end of the first real-time edge.
     return { reader: history.operation(orders[0]?.to ?? violation.blame), missedVersion: second };
   }
   return { reader: history.operation(violation.blame), missedVersion: second };

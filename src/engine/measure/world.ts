@@ -69,7 +69,9 @@ export function versionLookupFor({
 /** Labels each site with the lowest site index in its connected component, given the cut links. */
 export function siteComponents(world: World, cut: ReadonlySet<number>): readonly number[] {
   const label = Array.from({ length: world.sites }, (_, site) => site);
-  // Simple label propagation: at most one round per site, and topologies have few sites.
+  // Give the two ends of each uncut link the lower of their labels, and repeat until nothing
+  // changes. That takes at most one round per site, which is fast enough because topologies have
+  // few sites.
   for (let changed = true; changed;) {
     changed = false;
     world.fibres.forEach(({ a, b }, fibre) => {

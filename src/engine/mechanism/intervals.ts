@@ -45,8 +45,8 @@ export function laneIntervalsOf(
   const handovers = playedInterventions(simulation.scenario, simulation.played)
     .filter((intervention) => intervention.kind === 'members')
     .toSorted((a, b) => a.at - b.at);
-  // Guesses the host that served an unanswered write, which has no reply to name the host. The
-  // guess is the first voter in the latest membership change before the request.
+  // An unanswered write has no reply that names the host that served it, so `voterFor` guesses the
+  // host. It takes the first voter of the last membership change before the request.
   const voterFor = ({ service, invokedAt }: OperationRecord) =>
     handovers.findLast(
       (handover) => handover.at <= invokedAt && (handover.service ?? service) === service,

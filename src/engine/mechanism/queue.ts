@@ -107,8 +107,8 @@ export function queueSnapshotOf(source: MechanismSource, mechanism: QueueMechani
   const requests = selectRequests(source, mechanism);
   const from = timeOfMoment(mechanism.from ?? 0, simulation);
   const retrying = new Set(congestion.retrying);
-  // Find the latest request of each retrying client. A client that retries under a new id has no
-  // open request between its attempts.
+  // Find the latest request of each retrying client, whether it is open or not. A client that
+  // retries under a new id has no open request between its attempts.
   const latest = new Map(
     requests
       .filter(({ client }) => retrying.has(client))

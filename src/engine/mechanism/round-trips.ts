@@ -48,8 +48,8 @@ function messagesOf(
   while (past.now < end) {
     replay.advance(past, Math.min(end, Math.max(past.now + 1, past.nextAt())));
     for (const flight of past.flights(1)) {
-      // Also match Raft batches that carry the write, because a batch may be attributed to another
-      // request.
+      // Besides the messages that serve the request, collect the Raft batches that carry its write,
+      // and their replies. A batch's `serves` field may name another request.
       const isBatch = flight.kind === 'append-entries' && flight.carries.includes(id);
       const isBatchReply = flight.kind === 'append-entries-reply' && causes.has(flight.cause);
       if (isBatch) causes.add(flight.cause);
@@ -89,7 +89,8 @@ export function roundTripsOf(source: MechanismSource, record: OperationRecord): 
     return !death && !!reply && !reply.death && reply.dueAt <= Math.min(now, decidedAt);
   };
   const ownAt = questions.findLast(({ kind }) => kind === lastRound)?.sentAt ?? decidedAt;
-  // The coordinator's own replica answers without a message, so infer whether it was asked.
+  // The coordinator asks its own replica without a message, so infer whether it did. Assume that it
+  // did so along with the last round of messages, unless the request failed before any were sent.
   const hasAskedItself = ownAt <= now && (outcome !== 'failed' || questions.length > 0);
   const wasHeard = (host: string): boolean => {
     const { slot } = replicas.get(host)!;

@@ -60,8 +60,8 @@ export function diagramForLanesView(
   if (by === 'median' || by === 'time' || (lanes && by !== 'replica')) return null;
   const groups = (lanes ?? [{}]).map((lane) => selectRequests(source, { ...mechanism, ...lane }));
   const manual = groups.flat().filter(({ byHand }) => byHand);
-  // For background traffic, choose a request that ended before the latest whole second, so that the
-  // diagram changes only once a second and can be read.
+  // For background traffic, choose a request that ended before the latest whole second. The diagram
+  // then changes only once a second, which leaves time to read it.
   const second = source.simulation.now - (source.simulation.now % SECOND);
   const others =
     by === 'replica'

@@ -141,9 +141,8 @@ export function accountBooksOf(run: LedgerSource): readonly AccountBook[] {
         initialBalance,
         balance: content.data ?? 0,
         postings: bookedIn(method, content),
-        // The payment may still reach the ledger if it is a card payment or a bank transfer,
-        // because those are retried without limit. A wallet payment can reach the ledger only if
-        // some replica has it.
+        // A card payment or a bank transfer may always still reach the ledger, because it is
+        // retried without limit. A wallet payment can reach the ledger only if some replica has it.
         mayStillBePosted: (id) =>
           method !== 'wallet' ||
           versions.some(({ value }) => ledgerOf(value).entries.some((entry) => entry.id === id)) ||

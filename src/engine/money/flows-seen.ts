@@ -201,8 +201,8 @@ function inFlightOf(
         if (status === 'held' && amount < 0) held -= amount;
     }
   }
-  // Cap the amount on hold at the amount in flight. Once the payee's bank has committed, the money
-  // has arrived, even if the payer's bank still has it on hold.
+  // Report no more money on hold than is in flight. Once the payee's bank has committed a payment,
+  // the money has arrived, even if the payer's bank still shows it as on hold.
   return { inFlight: sum, onHold: Math.min(held, Math.max(0, sum)) };
 }
 

@@ -90,7 +90,8 @@ export const measuresOfSubset = (
     Object.keys(services[part.service]!.initial).some(
       (key) => kindOf(key).join ?? kindOf(key).storedResult,
     );
-  // `measures.unlike` is defined only if the scenario has CRDT keys.
+  // `measures.unlike` is defined only if the scenario has CRDT keys, so use it to test for such
+  // keys.
   const merges = measures.unlike !== undefined;
   return {
     ...measures,

@@ -137,8 +137,8 @@ function destinations({ services }: Scenario, replicaOf: LedgerReplicaOf) {
     for (const key of Object.keys(service.initial)) {
       const { flow } = kindOf(key);
       if (!flow) continue;
-      // Find out whether this kind of payment goes to an outside party, which means that it credits
-      // no simulated account.
+      // `paysOut` is true if this kind of payment credits no simulated account, and so sends the
+      // money to an outside party.
       const paysOut = Object.values(flow.calls).every((call) => {
         if (!call.act.endsWith('give')) return true;
         const callee = calleeOf(call, key);

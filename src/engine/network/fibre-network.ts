@@ -148,7 +148,8 @@ export class FibreNetwork implements Network {
     this.cutPositions[fibre] = where;
     this.changedAt[fibre] = now;
     this.clearFastPaths();
-    // Scan all messages in flight: cuts are too rare to justify an index by link.
+    // Scan all messages in flight to find those that the cut affects. An index of messages by link
+    // is not worth keeping, because cuts are rare.
     for (const transit of flying) {
       if (transit?.status !== 'flying') continue;
       const leg = transit.route.find(
@@ -265,7 +266,8 @@ export class FibreNetwork implements Network {
     const row = to * this.spec.sites;
     const known = this.pathCache[row + from];
     if (known) return known;
-    // If cuts leave no route, use the fault-free one, so that the map shows the message being dropped at the cut.
+    // If cuts leave no route, send the message along the route that it would take without them. The
+    // map then shows the message being dropped at the cut.
     const table = this.table[row + from]! >= 0 ? this.table : this.faultFreeRoutes;
     const path = [];
     for (let site = from; site !== to;) {

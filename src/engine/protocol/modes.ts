@@ -9,9 +9,8 @@ import { RAFT_MODES } from './raft/modes.ts';
 import type { ModePreset } from './record.ts';
 import { TENDERMINT_MODES } from './tendermint/modes.ts';
 
-// Put `cp` first, then the Dynamo modes, then the other Raft modes. The order decides the default
-// comparison: a run is compared with the first mode in the list that is not its own. For a `cp`
-// run, that should be `ap`.
+// List `cp` first, then the Dynamo modes, then the other Raft modes. By default, a run is compared
+// with the first mode in this list other than its own. This order makes that `ap` for a `cp` run.
 const { cp, ...FURTHER_RAFT_MODES } = RAFT_MODES;
 const SWITCHABLE = { cp, ...DYNAMO_MODES, ...FURTHER_RAFT_MODES };
 

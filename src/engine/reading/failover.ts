@@ -24,8 +24,8 @@ export const FAILOVER_MEASURES = {
         : record,
     );
     const { duration, unanswered } = longestOutageOf(requests);
-    // After a fault, an outage may have begun without being visible yet. So report no value until
-    // some request has been both sent and answered since the fault.
+    // Report no value, instead of an outage of 0, until some request has been both sent and
+    // answered since the fault. Before that, an outage may have begun without being visible yet.
     const faultAt = Math.min(timeOfMoment('partition', run), timeOfMoment('crash', run));
     const isUntested =
       duration === 0 &&

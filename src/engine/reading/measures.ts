@@ -229,8 +229,9 @@ export const MEASURES: MeasureFunctions = {
     return reads.length === 0 ? toReadingResult(0) : longestTimeResult(reads, by);
   }),
   ageViolations(run, filter) {
-    // A reply that states an age promises only this: any newer write was confirmed at most that
-    // long ago. So a read that merely lacks a concurrent payment is not a violation.
+    // A reply may state the age of its data. This promises only that any newer write was confirmed
+    // at most that long ago. So count a read only if it missed a newer write (`k > 0`) for longer
+    // than that age (`t`). Merely lacking a concurrent payment is not a violation.
     const behind = stalenessByRead(run.history);
     const isOlder = (read: OperationRecord): boolean => {
       const { k = 0, t = 0 } = behind.get(read.id) ?? {};

@@ -88,8 +88,9 @@ export function resultsCountedBy(reading: Reading): readonly Counted[] {
     const isUnanswered = outcome === 'failed' || outcome === 'unknown';
     return isUnanswered && !stage && !reason ? [OF_OUTCOME[outcome]] : [];
   }
-  // A write that is lost for any cause other than `rollback` is never merely at risk, because such
-  // a loss is reported only once no replica holds the write.
+  // If the metric is limited to a cause other than `rollback`, it counts only writes that are
+  // `lost`, and none that are merely at risk. A loss of such a cause is reported only once no
+  // replica holds the write.
   if (reading.measure === 'lostWrites' && (reading.cause ?? 'rollback') !== 'rollback')
     return ['lost'];
   return OF_MEASURE[reading.measure] ?? [];

@@ -37,7 +37,8 @@ export function timeOfMoment(moment: Moment, { scenario, played: run, now }: Sim
       .map(({ at }) => at);
   if (moment !== 'heal') return min(timesOf(moment)) ?? Infinity;
   const last = max(timesOf(moment)) ?? Infinity;
-  // If a new cut followed the last repair, the final repair has not happened yet.
+  // The moment `heal` means the final repair. If a new cut has followed the last repair, that
+  // moment is still to come, so return Infinity.
   return timesOf('partition').some((at) => at > last && at <= now) ? Infinity : last;
 }
 

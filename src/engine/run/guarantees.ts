@@ -116,7 +116,8 @@ function isUndermined(
   const is = played.scenario.services[id]!;
   const modes = modesOfService(played, id);
   if (OF_QUORUMS.includes(name) && addsRiskyRule(was, is)) return true;
-  // With a replicated log, writes never conflict, so the conflict resolution settings do not matter.
+  // With a replicated log, writes never conflict. So if `isLogged` is true, a change to the
+  // conflict resolution settings cannot undermine a guarantee.
   const isLogged = modes.every((mode) => modePreset(mode).agreesBy === 'log');
   if (name === 'nothing-lost') return !isLogged && losesProperty(was, is, merges);
   if (name === 'not-below-zero')

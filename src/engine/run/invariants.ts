@@ -42,8 +42,8 @@ export function evaluateInvariants(
 ): readonly InvariantResult[] {
   const { invariants: listed = [], services } = simulation.scenario;
   const { due } = convergenceStatusOf(simulation, measures, simulation.now);
-  // Prefer `measures.belowZero` to `audit.belowZero`. It includes the audit's overdrafts, so a sum would count them
-  // twice.
+  // Use `audit.belowZero` only if `measures.belowZero` is absent. The latter already includes the
+  // audit's overdrafts, so adding the two would count those twice.
   const belowZero = (measures.belowZero ?? audit?.belowZero ?? 0) + registersBelowZero(simulation);
   const count = (name: InvariantName): number =>
     countInvariantBreaches(

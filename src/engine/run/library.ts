@@ -16,8 +16,8 @@ const lenient =
   <T>(parse: (data: unknown) => Parsed<T>, respelled: (data: unknown) => unknown) =>
   (data: unknown): Parsed<T> => {
     const parsed = parse(data);
-    // If parsing fails, normalise the spelling and try again. Skip that for data that is too large,
-    // because the normaliser is recursive and must not get deeply nested data.
+    // If parsing fails, normalise the spelling and try again. Do not try again if the data is too
+    // large. The normaliser is recursive, so deeply nested data could overflow the stack.
     return parsed.ok || parsed.problem.kind === 'too-large' ? parsed : parse(respelled(data));
   };
 

@@ -148,8 +148,9 @@ export const respelledScenario = (data: unknown): unknown =>
 function normaliseScenario(data: unknown): unknown {
   const shaped = normalizeSpelling(scenarioSchema, data);
   if (!isRecordObject(shaped)) return shaped;
-  // Correct the references both before and after filling in the defaults. The defaults depend on
-  // references, and they add ids that other references may name.
+  // Correct the spelling of references twice: before and after filling in the defaults. The first
+  // pass is needed because the defaults depend on references. The second is needed because the
+  // defaults add ids that other references may name.
   const complete = withScenarioDefaults(
     withReferences(shaped, referencesOf(shaped)) as UnknownFields,
   );

@@ -30,8 +30,8 @@ export interface SafeguardOutcomePair {
 export function excessHarmOf(harm: SafeguardHarm, { on, off }: SafeguardOutcomePair): number {
   if (harm === 'behind') return Math.max(...off.behind.map((time, at) => time - on.behind[at]!));
   if (harm !== 'unanswered') return off[harm] - on[harm];
-  // Leave out requests that are still open in the run without the safeguard, since they may yet be
-  // answered.
+  // Count how many fewer requests were answered without the safeguard. Subtract the requests that
+  // are still open in that run, because they may yet be answered.
   return on.answered - off.answered - Math.max(0, on.requests - off.requests);
 }
 

@@ -69,7 +69,8 @@ export function expandCrowd(scenario: Scenario): Scenario {
     ...scenario,
     services: {
       ...scenario.services,
-      // Existing keys stay first, because share links refer to keys by position.
+      // Add the new wallets after the existing keys. Share links refer to keys by position, so the
+      // existing keys must not move.
       [used]: { ...service, initial: { ...service.initial, ...wallets } },
     },
     clients: crowd.first ? [...added, ...scenario.clients] : [...scenario.clients, ...added],

@@ -43,8 +43,9 @@ function scheduleDefaults(
   { gapMin, gapMax, payMin, payMax, writesTime }: UnknownFields,
   service: UnknownFields,
 ): UnknownFields {
-  // Use a long gap between requests for blockchains, which answer slowly. When the next request is
-  // due, a client abandons its open request, even if the deadline has not passed.
+  // Leave a long gap between requests to a blockchain, which answers slowly. With a short gap, a
+  // client would abandon its open request as soon as the next one was due, even before the
+  // deadline.
   const gap = hasBlocks(service) ? 30 * SECOND : SECOND;
   const amount = writesTime === true ? 0 : 1;
   return {

@@ -17,8 +17,9 @@ export interface FailureSpan {
 /** Groups sites into data centres: one per region if the hosts span several regions, else one per site. */
 export function failureDomainsOf({ sites, hosts }: Scenario): FailureDomain[] {
   const used = sites.filter(({ id }) => hosts.some(({ site }) => site === id));
-  // A single region may consist of a hub site, which has the region's name, and racks at the hub's
-  // coordinates. If all hosts are in such racks, treat the region as one data centre.
+  // Detect a scenario whose hosts all sit in the racks of one data centre. Such a scenario has a
+  // hub site without hosts, named after the region, and rack sites at the hub's coordinates. The
+  // whole region then counts as one data centre, instead of one per rack.
   const hasHub = sites.some(
     (hub) =>
       !used.includes(hub) &&

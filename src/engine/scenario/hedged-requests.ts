@@ -14,8 +14,8 @@ const SUSPECT_AFTER = 500_000;
 export function applyHedgedRequests(draft: Scenario, run: Run): void {
   if (run.settings.findLast(({ path }) => path === HEDGED_REQUESTS_SETTING_PATH)?.value !== true)
     return;
-  // With the real systems' defaults, turn hedging off, because Cassandra asks only one extra
-  // replica.
+  // Turn hedging off if the run uses the real databases' defaults. Cassandra does not hedge like
+  // this: it asks only one extra replica.
   const own = usesUpstreamDefaults(run)
     ? { hedgeAfter: 0 }
     : { hedgeAfter: HEDGE_DELAY_MICROS, suspectAfter: SUSPECT_AFTER };

@@ -223,8 +223,8 @@ const finite = v.pipe(v.number(), v.finite('number'));
 export const settingSchema = v.strictObject({
   path: shortTextSchema,
   value: v.union([
-    // Strings use the schema of protocol source code, which is the longest text that a setting can
-    // hold. Each field enforces its own limit as well.
+    // Allow any string up to the size of a protocol's source code, which is the longest text that a
+    // setting can hold. The field that the setting changes enforces its own limit later.
     protocolSourceSchema,
     finite,
     v.boolean(),

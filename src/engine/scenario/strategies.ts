@@ -82,8 +82,9 @@ export function checkStrategies(
     };
     const wrong = wrongWith(settings.length);
     if (!wrong) continue;
-    // Find the setting to blame. Skip the longest prefix of the settings that still gives a valid
-    // scenario. Among the remaining settings, take the first that produces this problem.
+    // Find the setting to blame. `valid` is the largest number of leading settings that still gives
+    // a valid scenario. Apply the following settings one by one, and blame the first after which
+    // this problem appears.
     const valid = settings.findLastIndex((_, before) => !wrongWith(before));
     const at = settings.findIndex((_, i) => i >= valid && isSameRunPart(wrongWith(i + 1), wrong));
     return validationFailure(wrong.kind, `strategies.${name}.${at}.${wrong.in}`, wrong.parameters);

@@ -146,9 +146,9 @@ export class InterventionMonitor implements CloneableObserver {
       this.trackVoterChange(intervention);
     else if (intervention.kind === 'message' && intervention.action !== 'release')
       this.interventionsAwaitingMessage.push(intervention);
-    // Warn that the intervention had no effect. Do not warn about the release of a message while
-    // other interventions on messages are active. The release may cancel a hold that is still
-    // waiting for its message.
+    // Warn that the intervention had no effect. Make an exception for the release of a message
+    // while other interventions on messages are active. That release may have an effect after all,
+    // by cancelling a hold that is still waiting for its message.
     else if (intervention.kind !== 'message' || !kernel.touched?.any)
       this.finalizedWarnings.push(this.warning(intervention, whyIneffective(intervention, kernel)));
   }

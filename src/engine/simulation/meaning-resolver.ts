@@ -184,8 +184,9 @@ export class MeaningResolver {
     const reached = meant?.stop && this.timeOfStop(meant.stop, port);
     if (reached !== undefined && reached >= Math.max(lastAt, soonest - 1))
       return { at: reached + 1, isAtStop: true };
-    // Keep this intervention after the previous one. The exception is an intervention that was
-    // recorded with an earlier time than the previous one, which happens only in an unsorted list.
+    // The previous intervention may have been moved to a later time, so make sure that this one
+    // still follows it. Skip that if this one was recorded with an earlier time than the previous
+    // one, which happens only in an unsorted list.
     const after = at >= (before?.at ?? 0) ? lastAt + 1 : 0;
     return { at: Math.max(at, after, soonest), isAtStop: false };
   }
@@ -231,8 +232,9 @@ export class MeaningResolver {
     const { scenario, kernel } = port;
     const leaderIn = ({ replicas }: Kernel) => leaderOf({ scenario, replicas }, service);
     const leader = leaderIn(kernel);
-    // Check that the host can take over. It must be running the built-in Raft (recognized by its
-    // `wanted` method), the only protocol that can transfer leadership.
+    // Check that the host can take over: it must be up, not paused, and running the built-in Raft.
+    // That is the only protocol that can transfer leadership, and it is recognised by its `wanted`
+    // method.
     const canLead = kernel.replicas.some(
       (replica) =>
         scenario.hosts[replica.host]!.id === host &&
@@ -241,8 +243,8 @@ export class MeaningResolver {
         replica.protocol.wanted !== undefined,
     );
     if (leader === null || leader === host || !canLead || isUnused(ledBy, scenario)) return;
-    // Look ahead to see whether the host becomes leader anyway. In the original run, it may have
-    // been elected just before the fault.
+    // Simulate ahead on a clone, and skip the transfer if the host becomes leader by itself in
+    // time. In the original run, too, it may have been elected only just before the fault.
     const ahead = kernel.clone([]);
     ahead.runUntil(at - 1);
     if (leaderIn(ahead) === host) return;
@@ -258,9 +260,9 @@ export class MeaningResolver {
     const found = this.hostFor(next, port);
     const host = found !== listedHost && listedHost !== undefined ? found : undefined;
     const { leaderOf: service, ledBy } = meant;
-    // The fault may be aimed at the leader, while the recorded leader's host does not exist in this
-    // scenario. The fault can then only mean whichever host leads now, so do not report a different
-    // leader as a mismatch.
+    // `isByRole` is true if the fault is aimed at the leader, but the recorded leader's host does
+    // not exist in this scenario. The fault can then only mean whichever host leads now. So do not
+    // report a different leader as a mismatch.
     const isByRole =
       service !== undefined && port.scenario.hosts.every(({ id }) => id !== ledBy?.host);
     const isMeant = ledBy && !isByRole && !isUnused(ledBy, port.scenario);

@@ -89,9 +89,9 @@ function leaderMet(
   fault: Intervention,
   service: string,
 ): InterventionIntent {
-  // Record no leader if the scenario chooses the voters. The choice of leader is then part of the
-  // design under test. A replay must not transfer the leadership back, because that would promote a
-  // standby.
+  // Record no leader if the scenario chooses the voters (`members`), because who leads is then part
+  // of the design under test. A replay transfers the leadership to the recorded leader, and here
+  // that could promote a standby.
   if (simulation.scenario.services[service]?.raft?.members) return {};
   const host = FAULTS.has(fault.kind) ? leaderOf(simulation, service) : null;
   if (host === null || simulation.run.interventions.at(-1)?.at === fault.at) return {};

@@ -144,9 +144,9 @@ class DemoPlanner {
 
   private get endingReadings(): string[] {
     const { system, demo, text } = this.input;
-    // The system's closing sentences are only a fallback for the demo's own. If the demo has a
-    // sentence without conditions, the fallback is never used. Skip its metrics then, because they
-    // may need costly extra runs.
+    // The system's closing sentences are shown only if none of the demo's own applies. A demo
+    // sentence without conditions always applies, so the system's are then never shown. Leave out
+    // their metrics in that case, because measuring them may need costly extra runs.
     const fallback = demo.endings?.some((ending) => !ending.if) ? {} : system;
     const { options = [] } = predictionAnsweredBy(system, demo) ?? {};
     return [

@@ -28,7 +28,8 @@ export function playableRun(
   // If the variant and the selected strategy set the same field, use the strategy's value.
   const overridden = new Set(strategies[strategy ?? '']?.map(({ path }) => path));
   const own = (settings as readonly Setting[]).filter(({ path }) => !overridden.has(path));
-  // Store the variant's mode in the run's `mode` field. As a setting, it would override a mode that the user picks.
+  // If the variant sets the mode, move that from the settings to the run's `mode` field. As a
+  // setting, it would override a mode that the user picks later.
   const [id = '', ...others] = Object.keys(services);
   const isSwitchable = others.length === 0 && services[id]!.switchable === true;
   const ofMode = own.find(({ path }) => isSwitchable && path === `services.${id}.mode`);

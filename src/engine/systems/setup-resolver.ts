@@ -25,8 +25,8 @@ export class SetupResolver {
     { mode, settings }: RunChoices,
     variant?: string,
   ): Parsed<Scenario> {
-    // The cache key includes the timeline's length, because validation may drop invalid timeline entries and then
-    // resolve again.
+    // Include the timeline's length in the cache key. Validation may drop invalid timeline entries
+    // and then resolve again, and must not get the old result.
     const key = JSON.stringify([system.scenario.timeline.length, variant, mode, settings]);
     let found = this.resolved.get(key);
     if (!found) {

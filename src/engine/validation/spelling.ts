@@ -169,7 +169,9 @@ function inVariant(
 function inUnion(options: readonly TraversableSchema[], data: unknown): unknown {
   if (options.some((option) => v.is(option, data))) return data;
   const readings = options.map((option) => normalizeSpelling(option, data));
-  // Convert even if the result is invalid, so that "999" is reported as out of range, not as a non-number.
+  // Prefer a corrected value that is valid, but otherwise accept a corrected value that is not. For
+  // example, "999" then becomes a number and is reported as out of range, instead of as not being a
+  // number.
   return (
     readings.find((reading, i) => v.is(options[i]!, reading)) ??
     readings.find((reading) => reading !== data) ??

@@ -37,8 +37,9 @@ export function findEscapedFault(
     .map((span) => ({ ...span, ids: span.target.split(' ') }));
   for (const span of spans) {
     const isOfPairs = span.ids.length > 1;
-    // Group the spans that belong to one cut or block. Such a fault has several targets, and still
-    // happens if the layout has any of them.
+    // A cut or a block has one span for each of its targets, so gather those spans into `fault`.
+    // The fault still happens if the layout has any of its targets, so they must be checked
+    // together.
     const fault =
       isOfPairs || span.kind === 'cut'
         ? spans.filter((other) => other.kind === span.kind && other.since === span.since)

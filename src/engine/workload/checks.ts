@@ -209,7 +209,8 @@ export class PollingClients extends SimulatedClients {
       const recordedOutcome = policy.recordedOutcome(op.key, content, id, op.change);
       const nextAt = recordedOutcome === null ? inquiry.nextAt : null;
       this.replace({ ...inquiry, seen: { content, at: now }, outcome: recordedOutcome, nextAt });
-      // Send at most one cancellation per call. Its reply calls `onStatusReply` again, which cancels the next pending write.
+      // Send at most one cancellation from this loop. The reply to it calls `onStatusReply` again,
+      // which then cancels the next pending write.
       const change = policy.schedule && policy.cancellationOf(op.key, content, id);
       if (!change || isCalledOff) continue;
       this.sendPoll(idOf(id, CALL_OFF), { f: 'update', key: op.key, change }, inquiry, out);

@@ -149,8 +149,9 @@ export class SimulatedClients extends ClientOperations implements ClientPort {
     const isAnswered = reply.outcome === 'ok' || reply.outcome === 'declined';
     const pause = isAnswered ? undefined : retry?.backoff[open.retryCount];
     if (pause === undefined) {
-      // No retry follows: the request was answered, or its retries have run out. If they ran out and an earlier attempt
-      // may have taken effect, report a timeout (outcome unknown) instead of a failure.
+      // No retry follows, because the request was answered or has no retries left. If it has none
+      // left and an earlier attempt may have taken effect (`isInDoubt`), a failure would be
+      // misleading. Report a timeout, whose outcome is unknown, instead.
       return this.complete(now, client, open, open.isInDoubt && !isAnswered ? TIMED_OUT : reply);
     }
     if (open.retryCount++ === 0) this.firstTries.set(open.id, open.id);
@@ -203,7 +204,8 @@ export class SimulatedClients extends ClientOperations implements ClientPort {
   ): void {
     const { op, reply, service } = this.history.operation(written)!;
     const { key } = op;
-    // Inherit the writer's session state: the two clients stand for one user at different sites.
+    // Copy the writer's session state to this client before it reads, because the two clients stand
+    // for one user at different sites.
     if (service === this.config(client).service) advanceSession(this.state(client), reply);
     this.request(now, client, { f: 'read', key }, out);
   }

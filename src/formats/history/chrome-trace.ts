@@ -216,8 +216,8 @@ function arrows(
         ? { pid: PROCESS.clients, tid: -1 - end, ts }
         : { pid: PROCESS.replicas, tid: end, ts };
     const key = Object.values(at).join();
-    // A Chrome trace arrow must attach to a span, so add a span here. Spans must not partly
-    // overlap, which a length of 1 µs rules out.
+    // An arrow in a Chrome trace must attach to a span, so add a span for this end of the arrow.
+    // Make it 1 µs long, because spans must not partly overlap and spans that short cannot.
     if (!steps.has(key)) steps.set(key, { ...at, name: 'step', ph: 'X', dur: 1 });
     return at;
   };

@@ -212,7 +212,8 @@ export function explainTransactions(
   }
   const describe: Describer = (at) => {
     const { session, accesses } = transactions[at]!;
-    // Prefer to show only keys with several writers, since the others rarely cause the conflict.
+    // Show only the accesses to keys that have several writers, because other keys rarely cause the
+    // conflict. If there are no such accesses, show all of them.
     const contested = accesses.filter(({ key }) => writers.get(key)! > 1);
     const shown = contested.length > 0 ? contested : accesses;
     const steps = shown.map(({ f, key, value }) => [f, key, value]);

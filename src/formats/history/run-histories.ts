@@ -113,7 +113,7 @@ function historyOf(
     events[record.invokedIndex] = { event: invoke, time: record.invokedAt };
     if (completion) events[record.finishedIndex] = { event: completion, time: record.finishedAt };
   }
-  // Compact the sparse array, whose holes are other services' events.
+  // `events` has holes where other services' events would be. `filter` removes the holes.
   const own = events.filter(() => true);
   return {
     id: `${scenario.name}/${scenario.services[service]?.mode ?? ''}/${run.seed}/${service}`,

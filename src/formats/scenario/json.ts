@@ -63,7 +63,8 @@ function unfenced(text: string): string {
   const [first, last, ...others] = text.matchAll(/^[ \t]*(?:```|~~~).*$/gm);
   if (!first || others.length > 0) return text;
   const from = first.index + first[0].length;
-  // Tolerate a lone fence marker, as left by an incomplete copy and paste.
+  // If there is only one code fence marker, just blank it out. An incomplete copy and paste can
+  // leave such a marker behind.
   if (!last) return text.slice(0, first.index) + blank(first[0]) + text.slice(from);
   return blank(text.slice(0, from)) + text.slice(from, last.index) + blank(text.slice(last.index));
 }

@@ -10,8 +10,8 @@ export function migrateParsedJson(json: ParsedJson, migrate: Migration): ParsedJ
   const renamings: AppliedRename[] = [];
   const value = migrate(json.value, (renaming) => renamings.push(renaming));
   const lineOf = (path: string): number => {
-    // Find the most specific renaming that covers this path. It is the last match, because a parent
-    // field is reported before its children.
+    // Find the most specific renaming that covers this path. A parent field's renaming is listed
+    // before its children's, so the last match is the most specific.
     const found = renamings.findLast((renaming) => `${path}.`.startsWith(`${renaming.path}.`));
     return json.lineOf(found ? found.writtenPath + path.slice(found.path.length) : path);
   };

@@ -227,9 +227,9 @@ export function adjustableFields(data: unknown, found = new Set<string>()): Read
  * that disables it.
  */
 export function unusedFieldWarnings(run: Run): readonly ScenarioWarning[] {
-  // Two switches expand into many settings: `asShipped` applies a real database's defaults, and
-  // `hedgedRequests` turns on hedging. Leave them out, so that the warnings name only settings that
-  // the user wrote.
+  // Leave out the settings `asShipped` (a real database's defaults) and `hedgedRequests`. Each of
+  // them expands into many other settings, and the warnings should name only settings that the user
+  // wrote.
   const written = scenarioAsSaved({
     ...run,
     settings: run.settings.filter(

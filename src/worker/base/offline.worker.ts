@@ -39,7 +39,8 @@ const WISH_URL = './offline-wish';
  * the page's own requests.
  */
 const PARALLEL_DOWNLOADS = 3;
-// Ignore Vary, or module scripts would miss the cache: they send an Origin header that responses vary by.
+// Ignore the Vary header when matching. Responses may vary by Origin, and requests for module
+// scripts send that header, so they would otherwise miss the cache.
 const MATCH = { ignoreVary: true, ignoreSearch: true };
 
 const olderCaches = async (): Promise<string[]> =>
@@ -47,8 +48,9 @@ const olderCaches = async (): Promise<string[]> =>
 
 /** Returns true if `response` holds this build's version of the file. */
 async function isCurrent({ digest }: OfflineFile, response: Response): Promise<boolean> {
-  // For a file without a digest, only reject an HTML response. Some web hosts answer a request for
-  // a missing file with the front page.
+  // A file without a digest cannot be verified, so accept any successful response that is not HTML.
+  // HTML is rejected because some web hosts answer a request for a missing file with the front
+  // page.
   if (digest === null) return response.ok && !/html/.test(response.headers.get('Content-Type')!);
   const hash = await crypto.subtle.digest('SHA-256', await response.clone().arrayBuffer());
   const hex = [...new Uint8Array(hash)].map((byte) => byte.toString(16).padStart(2, '0'));
@@ -191,8 +193,8 @@ async function answer(event: FetchEvent): Promise<Response> {
     return request.destination === 'worker' && response.ok ? withPolicy(response) : response;
   }
   if (request.destination === 'worker') return withPolicy(file);
-  // Copy a redirected response, because a navigation rejects such a response. Some web hosts
-  // redirect `page.html` to `page`.
+  // A navigation rejects a response that was redirected, so return a copy, which is not marked as
+  // redirected. This matters because some web hosts redirect `page.html` to `page`.
   return file.redirected ? new Response(file.body, file) : file;
 }
 

@@ -383,7 +383,8 @@ export class EngineClient {
   }
 
   private onMessage(message: FromWorkerMessage): void {
-    // Any message proves that the worker is alive. `fetching` (it is downloading code) extends the timeout.
+    // Tell the watchdog, because any message proves that the worker is alive. A `fetching` message
+    // means that the worker is downloading code, so it also extends the timeout.
     this.watchdog.onMessage(message.type === 'fetching');
     if (message.type === 'replayed') return this.replays.get(message.replayId)?.[0](message.reply);
     const summary =
@@ -433,8 +434,8 @@ export class EngineClient {
     const frame = decodeFrame(message.packedFrame);
     this.simulationCost = message.cost;
     // After a crash, the new worker counts as recovered once it has simulated `LOOKAHEAD_TIME`
-    // beyond the point of the crash. If the user has rewound to before that point, measure from the
-    // playhead instead.
+    // beyond the point of the crash. If the user has rewound to before that point, `LOOKAHEAD_TIME`
+    // beyond the playhead is enough.
     const hasCaughtUp =
       message.lookahead.until >= Math.min(this.frameTimeAtCrash, frame.time) + LOOKAHEAD_TIME;
     if (hasCaughtUp || this.watchdog.hasRunLong) this.watchdog.recovered();

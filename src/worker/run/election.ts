@@ -163,8 +163,9 @@ export function findDoubleVote(simulation: Simulation): Pick<FaultEffects, 'doub
   const { hosts, raft } = displayedDataOf(scenario).settings;
   const { slot, first, second } = moments.doubleVote;
   const { term } = second;
-  // Report a double vote only if a bug is injected. A correct run can also show two votes in one
-  // term, because terms restart after a mode switch. Those votes belong to different elections.
+  // Report a double vote only if a bug is injected, because a correct run can seem to have one too.
+  // Terms restart after a mode switch, so a replica can vote in two different elections with the
+  // same term number.
   if (!raft?.bug || simulation.facts(slot)?.term !== term) return {};
   const host = hosts[replicas[slot]!.id]!;
   return { doubleVote: { host, term, first: hosts[first.to]!, second: hosts[second.to]! } };

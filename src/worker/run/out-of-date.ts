@@ -56,9 +56,9 @@ function notMergedSince(
   const isMissed = ({ reply }: OperationRecord): boolean =>
     simulation.lacks(service, key, known, { ...reply, data: reply?.data ?? null });
   const first = [...byReplica.values()]
-    // Skip a replica if the client's value includes that replica's last update, since the last
-    // update covers all earlier ones. Testing each update separately would be wrong: an item that
-    // was added and later removed would count as missing.
+    // Keep only the replicas whose last update is missing from the client's value. If the value
+    // includes a replica's last update, it includes all the earlier ones. Testing each update
+    // separately would be wrong: an item that was added and later removed would count as missing.
     .filter((updates) => isMissed(updates.at(-1)!))
     .map((updates) => firstOf(updates, isMissed));
   return first.length === 0 ? null : Math.min(...first.map(({ finishedAt }) => finishedAt));

@@ -212,7 +212,8 @@ function electionTimeoutOf(
   if (!timer) return NO_TIMEOUT;
   const waited = simulation.now - timer.setAt;
   const length = timer.deadline - timer.setAt;
-  // The heartbeat interval of a user's protocol is unknown, so use a fraction of its election
+  // `usualWait` is how long a replica may go without a heartbeat before it counts as overdue. A
+  // user-written protocol has no known heartbeat interval, so use a fraction of its election
   // timeout instead.
   const usualWait = ownName === undefined ? OVERDUE_AFTER * heartbeat : 0.6 * length;
   return {
@@ -238,8 +239,8 @@ function replicaFrames(simulation: Simulation, scenario: Scenario): ReplicaFrame
       paused,
       role,
       // Report the term only for a leader. A candidate's term rises with every election, which
-      // would keep re-rendering the map's labels. The exception is a user-written Raft, where every
-      // replica shows its term. Such a protocol has `agreesBy` set to `versions`.
+      // would keep re-rendering the map's labels. But in a user-written Raft, every replica shows
+      // its term. Such a protocol is recognised by `agreesBy` being `versions`.
       term: facts && (role === 'leader' || protocol.agreesBy === 'versions') ? facts.term : 0,
       value: value?.data ?? null,
       stale: value !== undefined && misses(value, host),

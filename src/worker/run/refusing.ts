@@ -63,8 +63,8 @@ export function predictRefusals(
     // A payment reads before it writes, so without a read quorum everything is refused.
     if (!read) refusedByHost[host] = 'all';
     else if (!write) refusedByHost[host] ??= 'writes';
-    // A replica that receives messages but whose own messages are lost cannot detect the fault. It
-    // keeps trying, so its client times out instead of being refused.
+    // Detect a replica that hears from a quorum, although its own messages are lost. That replica
+    // cannot notice the fault and keeps trying, so its client times out instead of being refused.
     if (!read && abilityOf(host, reach.heardBy(host, hosts)).read)
       unansweredByHost[host] = 'timesOut';
   }

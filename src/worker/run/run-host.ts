@@ -390,8 +390,9 @@ export class RunHost {
   private postpone(error: unknown): void {
     const lastSafeTime = this.simulations.ahead.now - 1;
     if (!(error instanceof ProtocolError) || this.playhead >= lastSafeTime) throw error;
-    // The look-ahead simulation threw, and cannot be used any more. Replace it first, so that
-    // `latestAt` cannot return it.
+    // The look-ahead simulation threw and cannot be used any more, so replace it with a clone from
+    // before the error. First point `ahead` at the displayed simulation, so that `latestAt` cannot
+    // return the broken one.
     this.simulations.ahead = this.simulations.displayed;
     this.simulations.ahead = this.simulations.latestAt(lastSafeTime).clone();
     this.restartHorizon();

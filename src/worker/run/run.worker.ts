@@ -9,8 +9,9 @@ import { createTaskScheduler } from '../base/later.ts';
 declare const self: DedicatedWorkerGlobalScope;
 
 export function createMessageHandler(): (message: ToWorkerMessage) => void {
-  // Chain the queries' callbacks so that they run in order. Pending imports may resolve in any
-  // order, and an older query must not replace a newer one.
+  // Chain the queries' callbacks on `lastQuery`, so that they run in the order of the queries. Each
+  // waits for an import, and imports may resolve in any order. Without the chain, an older query
+  // could replace a newer one.
   let lastQuery = Promise.resolve();
   return createMailbox({
     loadFullEngine: async () => (await import('./full-engine.ts')).createSimulation,

@@ -39,8 +39,9 @@ export function findActiveSafeguard(
       : {};
   }
 
-  // Report no safeguard if two or more sides of the partition have several replicas each. In that
-  // case, what matters is which side has the majority.
+  // The remaining safeguards belong to Raft. Report none of them if two or more sides of the
+  // partition have several replicas each. What explains that situation is which side has the
+  // majority, not a safeguard.
   if (agreesBy !== 'log' || sides.filter(({ hosts }) => hosts.length > 1).length > 1) return {};
   const { lostMajority, preVotedAt, led } = moments;
   if (lostMajority && lostMajority.at >= since)

@@ -134,8 +134,9 @@ function changeReplays(
 ): void {
   const postReply = (reply: TaskReply): void =>
     ports.post({ type: 'replayed', runId, replayId, reply }, []);
-  // Wait for the query code to load even if the request only ends the replays. Otherwise it could
-  // overtake the earlier request that started them, which may still be waiting.
+  // A message without a `request` ends the replays and needs no query code, but wait for that code
+  // to load all the same. Otherwise the message could overtake the one that started the replays,
+  // which may still be waiting for the code.
   ports.loadQueryRunner((Runner) => {
     if (!request) return void runners.delete(replayId);
     if (!Runner) return postReply({ kind: 'failed', message: 'not fetched' });

@@ -182,8 +182,9 @@ export function faultEffectsOf(
       ? expectedBalance(simulation, focus, part)
       : null;
   const held = sides?.flat() ?? [];
-  // Also compare the values with the expected balance. Two sides that have each paid the same
-  // amount hold the same value, but both are wrong.
+  // The balance is wrong if a write was lost, if the replicas disagree, or if all their values are
+  // outside the expected range. The last test is needed because two sides that have each paid the
+  // same amount hold the same value, and both are wrong.
   const isWrong =
     balance &&
     (hasLoss ||

@@ -186,9 +186,10 @@ function interventionWarningsOf({
   interventionWarnings,
   run,
 }: Simulation): Pick<RunSummary, 'interventionWarnings'> {
-  // Ignore most warnings about a built-in scenario's timeline, because its entries often have no
-  // effect for harmless reasons. The same timeline serves all of the scenario's options, and the
-  // user may repair a fault before the timeline does.
+  // Report a warning about a timeline entry only if the scenario is the user's own, or if a quorum
+  // was lost. A built-in scenario's entries often have no effect for harmless reasons. For example,
+  // one timeline serves all of the scenario's options, and the user may repair a fault before the
+  // timeline does.
   const isOwn = typeof run.scenario !== 'string';
   const all = interventionWarnings.filter(
     ({ cause, entry }) =>
@@ -233,8 +234,9 @@ const VOLATILE_FIELDS = [
 export function summaryKey(summary: RunSummary): string {
   const { operations, violations, lostWrites, series: _, lastRequests: _last, ...rest } = summary;
   const late = summary.phones.map(({ staleFor }) => staleFor !== null);
-  // For these lists, comparing lengths is enough. An operation that finishes changes no length, but
-  // it does change `rest.meters`, which is compared too.
+  // Put only the lengths of these lists into the key, because that is enough to notice a change.
+  // When an operation finishes, no length changes, but `rest.meters` does, and it is part of the
+  // key too.
   const lengths = [operations.length, violations.length, lostWrites.length];
   return JSON.stringify([lengths, late, rest], (name, value: unknown) =>
     VOLATILE_FIELDS.includes(name) ? undefined : value,

@@ -40,8 +40,8 @@ export function branchRestoredByUndo(
   const { run, branches } = checkpoint;
   const interventions = run.interventions.slice(0, -newest.length);
   const leftAt = newest[0]!.at - 1;
-  // An undo also saves a branch, and such branches must be ignored here. They can be recognised
-  // because they contain an intervention that was undone.
+  // Skip the branches that an undo has saved, as opposed to those saved by a new intervention. A
+  // branch saved by an undo contains one of the interventions in `undone`.
   const undone = [...checkpoint.undone.flat(), ...newest];
   return branches.findLast(
     (branch) =>

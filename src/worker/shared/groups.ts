@@ -298,7 +298,8 @@ export function partitionSidesFor(
 ): PartitionSide[] {
   const service = mainService(scenario);
   const sides = partitionSidesOf(scenario, cut);
-  // True if the replicas' state is available (`known`) or the mode uses log-based consensus, and so has voters.
+  // `votes` says whether to work with sets of voters. A mode with a replicated log always has
+  // voters. If the replicas' state is available (`known`), it supplies the voters in any mode.
   const votes = known !== undefined || modePreset(mode).agreesBy === 'log';
   const { replicaHosts, voterSetsFor, abilitiesFor } = known ?? {
     replicaHosts: service.hosts,

@@ -201,8 +201,9 @@ export class LostWriteMeter {
           holdings.ancestry.recordAnswer(record, holdings.attempts);
       for (const slot of service.slots) this.afterReplicaStep(slot, watched, null);
     }
-    // Under a log every replica held every key, but from now on only a key's owners hold it. The
-    // owners' logs may have lacked the key's last writes, so check whether those writes are lost.
+    // Check whether the last writes in the old log are now lost. With a replicated log, every
+    // replica held every key, but from now on only a key's owners hold it. If the owners' logs
+    // lacked a write, no replica has it any more.
     for (const version of lastWrites) this.suspectWithAncestors(version, watched.history);
   }
 
@@ -219,9 +220,9 @@ export class LostWriteMeter {
    */
   onRestart(slot: Slot, watched: LiveRunState): void {
     const { holdings } = this;
-    // Skip a service that is not tracked yet. Tracking starts at the first mode switch, which reads
-    // all versions from the log in order. A version that was recorded before then would lack its
-    // ancestors.
+    // Skip a service that is not tracked yet. Its tracking starts at its first mode switch, when
+    // all versions are read from the log in order. Recording a version now would leave it without
+    // its ancestors.
     const { name } = this.world.services[watched.replicas[slot]!.service]!;
     if (holdings.slotsOf({ service: name }).length === 0) return;
     this.afterReplicaStep(slot, watched, null);
@@ -277,8 +278,9 @@ export class LostWriteMeter {
         ? this.attemptOf(versionLookupFor(replica)(key) ?? { value })
         : id;
       const before = held.get(key);
-      // The replica has just switched away from a log, under which every replica held every key.
-      // Drop the keys that it does not own.
+      // Drop a key that this replica does not own, if the replica has just stopped using a
+      // replicated log (`leftLog`). With the log, every replica held every key, but now only the
+      // owners do.
       if (leftLog && before !== undefined && !protocol.responsible(state, key)) {
         held.delete(key);
         this.suspectWithAncestors(before, history);
@@ -404,8 +406,9 @@ export class LostWriteMeter {
       const write = history.operation(id);
       const isLost = this.losses.has(id);
       if (this.restored.get(id)) wasRestored = true;
-      // Stop at a lost write, because its ancestors were checked when it was lost. But do not stop
-      // if a late hint has since put that write back on a replica (`restored`).
+      // Do not search past a write that is already lost, because its ancestors were checked when it
+      // was lost. The exception is a lost write that a late hint has since put back on a replica
+      // (`restored`).
       if (seen.has(v) || !write || (isLost && !wasRestored) || holdings.includeAttempt(write, v))
         continue;
       seen.add(v);
@@ -421,9 +424,10 @@ export class LostWriteMeter {
   private retractLossesBehind(version: VersionId, history: History): void {
     const { holdings, losses } = this;
     const { ancestry, attempts } = holdings;
-    // If `version` is itself a lost write, a late hint has brought it back. Keep it listed as lost,
-    // because the same later timestamp will overwrite it again. The exception is a retried write:
-    // this may be another attempt, which has its own timestamp and may win.
+    // If `version` is itself a lost write, a late hint has brought it back. Mark it as restored but
+    // keep it listed as lost, because the write that beat its timestamp will overwrite it again.
+    // The exception is a write that was retried. `version` may then be another attempt, which has
+    // its own timestamp and may win.
     if (
       losses.has(version) &&
       !(this.retried.get(version) && ancestry.baseOf(version) !== undefined)

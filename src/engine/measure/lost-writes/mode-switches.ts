@@ -136,18 +136,18 @@ export class ModeSwitches {
     history: History,
   ): void {
     const { replica, key, before, version } = change;
-    // In a log, a write is built on the previous write of its key, even if it did not read that
-    // write.
+    // In a replicated log, a write is built on the previous write of its key, even if it did not
+    // read that write. So record the previous write as a parent of `version`.
     if (change.isNew && replica.protocol.agreesBy === 'log' && before !== undefined) {
       const held = attempts.operationOf(before);
       const base = baseInLog(replica, key, held, this.timeOf(service), history);
-      // If `base` is not `held`, it is the write that won when the replicas' data was merged at the
-      // switch. We know that write's operation id, but not which of its attempts won. Assume the
-      // latest attempt, which usually has the latest timestamp.
+      // If `base` differs from `held`, then `base` is the write that won when the replicas' data
+      // was merged at the mode switch. Its operation id is known, but not which of its attempts
+      // won. Assume the latest attempt, which usually has the latest timestamp.
       ancestry.addParent(version, base === held ? before : attempts.of(base).at(-1)!);
     }
-    // Ask the replica which version the write had read. The history cannot be used, because it
-    // lacks this information if the write got no answer.
+    // Ask the replica which version the write had read. The clients' history is no substitute,
+    // because it records that version only if the write got an answer.
     const read = versionLookupFor(replica)(key)?.seen;
     if (!read) return;
     const seen = attempts.find(read);

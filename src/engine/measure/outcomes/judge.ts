@@ -114,8 +114,8 @@ export class RequestJudge {
   advance(source: RequestJudgeInput): void {
     this.source = source;
     const { foundViolations } = source.measurer;
-    // Read only the new violations. The size of the map is the number of violations already read.
-    // This holds because each violation blames a different operation, namely the operation whose
+    // Add only the violations that are new since the last call. The map's size tells how many were
+    // added before, because no two violations share a key. Each one blames the operation whose
     // completion revealed it.
     for (let at = this.violations.size; at < foundViolations.length; at++) {
       const violation = foundViolations.at(at)!;
@@ -154,8 +154,8 @@ export class RequestJudge {
     const split = partitionAt(this.dueAt(request));
     if (!split || this.endOf(request) <= split.until) return false;
     // A request may be due only an instant before the repair, for example when the user acts on a
-    // paused run. Such a request counts as held up only if a replica on another side of the
-    // partition answered it.
+    // paused run. It would then end after the repair even if the partition did not delay it. So
+    // count it as held up only if a replica on another side of the partition answered it.
     const isAcross = (replica: number): boolean => {
       const { site } = this.replicaOf({ ...request, replica });
       return split.sideOf(site) !== split.sideOf(request.place);
@@ -195,8 +195,9 @@ export class RequestJudge {
     if (this.violations.has(id)) return 'otherAnomaly';
     if (outcome === 'failed') return 'refused';
     const lacked = measurer.lackedBy(id);
-    // If the answer lacks a write that is not lost, the request is an update that was made from a
-    // stale value. It cannot be a read, because stale reads were handled above.
+    // `lacked` describes the confirmed writes that the answer does not include. If any of them is
+    // not lost (`surviving`), the answer was stale. Stale reads were handled above, so this is an
+    // update made from a stale value.
     if (lacked) return lacked.surviving > 0 ? 'otherAnomaly' : 'agreed';
     return measurer.world.merges?.(service, op.key) ? 'unchecked' : 'correct';
   }
@@ -217,8 +218,8 @@ export class RequestJudge {
     if (write.op.f !== 'write' || lost?.cause !== 'concurrent-lww') return false;
     const { history } = this.source;
     let winner = history.operation(lost.replacedBy);
-    // Use only what was known about the winning write at the time of the loss, so that the result
-    // does not depend on when this method is called.
+    // `hadEnded` looks only at what was known when the write was lost. Using later outcomes would
+    // make the result depend on when this method is called.
     const hadEnded = (record: OperationRecord): boolean =>
       record.outcome === 'ok' && record.finishedAt < lost.at;
     while (winner && winner.op.f !== 'write')

@@ -66,7 +66,8 @@ export function countRecentRequests(
     belongs(request) && judge.dueAt(request) >= since && judge.dueAt(request) <= until;
   const requests = latestRequests(judge, tally, span, has);
   // Sample reads and writes separately, because writes can be so rare that the last five seconds
-  // contain none. Limit how far back the search goes, in case there are none at all.
+  // contain none. Limit how far back each search goes, in case the run has no request of that kind
+  // at all.
   const ofKind = (isRead: boolean) =>
     summariseRequests(
       judge,

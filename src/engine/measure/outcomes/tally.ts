@@ -136,9 +136,9 @@ export class WindowTally {
     const dueAt = judge.dueAt(request);
     const isDue = isDueInWindow(window, dueAt);
     if (isAnomaly(outcome) && isSent(request)) {
-      // A `named` window, which a lesson or system has chosen, does not count the anomalies after
-      // its end. A later anomaly still makes the window's verdict "not linearizable", because it
-      // may have revealed a write that was lost inside the window.
+      // A `named` window is a time range that a lesson or system has chosen. An anomaly after its
+      // end is not counted in it, but still makes its verdict "not linearizable". The reason is
+      // that the anomaly may have revealed a write that was lost inside the window.
       if (window.kind === 'named' && dueAt >= window.since) this.isNonLinearizable = true;
       if (!isDue && !isAnomalyAfterRepair(judge, window, request)) return;
       this.isNonLinearizable = true;
@@ -200,9 +200,9 @@ export class WindowTally {
       cause !== undefined &&
       this.judge.source.history.hasManualOperations &&
       this.judge.writeMissedBy(record)?.byHand === true;
-    // Rank the anomaly by the last condition in this list that it meets. An anomaly that a fault
-    // caused ranks above ordinary lag, because a user who has injected a fault wants to see its
-    // effect.
+    // The conditions below are listed from least to most important, and the anomaly's rank is the
+    // last one that it meets. An anomaly caused by a fault ranks above ordinary lag, because a user
+    // who has injected a fault wants to see its effect.
     const rank = [
       true,
       cause !== undefined,

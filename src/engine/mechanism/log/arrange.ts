@@ -24,8 +24,9 @@ function cellsIn(simulation: Simulation): (holding: HeldWrite) => LogCell {
     const side = sides.findIndex(({ hosts }) =>
       hosts.includes(contactedHostOf(simulation, record)),
     );
-    // Assign the write to a side of the partition only if it was sent during the partition. The
-    // side must also have had the same hosts at that time as it has now.
+    // Assign the write to its side of the partition only if it was sent while that side existed.
+    // That means during the partition, and at a time when the side had the same hosts as it has
+    // now.
     const isApart =
       since <= invokedAt &&
       invokedAt < (until ?? Infinity) &&
@@ -80,8 +81,9 @@ export function arrangeLogColumns(
     return [...new Set(marks.slice(from, passed).map(({ kind }) => kind))];
   };
   const columns = ordered.map(({ id, position, index, at, cells, rank }, place): WriteColumn => {
-    // Place a mark (a fault or repair) after all the entries that had reached some replica by then,
-    // even the uncommitted entries.
+    // A mark (a fault or repair) must come after every entry that had reached some replica by then,
+    // even an uncommitted entry. `most` ensures this by limiting how many marks may precede this
+    // column.
     const most = Math.min(...firstArrivals.slice(place));
     // Skip the marks that come before the first column, since they are out of view.
     if (place === 0) takeMarks((mark) => mark.position < position, most);

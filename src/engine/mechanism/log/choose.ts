@@ -25,11 +25,12 @@ export function chooseWritePositions(
   const near = fault ?? end;
   const byImportance = [
     end - 1,
-    // The user's own lost writes, which the page's headline refers to.
+    // The user's own writes (`phones`), if they were lost, because the page's headline refers to
+    // them.
     ...phones.slice(0, 2).filter((position) => lost.includes(position)),
     ...(fault === undefined ? [] : [fault, fault - 1]),
-    // For each inserted column, the write that it refers to: the write that a read should have
-    // seen, or the entry that replaced a removed entry.
+    // The write that each inserted column refers to. For a read, that is the write that the read
+    // should have seen. For a removed entry, it is the entry that replaced it.
     ...inserted.map(({ position, index }) => index ?? position - 1),
     ...phones.slice(0, 2),
     ...lost.toSorted((a, b) => Math.abs(a - near) - Math.abs(b - near)).slice(0, share(1 / 2)),
@@ -41,8 +42,8 @@ export function chooseWritePositions(
   ];
   const existing = byImportance.filter((position) => first <= position && position < end);
   const chosen = [...new Set(existing)].slice(0, capacity);
-  // Fill gaps of a single write, because one write takes hardly more space than the marker for a
-  // gap.
+  // If only one write lies between two chosen writes, show that write too. It takes hardly more
+  // space than the marker for a gap would.
   return [
     ...new Set([
       ...chosen,

@@ -82,9 +82,10 @@ export function writeCountSnapshotOf(
   const runs = new Map<string, { states: (LogCellState | null)[]; writes: OperationRecord[] }>();
   const totals = { everywhere: 0, atRisk: 0, lost: 0 };
   const discarded: OperationRecord[] = [];
-  // The groups of writes that were lost or arrived late. Such a group splits the writes that every
-  // row holds into an earlier and a later column, so that the order stays visible. Writes that are
-  // still being replicated cause no such split.
+  // Writes with the same states in all rows share a column. `landmarks` names the columns of writes
+  // that were lost or arrived late. After each new landmark, the writes that every row holds start
+  // a new column, so that the order stays visible. Writes that are still being replicated are not
+  // landmarks.
   const landmarks = new Set<string>();
   for (const write of confirmed) {
     const loss = lossOf(write.id);

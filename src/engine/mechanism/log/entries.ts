@@ -62,8 +62,9 @@ export function logEntrySequenceOf(
   };
   const isCommitted = (entry: LogEntry, index: number): boolean =>
     all.some(({ log, committed }) =>
-      // A snapshot does not record which entries it replaced. So at a compacted index, an entry
-      // counts as committed only if its client got an acknowledgement.
+      // If this replica has compacted `index` into a snapshot, its entry can no longer be compared
+      // with `entry`. In that case, count `entry` as committed only if its client got an
+      // acknowledgement.
       index < log.first
         ? requestOf(entry)?.outcome === 'ok'
         : index <= committed && isSame(entry, entryAt(log, index)),
@@ -81,8 +82,8 @@ export function logEntrySequenceOf(
     if (at < removed.since) continue;
     for (const [offset, entry] of entries.slice(0, removed.most).entries()) {
       const index = from + offset;
-      // Skip an entry that the leading log still has. A crash may remove an entry from one replica
-      // while the others keep it.
+      // Skip an entry that the longest log still has, because it is not really gone. A crash may
+      // remove an entry from one replica while the others keep it.
       if (isSame(entry, entryAt(longest[0]!.log, index))) continue;
       const id = `${index} ${entry.term}`;
       const cells = replicas.map(() => null);
@@ -106,9 +107,9 @@ export function logEntrySequenceOf(
     end,
     inserted: [...gone.values()].toSorted((a, b) => a.index! - b.index!).slice(0, removed.most),
     at(index) {
-      // Some replicas may have compacted this index into a snapshot, so find the entry to show for
-      // them. It must be a committed entry, because a snapshot never covers the uncommitted entries
-      // of an isolated leader.
+      // Find the entry to show for the replicas that have compacted this index into a snapshot.
+      // Take it from another replica's log, but only if it is committed. An isolated leader may
+      // hold an uncommitted entry here, and a snapshot never covers one.
       const compacted = longest
         .map(({ log }) => entryAt(log, index))
         .find((entry) => entry && isCommitted(entry, index));

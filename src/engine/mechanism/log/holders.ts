@@ -27,8 +27,9 @@ export function displayedRoleOf(simulation: Simulation, { slot }: ReplicaView) {
 export function createLossLookup({ simulation, cached }: MechanismSource): LossLookup {
   const { lostWrites, measurer } = simulation.requests;
   const ordinals = cached('losses', () => new Map<OperationId, number>());
-  // Rebuild the index if its last entry no longer matches. The list of losses is append-only,
-  // except when a lost write reappears.
+  // `ordinals` caches each lost write's position in `lostWrites`. That list normally only grows,
+  // but an entry is removed if a lost write reappears. So rebuild the cache if its last position no
+  // longer matches the list.
   const last = Math.min(ordinals.size, lostWrites.length) - 1;
   if (last >= 0 && ordinals.get(lostWrites[last]!.version) !== last) ordinals.clear();
   for (let at = ordinals.size; at < lostWrites.length; at++)
@@ -36,8 +37,8 @@ export function createLossLookup({ simulation, cached }: MechanismSource): LossL
   let atRisk: ReadonlySet<OperationId> | undefined;
   return (id) => {
     const loss = lostWrites[ordinals.get(id) ?? Infinity];
-    // Only a write that a forked log rolled back can be `at-risk`, because a live replica may still
-    // hold it. Any other loss is `lost`.
+    // A write that a forked log rolled back may be merely `at-risk`, because a live replica may
+    // still hold it. A write that was lost in any other way is always `lost`.
     if (loss?.cause !== 'rollback') return loss && 'lost';
     return (atRisk ??= measurer.writesAtRisk(lostWrites)).has(id) ? 'at-risk' : 'lost';
   };
@@ -58,8 +59,8 @@ function recordedAt(simulation: Simulation, replica: ReplicaView) {
     if (start?.kind === 'switch' && invokedAt < start.at) return undefined;
     if (branches || ('log' in replica.protocol && agreesBy === 'log')) {
       const { entries, length } = writes.ofReplica(replica.slot).log;
-      // Ask the protocol for the operations if it can list them, because only the protocol knows
-      // the writes that a snapshot has replaced.
+      // Collect the ids of the operations in the replica's log. Ask the protocol if it can list
+      // them, because `entries` lacks the writes that a snapshot has replaced.
       logged ??= new Set(
         branches?.operations(replica, 0) ??
           entries.slice(0, length).map((entry) => entry.request?.id),
@@ -69,7 +70,7 @@ function recordedAt(simulation: Simulation, replica: ReplicaView) {
     const position = versions.positionOf(id);
     if (position === undefined || !writes.covers(replica.service)) return undefined;
     if (requests.measurer.world.merges?.(service, op.key)) return undefined;
-    // If no replica has the write, a later write may have overwritten it on purpose. The record
+    // If no replica has the write, a later write may have overwritten it on purpose. `versions`
     // then cannot tell whether this replica had it, so return undefined.
     return versions.isHeld(position) ? versions.is('has', position, replica.id) : undefined;
   };
@@ -90,8 +91,8 @@ function presumedAt(simulation: Simulation, host: string, replica: ReplicaView):
         : 0,
     ),
   );
-  // A replica is still isolated if the partition is active, or if the replica crashed before the
-  // repair and is still down.
+  // Check whether the replica is still cut off by the latest partition. It is if the partition is
+  // active. It also is if it crashed before the repair and is still down.
   const isApart = latest && (latest.until === null || (!replica.up && crashedAt <= latest.until));
   const ownSide = latest?.sides.find(({ hosts }) => hosts.includes(host))?.hosts ?? [];
   return (write) => {

@@ -74,8 +74,8 @@ export function writesSnapshotOf(
     lost: positionsOf(losses.map(({ version }) => version)),
   });
 
-  // Fall back to all replicas if none is in `hosts`, which may list only the hosts of another
-  // service.
+  // Show the replicas on `hosts`. If there are none, for example because `hosts` lists only another
+  // service's hosts, show all replicas.
   const wanted = byHost.filter(([host]) => hosts?.includes(host));
   const shown = (wanted.length > 0 ? wanted : byHost).slice(0, MAX_REPLICAS);
   const ids = shown.map(([, { id }]) => id);

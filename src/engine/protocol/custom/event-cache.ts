@@ -102,8 +102,8 @@ export class HandlerResultCache {
       while (next && 'method' in next)
         next = continuationAfter(next, calls.perform(next.method, next.json));
     } catch {
-      // Treat a failed call as a cache miss. The interpreter will get the same error, and can
-      // report its line number.
+      // If a replayed call throws, treat that as a cache miss. The interpreter then runs the
+      // handler and gets the same error, but can also report its line number.
       return undefined;
     }
     return next;

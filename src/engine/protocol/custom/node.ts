@@ -251,8 +251,9 @@ export class UserNodeApi {
     const shortest = delayFrom('ms', min, 0);
     const longest = delayFrom('maxMs', max, shortest);
     this.countUsage(1, 0);
-    // The kernel treats a timer with a slash in its name as temporary, and deletes it once it has
-    // fired. Including the time in the name gives each use of the timer its own random numbers.
+    // Name the kernel's timer `<name>/<time>`. The slash makes the kernel treat the timer as
+    // temporary, and delete it once it has fired. The time makes the name unique, which gives each
+    // use of the timer its own random numbers.
     if (!timers.has(name)) timers.set(name, `${name}/${this.steady}`);
     const limit = PROTOCOL_LIMITS.pendingTimers;
     if (timers.size > limit)

@@ -190,9 +190,10 @@ export function applyRequest(
     id,
     data: content.data,
     ...(derived !== content.data && { derived }),
-    // If `base` is already the result of this request, the request is being applied twice. Record
-    // the amount after the first application. Both applications give the same version id, so the
-    // linearizability checker would otherwise miss the double charge.
+    // If `base` is already the result of this request, the request is being applied twice. Both
+    // applications give the same version id, so the linearizability checker cannot see the double
+    // charge. Record the amount after the first application, so that the checker can compare the
+    // amounts instead.
     ...(base.value.id === id && { appliedOnce: base.value.appliedOnce ?? before }),
   };
   const stamp = [Math.max(time, base.stamp[0] + 1), id] as const;

@@ -35,8 +35,9 @@ export function createDynamoAssertions(fail: FailAssertion) {
     },
 
     stamped(step: DynamoStep, read: DynamoVersion | null, stamp: Stamp): void {
-      // Skip the check if the settings take timestamps straight from a clock. With those settings,
-      // clock skew is supposed to be able to lose a write.
+      // Skip the check if the settings take timestamps straight from a clock. With clock skew, a
+      // write may then get an older timestamp than the version that it read. The write is lost, but
+      // that is the intended behaviour.
       if (!read || step.config.rawTimestamps || step.config.timestampSource === 'client') return;
       if (compareStamps(stamp, read.stamp) > 0) return;
       broken(step, 'a-write-is-newer-than-its-read', { key: read.key, read: read.stamp, stamp });

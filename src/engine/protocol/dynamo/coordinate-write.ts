@@ -62,8 +62,8 @@ export function startWrite(
   state.recentWrites.add(version);
   out.note({ kind: 'coordinated', operation, key, phase: 'write', asked });
   trackUndelivered(step, version);
-  // Store the version locally before sending it, because staleness bounds and CRDTs assume that a
-  // replica has all of its own writes.
+  // If the service tracks staleness or the key is a CRDT, store the version locally before sending
+  // it. Both features assume that a replica has all of its own writes.
   if (tracksStaleness(config) || isCrdtVersion(version)) applyVersion(step, version);
   // Send to the other replicas without waiting for the local disk, so that all disks work in parallel.
   for (const { replica, owner } of targets) {

@@ -14,7 +14,8 @@ import type { CoordinatedOperation, DynamoStep } from './types.ts';
 
 export function onClientRequest(step: DynamoStep, request: Request): void {
   const { op } = request;
-  // If Paxos is still running for an earlier attempt, its reply will serve the retry too.
+  // Ignore a retry if Paxos is still running for an earlier attempt. The reply to that attempt will
+  // answer the retry too.
   if (step.state.paxos.proposers.has(request.id)) return;
   if (isSerial(op.f === 'read' ? step.config.read : step.config.write))
     return startPaxosOperation(step, request);
@@ -28,7 +29,7 @@ export function onClientRequest(step: DynamoStep, request: Request): void {
 function tryHandleRetry(step: DynamoStep, { id, client }: Request): boolean {
   const { state, out } = step;
   const coordination = state.coordinations.get(id);
-  // The first attempt is still in progress, and its reply will serve the retry too.
+  // If the first attempt is still in progress, do nothing. Its reply will answer the retry too.
   if (coordination !== undefined && !isAnswered(coordination)) return true;
   const made = state.recentWrites.versionOf(id);
   const declined = state.lastDeclined.get(client);
@@ -54,7 +55,8 @@ export function onOperationTimeout(step: DynamoStep, operation: OperationId): vo
       ? coordination.answers.map(({ from }) => from)
       : coordination.readFrom;
   out.note({ kind: 'timed-out', operation, key: op.key, phase: 'read', answered });
-  // An update that times out in its read phase has written nothing, so it has definitely failed.
+  // The request timed out in its read phase. An update has written nothing by then, so report that
+  // it definitely failed. Report a read as `unknown`.
   const outcome = op.f === 'read' ? 'unknown' : 'failed';
   out.respond(operation, { outcome, why: 'timed-out', answeredBy: answered });
 }

@@ -118,8 +118,8 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
       measureRoundTrip(state, config, monotonicNow, input.from, input.message);
       if (input.message.upTo !== undefined)
         recordReceivedUpTo(state, input.from, input.message.upTo);
-      // Return early for a heartbeat from a peer that is already considered alive. Such heartbeats
-      // are half of all inputs, and need no reply.
+      // Take a shortcut for a heartbeat from a peer that is already considered alive: note the time
+      // and return. Such heartbeats need no reply, and they are half of all inputs.
       if (isAlive(state, input.from) && !config.suspectByTimer) {
         state.heardAt[input.from] = monotonicNow;
         return;
@@ -196,8 +196,8 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
   numbers: numericFieldsOf,
 
   responsible: (state, key) => isOwner(state, key, state.self),
-  // Only the key's owners count towards a majority. The owners never change, so `since` (the log
-  // index at which they took effect) is 0.
+  // Only the key's owners count towards a majority. `since` is the log index from which this set of
+  // deciders applies. It is 0, because the owners never change.
   deciders: (state, key) => ({ groups: [preferenceListOf(state.ring, key).owners], since: 0 }),
 
   facts(state) {

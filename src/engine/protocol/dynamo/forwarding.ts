@@ -23,7 +23,8 @@ export function tryForwardToOwner(step: DynamoStep, request: Request): boolean {
       ? everywhere.filter((member) => region(member) === region(step.state.self))
       : everywhere;
   const [nearest] = live;
-  // Handle the request here if this replica is in the preference list, or no member of that list is alive.
+  // `live` lists the key's live replicas. Handle the request here if this replica is one of them,
+  // or if there is none to forward to.
   if (nearest === undefined || live.includes(step.state.self)) return false;
   step.out.send(nearest, { kind: 'pass-on', request });
   return true;

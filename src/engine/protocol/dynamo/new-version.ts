@@ -34,8 +34,9 @@ export function newVersion(
     state.contexts.get(key) ?? EMPTY_VERSION_VECTOR,
     base?.vector ?? EMPTY_VERSION_VECTOR,
   );
-  // With `volatileTimestamps`, a timestamp can be lower than an earlier one. The version vector
-  // must still advance, so raise its counter if necessary.
+  // Choose this replica's counter in the version vector, which is normally the timestamp. With
+  // `volatileTimestamps`, a timestamp can be lower than an earlier one. The counter must still
+  // increase, so raise it if necessary.
   const counter = step.config.volatileTimestamps
     ? Math.max(stamp[0], (held[state.self] ?? 0) + 1)
     : stamp[0];

@@ -59,7 +59,9 @@ export function leastOverlappingQuorums(
   owners: readonly ReplicaId[],
   region: RegionLookup,
 ): { readonly write: readonly ReplicaId[]; readonly read: readonly ReplicaId[] } {
-  // Pick the region-restricted quorum first. The unrestricted quorum can then avoid those replicas.
+  // The code below picks the write quorum first, and the read quorum then avoids its replicas where
+  // it can. If only the read quorum is restricted to regions, swap the two, because the
+  // unrestricted quorum has more room to avoid the other.
   if (isAnywhere(write) && !isAnywhere(read)) {
     const swapped = leastOverlappingQuorums(read, write, owners, region);
     return { write: swapped.read, read: swapped.write };

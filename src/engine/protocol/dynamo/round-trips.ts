@@ -48,7 +48,8 @@ export function measureRoundTrip(
     roundTrip = FAR;
     roundTripDeviation = 0;
   } else if (echo !== null) {
-    // Clock drift can make a short round trip come out slightly negative.
+    // Do not let the measurement go below 0. Clock drift can make a short round trip come out
+    // slightly negative.
     const measured = Math.max(0, steady - echo - held);
     const isFirst = roundTrip === FAR;
     roundTripDeviation = isFirst

@@ -57,8 +57,8 @@ export const DYNAMO_SAFEGUARDS = [
   },
   {
     id: 'hedgedRequests',
-    // Hedging is off by default. If the scenario does not set `hedgeAfter`, nobody switched hedging
-    // off, so return null (not applicable) instead of false.
+    // Return null (not applicable) instead of false if the scenario does not set `hedgeAfter`.
+    // Hedging is off by default, so in that case nobody has switched it off.
     isOn: ({ hedgeAfter }, { read, write }) =>
       hedgeAfter === undefined || [read, write].every((level) => isOne(level) || isSerial(level))
         ? null

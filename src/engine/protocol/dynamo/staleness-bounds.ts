@@ -70,8 +70,9 @@ export function deliveredUpToTime(
       entry.owner === peer && !isForgotten ? Math.min(least, entry.createdAt) : least,
     monotonicNow,
   );
-  // Convert `since` to the peer's clock. The conversion ignores network delay, so the result may be too early but never
-  // too late.
+  // Convert `since` from this replica's clock to the peer's. The peer's last heartbeat links the
+  // two: it was sent at `heartbeatSentAt` on the peer's clock, and arrived at `heardAt` on this
+  // one. This ignores network delay, so the result may be too early but never too late.
   return since === BEFORE_ALL_WRITES ? null : heartbeatSentAt + since - heardAt;
 }
 

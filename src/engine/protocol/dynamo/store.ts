@@ -106,7 +106,8 @@ export function applyVersion(
     state.changedKeys = withItemAppended(state.changedKeys, key);
     out.persist(journalRecordForVersion(taken), config.commitLog === 'batch');
   }
-  // A retry through another coordinator gives the same write a second timestamp. That is not a conflict.
+  // Two versions with the same id are the same write, not a conflict. A retry through another
+  // coordinator has only given that write a second timestamp.
   const sameId = current.value.id === version.value.id;
   // Report a concurrent version that last-write-wins discards, but only the first time it is seen.
   if (!knew && !sameId && !dominates(winner.vector, dropped.vector)) {
@@ -167,7 +168,8 @@ export function removeHints(
   ids: readonly number[],
 ): readonly Hint[] {
   const removed = dropHints(step.state.hints, owner, ids);
-  // No need to wait for the disk: losing this record only repeats a harmless handoff.
+  // Persist the removal without waiting for the disk. If a crash loses this record, the hints are
+  // just handed off again, which is harmless.
   if (removed.length > 0) step.out.persist({ kind: 'hints-removed', owner, ids }, false);
   return removed;
 }
@@ -207,10 +209,13 @@ function recordSeen(state: DynamoState, version: DynamoVersion): boolean {
   const context = state.contexts.get(key) ?? EMPTY_VERSION_VECTOR;
   const all = joinVectors(context, vector);
   if (all !== context) state.contexts.set(key, all);
-  // Keep `lastStamp` at or above every timestamp that this replica has issued, so that no timestamp
-  // is reused after a crash. With `volatileTimestamps`, a crash is meant to forget the issued
-  // timestamps. Those below `MAX_COUNTED_STAMP` are restored even then. They come from a counter
-  // that stands in for a negative clock, and a real clock would have kept those writes in order.
+  // Raise `lastStamp` to the latest timestamp that this replica has issued, so that no timestamp is
+  // reused after a crash.
+  //
+  // With `volatileTimestamps`, skip this, because a crash is meant to forget the issued timestamps.
+  // But never skip it for a timestamp below `MAX_COUNTED_STAMP`. Such a timestamp came from a
+  // counter, used while the clock was negative. Forgetting the counter would reorder writes that a
+  // real clock would have kept in order.
   const issued = vector[state.self] ?? 0;
   if (!state.placementConfig.volatileTimestamps || issued < MAX_COUNTED_STAMP)
     state.lastStamp = Math.max(state.lastStamp, issued);

@@ -159,7 +159,8 @@ function threeReplicas(
   where: 'in all' | 'in each region',
 ): DynamoScenarioSettings | null {
   const { n, perRegion, reportsStaleness, maxAge } = setup.settings as DynamoScenarioSettings;
-  // Bounded staleness (`reportsStaleness`, `maxAge`) needs every host to store every key, so do not limit the replica count.
+  // Do not limit the number of replicas if the service bounds staleness (`reportsStaleness` or
+  // `maxAge`). That feature needs every host to store every key.
   if (reportsStaleness === true || maxAge !== undefined) return null;
   // If the scenario already sets a replica count (`n` or `perRegion`, never both), keep it.
   if (n !== undefined) return { n };

@@ -374,8 +374,9 @@ export const nakamotoProtocol: Protocol<NakamotoTypes> = {
     for (const { blocks } of journal) {
       store(state, blocks);
       followIfLonger(state, blocks.at(-1)!);
-      // Drop unaffordable payments after each replayed record. Otherwise a later deposit could
-      // revive a payment that was already refused.
+      // Drop the pending payments that have become unaffordable, and do so after each replayed
+      // record instead of once at the end. Otherwise a later deposit could revive a payment that
+      // was already refused.
       dropConflicts(state);
     }
     return state;

@@ -87,8 +87,8 @@ function storeEntries(
   let agreed = Math.min(entries.length, Math.max(0, log.first + 1 - from));
   if (config.bug !== 'truncate-always') {
     while (termAt(log, from + agreed) === entries[agreed]?.term) agreed++;
-    // Stop if the log already has all these entries, because a delayed message must not truncate
-    // later entries (§5.3).
+    // Stop if the log already has all these entries. The message may be a delayed one, and must not
+    // truncate the entries that have been added after them (§5.3).
     if (agreed === entries.length) return;
   }
   const start = Math.max(from + agreed, log.first + 1);
@@ -176,8 +176,8 @@ export function onLogSynced(
   const { role: lead, self, term } = state;
   if (lead.kind !== 'leader' || record.kind !== 'entries') return;
   const { from, entries } = record;
-  // Ignore a record from an earlier term. Since then, another leader may have removed its entries
-  // from this replica's log.
+  // Ignore the sync if the record's entries are from an earlier term. Another leader may since have
+  // removed those entries from this replica's log, so they must not advance `match`.
   if (entries[0]!.term !== term) return;
   const match = from + entries.length - 1;
   lead.progress[self]!.match = match;
@@ -200,8 +200,9 @@ function commitUpTo(
   if (match <= state.commitIndex) return false;
   advanceCommit(state, lead, context);
   if (state.commitIndex < lastIndex(state.log)) return false;
-  // Followers normally learn the new commit index from the next AppendEntries message. No entries
-  // are waiting to be sent, so send the commit index on its own now.
+  // Followers normally learn the new commit index from the next AppendEntries message. But the
+  // whole log is now committed, so no entries are waiting to be sent. Send the commit index on its
+  // own instead.
   replicate(state, lead, context, serves);
   return true;
 }

@@ -42,8 +42,8 @@ function brokenBy(before: Facts, after: Facts, { log }: RaftState): string | nul
   if (after.epoch > before.epoch) return null;
   if (after.term < before.term) return 'term-never-goes-back';
   if (after.commitIndex < before.commitIndex) return 'commit-index-never-goes-back';
-  // To check that a prefix of the log is unchanged, it is enough to check the term of its last
-  // entry (the Log Matching property).
+  // `keeps` checks that the log is unchanged up to `index`. By Raft's Log Matching property, it is
+  // enough to check the term of the entry at `index`.
   const keeps = (index: number, term: number): boolean =>
     index < log.first || termAt(log, index) === term;
   if (!keeps(before.commitIndex, before.commitTerm)) return 'committed-entries-stay';

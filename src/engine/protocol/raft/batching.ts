@@ -29,7 +29,8 @@ export function createBatchingRaft(
     const { batches } = kindOf(key);
     return batches ? [{ key, ...batches }] : [];
   });
-  // Validation ensures that all of a service's keys have the same batch interval.
+  // Take the batch interval from the first key. Validation ensures that all of a service's keys
+  // have the same one.
   const { every } = batched[0]!;
   return {
     ...raft,

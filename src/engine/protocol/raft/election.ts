@@ -95,7 +95,8 @@ export function becomeLeader(
 ): void {
   const { config, now, out } = context;
   const next = lastIndex(state.log) + 1;
-  // A heartbeat round is identified by its send time, so `round`, `confirmed` and `acked` start at `now`.
+  // `round`, `confirmed` and `acked` hold ids of heartbeat rounds. A round's id is its send time,
+  // so they all start at `now`.
   const lead: LeaderState = {
     kind: 'leader',
     progress: state.members.map(() => ({ match: 0, next, probing: false, acked: now })),
@@ -129,7 +130,8 @@ export function onHeartbeatTimeout(state: RaftState, context: RaftContext): void
   const { config, out } = context;
   if (state.role.kind !== 'leader') return;
   startHeartbeatRound(state, state.role, context);
-  // A sole voter is its own majority, so its heartbeat round is confirmed at once.
+  // Try to confirm the round at once. A sole voter is its own majority, so it need not wait for any
+  // reply.
   confirmHeartbeatRounds(state, state.role, context);
   out.setTimer('heartbeat', config.heartbeat, config.heartbeat);
 }

@@ -39,8 +39,8 @@ function interceptInput(state: RaftState, input: Input<RaftTypes>, context: Raft
     if (sent !== 'forward' || !isDrainingForTransfer(state)) return false;
     context.out.send(from, { kind: 'not-leader', id: message.request.id });
   } else if (kind === 'timeout') {
-    // The `ship` timer needs no action here. After every input, including this timer, the leader
-    // sends the learners any entries that are due.
+    // Report the `ship` timer as handled without doing anything. It only serves to wake the leader:
+    // after every input, the leader sends the learners any entries that are due.
     if (input.timer !== 'election' || !state.opening) return input.timer === 'ship';
     completeTakeover(state, context);
   } else if (kind === 'invoke') {

@@ -9,9 +9,8 @@ export function resolveReplicaConfigs(setup: ProtocolSetup): readonly RaftConfig
   const config = resolveRaftConfig(setup);
   const { elapsed, start } = setup.settings as RaftScenarioSettings;
   if (elapsed === undefined && start === undefined) return hosts.map(() => config);
-  // A run can start with some time already elapsed since the replicas last heard from a leader.
-  // Sample the part of that time that all replicas share. Each replica may add its own offset to
-  // it.
+  // A run can start as if the replicas last heard from a leader some time ago. Sample the part of
+  // that time that all replicas share (`common`). Each replica may add its own offset to it.
   const common = elapsed ? sampleDelay(elapsed, setup.draw('elapsed')) : 0;
   return hosts.map((host) => {
     const { term, votedFor, log = [], elapsed: own = 0, timeout } = start?.[host] ?? {};

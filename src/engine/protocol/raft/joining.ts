@@ -143,8 +143,9 @@ export function createRaftAfterSwitch<S extends object>(
       isPreSwitchDataApplied(state)
         ? raft.versions(state)
         : (state as SwitchedRaftState).preSwitchVersions,
-    // This replica's data from before the switch to Raft may not be committed yet. Until it is,
-    // report the data as hints (as in hinted handoff), so that the metrics count it as pending.
+    // After a switch to Raft, this replica's earlier data must first be committed through the log.
+    // Until then, report that data as hints (as in hinted handoff), so that the metrics count it as
+    // pending.
     hintsFor: (state) =>
       isPreSwitchDataApplied(state)
         ? []

@@ -90,9 +90,9 @@ function markFor(state: AgedState, to: ReplicaId): FreshnessMark | null {
     confirmedReading = unconfirmedReading.time;
     unconfirmedReading = null;
   }
-  // Update `mark`, which tells the follower that the log up to `index` was current at `time`. Some
-  // followers get their entries in periodic batches. If the follower's current batch ends before
-  // the commit index, the follower could not reach the new mark, so skip the update.
+  // `mark` tells the follower that the log up to `index` was current at `time`. Move it to the
+  // commit index, but only if the follower can reach that index. A follower that gets its entries
+  // in periodic batches (`pace`) cannot, if its current batch ends earlier.
   const isReachable = state.commitIndex <= (lead.progress[to]!.pace?.upTo ?? Infinity);
   if (isReachable && confirmedReading > -Infinity)
     mark = { time: confirmedReading, index: state.commitIndex };
@@ -180,9 +180,10 @@ export function createLocalReadsRaft(
             config,
             effects(state, now, stalenessBoundOf(state, now), out),
           );
-        // This replica is too stale for the read, so refuse the read or forward it to the leader.
-        // If the client has seen a forced failover that this replica has not, always refuse.
-        // Forwarding would send the request to a deposed leader.
+        // This replica is too stale for the read, so refuse the read or forward it to the leader,
+        // as `whenStale` says. But always refuse if the client has seen a later epoch, which means
+        // a forced failover that this replica has missed. Forwarding would then send the request to
+        // a deposed leader.
         if (whenStale === 'refuse' || (request.after?.[0] ?? 0) > epoch) {
           out.note({ kind: 'refused', id: request.id, why: 'too-old' });
           return out.respond(request.id, { outcome: 'failed', why: 'too-old', answeredBy: [] });

@@ -54,7 +54,9 @@ export function matchesLogAt(log: RaftLog, index: number, term: number): boolean
 
 export function appendEntry(log: RaftLog, entry: RaftEntry): void {
   const retained = log.length - log.first;
-  // Copy the shared `entries` array if a clone has appended to it or this log was truncated.
+  // Clones of a log share the `entries` array, so it may hold items beyond this log's end. That
+  // happens if a clone has appended to it, or if this log was truncated. In that case, copy this
+  // log's part before appending.
   if (log.entries.length !== retained) log.entries = log.entries.slice(0, retained);
   log.entries.push(entry);
   log.length++;

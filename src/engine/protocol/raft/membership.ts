@@ -106,11 +106,11 @@ export function advanceMembershipChange(state: RaftState, context: RaftContext):
     stepDown(state, lead, context, 'removed');
     return;
   }
-  // Do nothing if the requested membership (`wanted`) is outdated or already in effect. Keep
-  // `wanted` all the same, because this leader's view of the membership may be stale.
+  // Do nothing if the requested membership (`wanted`) is outdated or already in effect. Do not
+  // clear `wanted`, though, because this leader's view of the membership may be stale.
   if (!wanted || wanted.order < order || isSameSet(members, wanted.members)) return;
-  // A leader must commit an entry in its own term before changing voters. The algorithm in dissertation 4.1 is unsafe
-  // without this.
+  // Wait until the leader has committed an entry in its own term before changing voters. Without
+  // this rule, the algorithm in dissertation 4.1 is unsafe.
   const ownTerm = termAt(state.log, commitIndex) === state.term;
   if (!ownTerm && bug !== 'membership-before-own-term-commit') return;
   if (!wanted.members.every((id) => members.includes(id) || isCaughtUp(state, lead, id))) return;

@@ -97,7 +97,8 @@ function dequeue({ pendingRequests, term, leader }: QueueingState, now: Micros):
   const requests: Request[] = [];
   if (leader === null) return requests;
   for (const [id, { request, deadline, lastRefusal }] of pendingRequests) {
-    // Forget a request that is past its deadline, unless it is in the retry queue.
+    // Forget a request that is past its deadline. Keep it if it is waiting to be retried
+    // (`lastRefusal`), because `expire` must still send that refusal to the client.
     if (!lastRefusal && deadline <= now) pendingRequests.delete(id);
     if (lastRefusal?.reply.outcome !== 'failed' || deadline <= now) continue;
     if (lastRefusal.term === term && lastRefusal.leader === leader) continue;

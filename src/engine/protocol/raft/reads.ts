@@ -22,8 +22,9 @@ function answerRead(
   origin: ReplicaId,
   { id, op }: Request,
 ): void {
-  // A learner that gets the log in periodic batches (`pace`) lags behind. The leader therefore
-  // serves the reads that such a learner forwards.
+  // With follower reads, the replica that forwarded a read normally answers it. But a learner that
+  // gets the log in periodic batches (`pace`) lags behind, so the leader answers that learner's
+  // reads itself.
   const isPaced = state.role.kind === 'leader' && state.role.progress[origin]!.pace;
   if (context.config.reads === 'follower' && origin !== state.self && !isPaced) {
     // The follower serves the read itself once it has applied this index (follower-reads.ts).
@@ -51,7 +52,8 @@ export function beginRead(
 
 export function advanceReads(state: RaftState, lead: LeaderState, context: RaftContext): void {
   if (lead.reads.length === 0) return;
-  // Until its no-op entry commits, a new leader does not know which entries are committed.
+  // A new leader does not know which entries are committed until its own no-op entry commits. Until
+  // then, it cannot give a read its read index.
   const knowsCommitted =
     termAt(state.log, state.commitIndex) === state.term ||
     context.config.bug === 'read-index-before-noop';

@@ -43,8 +43,9 @@ export function sendAppend(
     context.extension?.sendSnapshot(state, lead, context, to);
     return;
   }
-  // The follower's next entry may have been compacted away while no snapshot is due yet. The
-  // message is then just a heartbeat, so use index 0, where all logs match.
+  // If `isCompacted` still holds here, the follower's next entry has been compacted away, but no
+  // snapshot is due yet. The message is then just a heartbeat, so refer to index 0, where all logs
+  // match.
   const prevLogIndex = isCompacted ? 0 : progress.next - 1;
   const keepsUp = due > 0 && lead.newest.length > 0 && progress.next === lastIndex(state.log);
   const entries = keepsUp
@@ -149,7 +150,8 @@ function reachedIn(
     const reachable = countFrom(now - config.electionTimeoutMax, group, lead, ackedOf);
     need = majorityOf(reachable);
   }
-  // Fast path for most replies: no majority has advanced past `known`, so the result is unchanged.
+  // Return early if no majority has advanced past `known`, because the result cannot have changed.
+  // This is the case for most replies.
   if (countFrom(known + 1, group, lead, valueOf) < need) return known;
   let best = known;
   for (const id of group) {
@@ -185,10 +187,12 @@ export function confirmHeartbeatRounds(
   if (round <= lead.confirmed) return;
   lead.confirmed = round;
   if (!config.checkQuorum) return;
-  // The leader steps down if no majority acknowledges a heartbeat for this long. The time counts from when the
-  // heartbeat was sent (`round`), so that network delay cannot extend leadership.
+  // The leader steps down if no majority acknowledges a heartbeat within `limit`. Count that time
+  // from when the heartbeat was sent (`round`), not from the replies, so that network delay cannot
+  // extend leadership.
   const limit = config.electionTimeoutMax;
-  // Cap the wait: if the clock was set back, `round` is in the future and would delay stepping down.
+  // Wait at most twice the limit. If the clock was set back, `round` is in the future, and the
+  // leader would otherwise step down far too late.
   const left = Math.min(2 * limit, Math.max(1, round + limit - now));
   out.setTimer('election', left, left);
 }

@@ -25,9 +25,9 @@ export const RAFT_SAFEGUARDS = [
     id: 'readIndex',
     isOn: ({ reads, bug }) => {
       if (reads === 'local' || bug === NO_READ_INDEX) return false;
-      // ReadIndex is switched off by injecting a bug, and a service can have only one injected bug.
-      // If the service already has another, return null (not applicable), so that the other bug is
-      // not replaced.
+      // Switching ReadIndex off works by injecting a bug, and a service can have only one injected
+      // bug. So if the service already has a different bug, return null (not applicable), to keep
+      // that bug from being replaced.
       return reads === 'lease' || bug !== undefined ? null : true;
     },
     on: ({ reads, bug }) => ({
@@ -43,9 +43,9 @@ export const RAFT_SAFEGUARDS = [
     id: 'randomTimeouts',
     isOn: (own) => raftTiming(own).electionTimeoutMin < raftTiming(own).electionTimeoutMax,
     on: (own) => ({ 'raft.electionTimeoutMax': 2 * raftTiming(own).electionTimeoutMin }),
-    // A run can use etcd's defaults for the three timers, but they apply only while none of the
-    // three is changed. Changing `electionTimeoutMax` would reset the other two timers, so set
-    // those explicitly to their current values.
+    // Make the election timeout fixed by lowering its maximum to its minimum. Also set the other
+    // two timers explicitly to their current values. They may come from etcd's defaults, which stop
+    // applying as soon as any of the three timers is changed.
     off: (own) => ({
       ...(own.heartbeat !== undefined && { 'raft.heartbeat': own.heartbeat }),
       ...(own.electionTimeoutMin !== undefined && {

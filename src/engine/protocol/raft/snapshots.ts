@@ -161,8 +161,8 @@ export function onInstallSnapshot(
     round,
     index,
     // If the snapshot was sent in an old term, mark the reply as a refusal. Replying with the
-    // higher term is not enough. The sender may since have become the leader of that higher term,
-    // and would then read the reply as a success.
+    // higher term alone is not enough, because the sender may since have become the leader of that
+    // term. It would then take the reply for a success.
     refused: old ? { conflictTerm: -1, conflictIndex: state.log.length } : null,
     copied: true,
     serves,

@@ -92,7 +92,8 @@ export function takeOver(state: RaftState, context: RaftContext, takeover: Takeo
     order: Math.max(order, state.configuration.order),
   } as const;
   appendEntry(log, entry);
-  // Persist the new entry first, so that the replies sent by `applyCommitted` wait for the disk sync.
+  // Persist the new entry before calling `applyCommitted`, so that the replies that it sends wait
+  // until the entry is on disk.
   out.persist({ kind: 'entries', from: lastIndex(log), entries: [entry] });
   refreshConfiguration(state, lastIndex(log));
   state.commitIndex = lastIndex(log);
@@ -104,8 +105,8 @@ export function takeOver(state: RaftState, context: RaftContext, takeover: Takeo
   state.machine = machine;
   if (state.role.kind === 'leader') {
     startHeartbeatRound(state, state.role, context);
-    // If this leader is now the only voter, no heartbeat acknowledgement will come to release the waiting reads, so
-    // serve them now.
+    // Serve the waiting reads now, if possible. They normally wait for heartbeat acknowledgements,
+    // but none will come if this leader has become the only voter.
     confirmHeartbeatRounds(state, state.role, context);
     advanceReads(state, state.role, context);
     abortTransfer(state, state.role, context);
@@ -199,8 +200,8 @@ export const raftBranches: LogBranchInspector<RaftTypes> = {
     if (from >= state.log.first) return entriesFrom(state.log, from).map(operationIdOfEntry);
     return operationIdsUpTo(state, lastIndex(state.log)).flat().slice(from);
   },
-  // A retried request may have several log entries. The request counts as rejected only if every
-  // applied entry for it was rejected.
+  // Lists the requests that were rejected. A retried request may have several log entries, and is
+  // listed only if every one that was applied was rejected.
   rejected({ state, journal }) {
     const applied = state
       ? { operations: operationIdsUpTo(state, state.lastApplied), rejected: state.rejected }

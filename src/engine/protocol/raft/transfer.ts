@@ -44,7 +44,8 @@ export function abortTransfer(state: RaftState, lead: LeaderState, context: Raft
   const { to } = lead.transfer;
   lead.transfer = null;
   context.out.note({ kind: 'transfer', step: 'aborted', to });
-  // Serve the requests queued during the transfer. Clear `leader` first, or `learnLeader` would do nothing.
+  // Call `learnLeader` to serve the requests that were queued during the transfer. It does nothing
+  // if the leader is unchanged, so clear `leader` first.
   state.leader = null;
   learnLeader(state, context, state.self);
 }

@@ -78,7 +78,8 @@ export function carriedVersionIds(message: RaftMessage): readonly VersionId[] {
   if (kind === 'install-snapshot') return message.ids;
   if (kind !== 'append-entries' || message.entries.length === 0) return NO_VERSIONS;
   const { entries } = message;
-  // Preallocate, since nearly all entries are commands.
+  // Allocate one slot per entry up front. Nearly all entries are commands, so the array seldom
+  // needs trimming afterwards.
   const versions = new Array<VersionId>(entries.length);
   let count = 0;
   for (const entry of entries) if (entry.kind === 'command') versions[count++] = entry.request.id;

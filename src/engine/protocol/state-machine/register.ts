@@ -158,8 +158,8 @@ export function createRegisterMachine(
   });
   return {
     initial: first,
-    // The data type itself deduplicates calls from other services. Raft's client sessions cannot,
-    // because such calls arrive out of order.
+    // For a call from another service, leave deduplication to the data type. Raft's client sessions
+    // cannot do it, because such calls arrive out of order.
     deduplicates: ({ op }) =>
       op.f === 'update' && op.change.kind === 'act' && kindOf(op.key).serves !== undefined,
     apply: cachedApply(kindOf, writer),

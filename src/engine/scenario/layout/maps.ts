@@ -34,8 +34,8 @@ const MUMBAI: LayoutMap = {
   places: ['nariman-point', 'worli', 'bkc', 'andheri', 'vashi'],
   usual: 1,
   hasRacks: false,
-  // These layouts are chosen for the cut along the city's creek. With an even number of replicas,
-  // the cut splits them in half. With an odd number, it leaves the majority in the north.
+  // These layouts suit the predefined cut along the city's creek. That cut splits an even number of
+  // replicas in half. With an odd number, it leaves the majority in the north.
   byTotal: ['00100', '10010', '10011', '11110', '11111', '21111', '21121', '22121', '22221'],
   growth: ['bkc', 'worli', 'andheri', 'nariman-point', 'vashi'],
 };

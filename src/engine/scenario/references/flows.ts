@@ -101,8 +101,8 @@ export function checkFlow(table: FlowTable, path: string): ValidationFailure | n
   if (problem) return problem;
   const clash = (field: string, other: string): ValidationFailure =>
     validationFailure('contradicts', `${path}.${field}`, { with: `${path}.stages.${other}` });
-  // The stage that handles a cancellation must not call other services. A cancellation can arrive before its payment,
-  // when the amount is still unknown.
+  // Reject a cancellation stage that calls other services. A cancellation can arrive before its
+  // payment, and the amount for such a call would then be unknown.
   if (onCancel && stages[onCancel]!.call) return clash('onCancel', `${onCancel}.call`);
   if (limit && stages[limit.onExceeded]!.atRisk)
     return clash('limit.onExceeded', `${limit.onExceeded}.atRisk`);

@@ -52,8 +52,8 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Validat
     const remembers = Object.keys(service.initial).filter((key) => kindAt(id, key)?.storedResult);
     if (remembers.length === 0) continue;
     const path = `services.${id}`;
-    // Applying each change exactly once requires a replicated log, so the service's mode must use one and must not be
-    // switchable.
+    // These keys must apply each change exactly once, which requires a replicated log. So reject a
+    // mode that has no log, and reject a service whose mode can be switched.
     if (modePreset(service.mode).agreesBy !== 'log' || service.switchable) {
       return fieldConflict(
         `${path}.${service.switchable ? 'switchable' : 'mode'}`,
@@ -75,7 +75,8 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Validat
     );
     if (unknownCallee !== undefined)
       return unknownReference('service', unknownCallee, `${path}.raft.limits.${unknownCallee}`);
-    // A card issuer must have no rate limit (`capacity`), or terminals would mistake throttling for a decline.
+    // Reject a rate limit (`capacity`) on a service that issues cards. A card terminal would
+    // mistake a throttled request for a declined payment.
     const limitedIssuer = remembers
       .filter((key) => kindAt(id, key)!.name === DATA_KINDS.terminal.name)
       .map(bankOf)

@@ -80,7 +80,8 @@ function checkKind(
   const wrong = flow && checkFlow(flow, `${path}.flow`);
   if (wrong) return wrong;
   const { join: merges, siblings, greatest }: DataKind = DATA_KINDS[kind];
-  // Stock split into per-replica `shares` cannot use last-write-wins, which would lose sales and oversell.
+  // List the ways of resolving conflicts that this data type allows. Stock that is split into
+  // per-replica `shares` cannot use last-write-wins, which would lose sales and so oversell.
   const joins = [
     ...(kind === 'shares' ? [] : ['last-writer']),
     ...(merges ? ['merge'] : []),

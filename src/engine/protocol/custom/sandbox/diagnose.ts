@@ -51,8 +51,8 @@ function assignsConstant(message: string, source: string): boolean {
 }
 
 export function diagnoseException(thrown: unknown, source: string): ProtocolProblem {
-  // Both values mean that the interpreter is out of memory. With no memory left for an error
-  // object, QuickJS either throws null, or cannot describe what it threw (the empty string).
+  // Treat null and the empty string as running out of memory. With no memory left for an error
+  // object, QuickJS either throws null, or cannot describe what it threw and gives an empty string.
   if (thrown === null || thrown === '') return OUT_OF_MEMORY_PROBLEM;
   const { name, message } = (thrown ?? {}) as Thrown;
   if (typeof message !== 'string' || typeof name !== 'string')

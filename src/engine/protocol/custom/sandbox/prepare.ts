@@ -126,8 +126,8 @@ function withoutExports(program: Program, text: string) {
     if (statement.type !== 'ExportNamedDeclaration' || statement.source) return [statement];
     const { start, end, declaration, specifiers } = statement;
     const names = specifiers.map(({ local }) => (local as Identifier).name);
-    // Leave a renaming export (`export { a as b }`) in place, so that it is rejected later. Without
-    // modules, the second name would have no meaning.
+    // Leave a renaming export (`export { a as b }`) in place, so that it is rejected later. The
+    // code does not run as a module, so the name `b` would not exist.
     if (specifiers.some((specifier, at) => (specifier.exported as Identifier).name !== names[at]))
       return [statement];
     blank(start, declaration?.start ?? end);

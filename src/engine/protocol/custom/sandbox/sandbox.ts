@@ -197,8 +197,9 @@ class QuickJsSandbox implements Sandbox {
     if (error instanceof ProtocolError) return error.problem;
     if (this.interpreter.isOutOfFuel()) return this.problem ?? ENDLESS_LOOP_PROBLEM;
     const detail = String(error);
-    // A stack overflow in the outer JavaScript engine also means too much recursion. Such an
-    // overflow happens inside built-in functions, where QuickJS does not check the stack depth.
+    // Report a stack overflow in the outer JavaScript engine as too much recursion in the user's
+    // code. QuickJS normally detects that itself, but it does not check the stack depth inside
+    // built-in functions.
     return /call stack|recursion/.test(detail) ? RECURSION_PROBLEM : { cause: 'exception', detail };
   }
 

@@ -58,7 +58,8 @@ function onPropose(
   const { promised, accepted, committed } = acceptorOf(step.state, key);
   if (isHigherBallot(promised, ballot))
     return { kind: 'paxos-reject', operation, key, ballot, promised };
-  // A Propose may arrive after the Commit of the same ballot, and must not clear `committed`.
+  // Keep `committed` set if this ballot has already been committed here. A delayed Propose may
+  // arrive after the Commit of the same ballot.
   const isKnown = committed && !isHigherBallot(ballot, accepted!.ballot);
   save(step, key, { promised: ballot, accepted: proposal, committed: isKnown });
   return { kind: 'paxos-accepted', operation, key, ballot };

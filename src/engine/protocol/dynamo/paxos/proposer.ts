@@ -161,7 +161,8 @@ function onPromised(
     .toSorted((a, b) => compareBallots(b.ballot, a.ballot));
   if (latest && isAbandoned(latest.results, header.operation))
     return abandonPaxosOperation(step, header.operation);
-  // If no proposal was accepted, or it writes nothing, there is no earlier write to complete.
+  // Paxos must first complete any earlier write that an acceptor has accepted. There is none if no
+  // proposal was accepted, or if the latest one writes nothing, so go straight to the read round.
   if (latest === undefined || !hasNewVersion(latest)) return read(step, proposer, latest, null);
   const commits = promises.filter(
     ({ accepted, committed }) => committed && !isHigherBallot(latest.ballot, accepted!.ballot),
@@ -174,8 +175,8 @@ function onPromised(
     step.out.note({ kind: 'paxos-recognised', ...header });
     return commit(step, proposer, latest);
   }
-  // Resend the latest commit to the acceptors that missed it. A majority must store the committed
-  // version before a new proposal replaces it.
+  // Start the read round. If some acceptors missed the latest commit, resend it to them (the last
+  // argument). A majority must store the committed version before a new proposal replaces it.
   read(step, proposer, latest, commits.length < promises.length ? latest : null);
 }
 
@@ -221,8 +222,8 @@ function propose(
   reply: ClientResult['reply'] | null,
 ): void {
   const possibleAcceptors = liveOf(step, proposer.acceptors);
-  // The client's own request is proposed only after a read round. So if the previous round was the
-  // prepare round, this proposal must be completing an earlier ballot.
+  // A proposal that comes straight after the prepare round must be completing an earlier ballot.
+  // The client's own request is proposed only after a read round.
   const finishesEarlierBallot = proposer.round.name === 'prepare';
   const round = {
     name: 'propose',
