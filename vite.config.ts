@@ -6,9 +6,9 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig, mergeConfig } from 'vite';
 import type { ViteUserConfig } from 'vitest/config';
-import { CHUNKS } from './src/build/chunks.ts';
+import { CHUNK_GROUPS } from './src/build/chunks.ts';
 import { assetHeadersPlugin, contentPolicyPlugin } from './src/build/content-policy.ts';
-import { customMedia } from './src/build/custom-media.ts';
+import { customMediaPlugin } from './src/build/custom-media.ts';
 import { essayPlugin } from './src/build/essay/plugin.ts';
 import { firstFramePlugin } from './src/build/first-frame.ts';
 import { manualPlugin } from './src/build/manual/plugin.ts';
@@ -50,7 +50,7 @@ const config: ViteUserConfig = {
     publicUrlPlugin(),
     recordingsPlugin(),
   ],
-  css: { postcss: { plugins: [customMedia(BREAKPOINTS)] } },
+  css: { postcss: { plugins: [customMediaPlugin(BREAKPOINTS)] } },
   worker: {
     format: 'es',
     plugins: () => [removeWasmUrlPlugin(), gzipWasmPlugin()],
@@ -75,7 +75,7 @@ const config: ViteUserConfig = {
       // import that is also bundled statically is intended, because a feature always imports its
       // code lazily, whichever chunk the build puts that code in.
       checks: { pluginTimings: false, ineffectiveDynamicImport: false },
-      output: { codeSplitting: { groups: CHUNKS } },
+      output: { codeSplitting: { groups: CHUNK_GROUPS } },
     },
   },
   test: {

@@ -2,7 +2,7 @@ import { isReload } from './routes/is-reload.ts';
 import { openRunWorker } from '../worker/client/channel.ts';
 import type { App } from './state/app.ts';
 import { createApp } from './create-app.ts';
-import { onEveryFrame, trackVisibility } from './frames.ts';
+import { onEveryFrame, trackViewportVisibility } from './frames.ts';
 import type { DownloadGates } from './gate.ts';
 import { postponedChannel } from './postponed-channel.ts';
 import type { AppPorts } from './ports.ts';
@@ -60,7 +60,7 @@ export function createBrowserApp(
   });
   if (unknownParameter)
     app.store.setState({ notice: { key: 'address', parameters: { name: unknownParameter } } });
-  if (embedded) trackVisibility(app.store, document.documentElement);
+  if (embedded) trackViewportVisibility(app.store, document.documentElement);
   motionQuery.addEventListener('change', () => app.actions.setReducedMotion(motionQuery.matches));
   syncWithBrowserHistory(app, (then) => {
     if (lazyCode.getIfLoaded()) then();

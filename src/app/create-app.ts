@@ -7,7 +7,7 @@
  * - `RunSession`, which owns the displayed run, its playhead and its worker.
  * - `InterventionController`, which applies the user's faults and requests.
  * - `ReplayController`, which replays the run with another mode, other settings or another seed.
- * - `RunOpener` and `OwnRun`, which decide which run is on screen and whether that run is the
+ * - `RunOpener` and `OwnRunTracker`, which decide which run is on screen and whether that run is the
  *   user's.
  * - `Player`, which plays scripts such as the introduction and the lessons.
  *
@@ -20,14 +20,14 @@ import type { StoreApi } from 'zustand/vanilla';
 import { shallow } from 'zustand/vanilla/shallow';
 import { InterventionController } from './interventions.ts';
 import type { App } from './state/app.ts';
-import { LinkRestore } from './link-restore.ts';
+import { LinkNoticePresenter } from './link-restore.ts';
 import { createPreferenceActions } from './actions/preferences.ts';
 import { createInitialAppState } from './fresh.ts';
 import { withLockGuard } from './actions/lock-guard.ts';
 import { syncPageWithPanel } from './routes/follow-page.ts';
 import { shouldMeasureWholeRun } from './run/follow-window.ts';
 import { FrameLoop } from './frame-loop.ts';
-import { IdlePause } from './idle-pause.ts';
+import { IdlePauseTimer } from './idle-pause.ts';
 import { freshCheckpoint } from './run/initial.ts';
 import { Autosave } from './autosave.ts';
 import type { ComparisonRuns } from './compare/comparison-runs.ts';
@@ -40,10 +40,10 @@ import { ReplayController } from './replays.ts';
 import { RunSession } from './run/session.ts';
 import type { Actions, State } from './state/state.ts';
 import { Player } from './player/player.ts';
-import { inOpening, isScriptOver, currentLessonPlace } from './player/guided.ts';
+import { inOpening, isScriptOver, currentLessonPosition } from './player/guided.ts';
 import { createRunActions } from './actions/run.ts';
 import { createTimeActions } from './actions/time.ts';
-import { OwnRun } from './own-run.ts';
+import { OwnRunTracker } from './own-run.ts';
 import { createOpenActions } from './actions/open.ts';
 import { createPanelActions } from './actions/panel.ts';
 import { RunOpener } from './run-opener.ts';
@@ -86,11 +86,11 @@ class Application implements App {
   readonly ports: AppPorts;
   readonly session: RunSession;
   readonly opener: RunOpener;
-  readonly ownRun: OwnRun;
+  readonly ownRun: OwnRunTracker;
   readonly receivedAddress: ReceivedUrlGuard;
   readonly replays: ReplayController;
   readonly interventions: InterventionController;
-  readonly linkRestore: LinkRestore;
+  readonly linkRestore: LinkNoticePresenter;
   readonly autosave: Autosave;
   readonly lazyCode: LazyCodeLoader;
   /**
@@ -104,7 +104,7 @@ class Application implements App {
    * the introduction turns it on to play one network hop at a time.
    */
   prefersReducedMotion: boolean;
-  private readonly idle: IdlePause;
+  private readonly idle: IdlePauseTimer;
   private sinceSaveMs = 0;
   private sinceTickMs = 0;
   /** True if the run or play state has changed since the last save. */
@@ -133,14 +133,14 @@ class Application implements App {
     const { speed } = this.autosave.saved;
     if (ports.reloaded === true && speed) this.session.setSpeed(speed);
     this.lazyCode = new LazyCodeLoader(this);
-    this.ownRun = new OwnRun(this);
-    this.linkRestore = new LinkRestore(this);
+    this.ownRun = new OwnRunTracker(this);
+    this.linkRestore = new LinkNoticePresenter(this);
     this.player = new Player(this, this.session, () => this.replays.mustQueue);
     this.opener = new RunOpener(this);
     this.receivedAddress = new ReceivedUrlGuard(this);
     this.replays = new ReplayController(this);
     this.interventions = new InterventionController(this);
-    this.idle = new IdlePause(this.store);
+    this.idle = new IdlePauseTimer(this.store);
     const actions = {
       ...this.interventions.actions,
       ...createRunActions(this),
@@ -159,7 +159,8 @@ class Application implements App {
       // which must be current because a reload restores the state from it.
       if (FIELDS_IN_URL.some((field) => now[field] !== before[field]))
         this.hasUnsavedChanges = true;
-      if (currentLessonPlace(now) !== currentLessonPlace(before)) this.hasUnsavedChanges = true;
+      if (currentLessonPosition(now) !== currentLessonPosition(before))
+        this.hasUnsavedChanges = true;
       const showWholeRun = shouldMeasureWholeRun(now, before);
       if (showWholeRun !== now.showWholeRun) this.store.setState({ showWholeRun });
     });
@@ -203,7 +204,7 @@ class Application implements App {
     prefetch?.budget.recordFrame(elapsedMs);
     const pace = this.lazyCode
       .getIfLoaded()
-      ?.renderThrottle(this.state, this.session, prefetch?.budget);
+      ?.renderThrottlingFor(this.state, this.session, prefetch?.budget);
     const dueMs = (this.sinceTickMs += elapsedMs);
     if (pace && dueMs < pace.leastTickMs) return;
     this.sinceTickMs = 0;

@@ -34,7 +34,7 @@ export const onEveryFrame: AppPorts['everyFrame'] = (tick) => {
  * Keeps the store's `isOutOfView` up to date as `element` enters and leaves the viewport. This also
  * works inside a cross-origin iframe. Returns a function that stops observing.
  */
-export function trackVisibility(store: StoreApi<State>, element: Element): () => void {
+export function trackViewportVisibility(store: StoreApi<State>, element: Element): () => void {
   const observer = new IntersectionObserver((entries) =>
     store.setState({ isOutOfView: !entries.at(-1)!.isIntersecting }),
   );

@@ -22,7 +22,7 @@ const RESUMING: ReadonlySet<string> = new Set([
   'setSpeed',
 ]);
 
-export class IdlePause {
+export class IdlePauseTimer {
   private readonly store: StoreApi<State>;
   private idleMs = 0;
   /** True if this class paused playback because the user was idle. False after a manual pause. */

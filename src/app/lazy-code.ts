@@ -10,7 +10,7 @@ import type { UntimedIntervention } from '../worker/shared/messages.ts';
 import type { Notice } from './state/state.ts';
 
 export { decodeFragment, parseRunFileText, replayMismatchNotice } from './persistence/documents.ts';
-export { savedRuns } from './saved-runs/saved-runs.ts';
+export { savedRunsOf } from './saved-runs/saved-runs.ts';
 export { isWorthKeeping } from './saved-runs/stored-run.ts';
 export {
   reopenReplacedRun,
@@ -35,8 +35,8 @@ export {
   interventionsUndoneNotice,
 } from './run/result-notices.ts';
 export { TimelineController } from './time-machine.ts';
-export { buildShareLink, playbackStart } from './persistence/sharing.ts';
-export { renderThrottle } from './run/drawing-pace.ts';
+export { buildShareLink, recipientStartTime } from './persistence/sharing.ts';
+export { renderThrottlingFor } from './run/drawing-pace.ts';
 export { withStandardCp } from './run/standard-cp.ts';
 export { switchRunMode, applySettingChanges } from './run/tuning.ts';
 

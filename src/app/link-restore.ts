@@ -19,7 +19,7 @@ interface Parts {
   readonly lazyCode: LazyCodeLoader;
 }
 
-export class LinkRestore implements LinkNotices {
+export class LinkNoticePresenter implements LinkNotices {
   private readonly store: StoreApi<State>;
   private readonly session: RunSession;
   private readonly lazyCode: LazyCodeLoader;

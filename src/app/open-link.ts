@@ -21,12 +21,12 @@ import type { SavedRunsDeps } from './saved-runs/saved-runs.ts';
 import { decodeFragment } from './persistence/documents.ts';
 import type { OpenResult } from './persistence/documents.ts';
 import { UNFINISHED_LESSON_KEY, readStoredText, writeStoredText } from './persistence/saved.ts';
-import { playbackStart, withLinkBranches } from './persistence/sharing.ts';
+import { recipientStartTime, withLinkBranches } from './persistence/sharing.ts';
 import { readStoryPosition, writeStoryPosition } from './persistence/story-place.ts';
 import { inOpening } from './player/guided.ts';
 import { lessonPlaceholder } from './player/lesson-placeholder.ts';
 import { openAfterCodeConsent } from './run/held-code.ts';
-import { savedRuns } from './saved-runs/saved-runs.ts';
+import { savedRunsOf } from './saved-runs/saved-runs.ts';
 import { isWorthKeeping, decodeStoredRun, storedRunOfItem } from './saved-runs/stored-run.ts';
 import type { StoredRun } from './saved-runs/stored-run.ts';
 import { canBeOwnRun } from './state/destinations.ts';
@@ -75,7 +75,7 @@ export function openHistoryEntry(
 ): boolean {
   if (id === undefined) return fragment !== '' && followLink(app, fragment, false);
   const { tabStorage } = app;
-  const stored = savedRuns(app).atEntry(fragment, id);
+  const stored = savedRunsOf(app).atEntry(fragment, id);
   if (id !== null && stored && showStored(app, stored)) return true;
   const storedVisit = id === null && stored && decodeStoredRun(stored);
   if (!storedVisit && fragment === '') return false;
@@ -88,7 +88,10 @@ export function openHistoryEntry(
   const isUnread =
     readStoryPosition(tabStorage, link.prefixHash) !== null ||
     readStoredText(tabStorage, UNREAD_KEY) === JSON.stringify(link.run);
-  open(app, opened, { ownRunId: id, onShown: () => storedVisit && savedRuns(app).opened(stored) });
+  open(app, opened, {
+    ownRunId: id,
+    onShown: () => storedVisit && savedRunsOf(app).opened(stored),
+  });
   // Show the link's banner again if the user never dismissed it. Also show it if a reload
   // interrupted the link's story (its narrated replay), because the banner offers to resume the
   // story.
@@ -101,7 +104,7 @@ export function openHistoryEntry(
  * link is exactly the URL of the user's own run, that run opens instead.
  */
 function followLink(app: LinkOpenerDeps, fragment: string, addsEntry: boolean): boolean {
-  const runs = savedRuns(app);
+  const runs = savedRunsOf(app);
   const own = runs.isOwnAddress(fragmentIn(fragment)) && runs.own;
   if (own && showStored(app, own, addsEntry)) return true;
   const opened = decodeFragment(fragment);
@@ -133,7 +136,7 @@ function showBanner({ linkRestore, store, ports }: LinkOpenerDeps): void {
 
 /** Closes the banner of a shared run. If `play` is set, also starts playing the shared part. */
 export function dismissSharedBanner({ store, session }: LinkOpenerDeps, play: boolean): void {
-  if (play) session.seek(playbackStart(store.getState()));
+  if (play) session.seek(recipientStartTime(store.getState()));
   store.setState({ sharedRun: null, ...(play && { playing: true }) });
 }
 
@@ -170,7 +173,7 @@ function announceReturn({ linkRestore }: LinkOpenerDeps, stored: StoredRun): voi
  */
 export function returnToOwnRun(app: LinkOpenerDeps): boolean {
   const { ownRun } = app;
-  const stored = savedRuns(app).own;
+  const stored = savedRunsOf(app).own;
   const link = stored && decodeStoredRun(stored);
   if (!link || link.lesson || !canBeOwnRun(link)) return false;
   const isRemembered = ownRun.lastShown?.ownRunId === stored.id;
@@ -184,7 +187,7 @@ export function returnToOwnRun(app: LinkOpenerDeps): boolean {
  * run cannot be read.
  */
 export function reopenLastSavedRun(app: LinkOpenerDeps): boolean {
-  const { own } = savedRuns(app);
+  const { own } = savedRunsOf(app);
   if (!own || !showStored(app, own)) return false;
   announceReturn(app, own);
   return true;
@@ -193,7 +196,7 @@ export function reopenLastSavedRun(app: LinkOpenerDeps): boolean {
 /** Reopens the run that the user's current run replaced. */
 export function reopenReplacedRun(app: LinkOpenerDeps): void {
   app.save();
-  const { earlier } = savedRuns(app);
+  const { earlier } = savedRunsOf(app);
   if (earlier && showStored(app, earlier, true)) app.linkRestore.markRestored();
 }
 
@@ -207,7 +210,7 @@ export function openRunItem(app: LinkOpenerDeps, item: WorkItem): void {
 
 function showStored(app: LinkOpenerDeps, stored: StoredRun, addsEntry = false): boolean {
   const { ownRun, store, opener } = app;
-  const runs = savedRuns(app);
+  const runs = savedRunsOf(app);
   const { own } = runs;
   const link = decodeStoredRun(stored);
   // Remove two kinds of run from storage. One is a run that cannot be read. The other is a run that

@@ -30,7 +30,7 @@ interface Parts extends SavedRunsDeps {
 const canBeOwn = (state: State): boolean =>
   !state.guided && !state.codeEditor && !state.embedded && canBeOwnRun(state);
 
-export class OwnRun implements RunOwnership {
+export class OwnRunTracker implements RunOwnership {
   /**
    * The app's state when the user's own run was last on screen. This includes what a share link
    * lacks, such as the undo stack.
@@ -74,8 +74,8 @@ export class OwnRun implements RunOwnership {
   switchTo(id: number | null, load: () => void): void {
     const { store, lazyCode } = this.app;
     const { lastShown, state } = this;
-    if (lastShown) lazyCode.whenLoaded((code) => code.savedRuns(this.app).saveLeft(lastShown));
-    if (state.ownRunId === null) lazyCode.getIfLoaded()?.savedRuns(this.app).leaveVisit(state);
+    if (lastShown) lazyCode.whenLoaded((code) => code.savedRunsOf(this.app).saveLeft(lastShown));
+    if (state.ownRunId === null) lazyCode.getIfLoaded()?.savedRunsOf(this.app).leaveVisit(state);
     this.isVisitChanged = false;
     this.isSwitching = true;
     try {
@@ -93,7 +93,7 @@ export class OwnRun implements RunOwnership {
     this.isVisitChanged = !canBeOwn(this.state);
     if (this.isVisitChanged) return;
     const code = this.app.lazyCode.getIfLoaded();
-    const own = code?.savedRuns(this.app).own;
+    const own = code?.savedRunsOf(this.app).own;
     this.switchTo(this.newId(), () => undefined);
     const notice = { key: 'adopted', parameters: {}, action: 'bring-back' } as const;
     this.app.store.setState({
@@ -106,7 +106,7 @@ export class OwnRun implements RunOwnership {
     const { ports, opener } = this.app;
     const { state } = this;
     if (this.isSwitching || !opener.hasRun) return;
-    const runs = ports.lazyCode.getIfLoaded()?.savedRuns(this.app);
+    const runs = ports.lazyCode.getIfLoaded()?.savedRunsOf(this.app);
     if (state.ownRunId === null) runs?.saveLeft(this.lastShown);
     // Do not save the introductory script, which has no URL.
     if (inOpening(state)) return;

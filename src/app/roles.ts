@@ -23,7 +23,7 @@ export interface RunStarter {
   readonly branchesFor: (id: number | null) => State['branches'] | undefined;
 }
 
-/** The members of `OwnRun`, which tracks whether the run on screen is the user's own. */
+/** The members of `OwnRunTracker`, which tracks whether the run on screen is the user's own. */
 export interface RunOwnership {
   lastShown: State | null;
   readonly isVisitChanged: boolean;
@@ -52,7 +52,7 @@ export interface RunReplacer {
 }
 
 /**
- * The methods of `LinkRestore` that show the banner and the notices of a link that is being opened.
+ * The methods of `LinkNoticePresenter` that show the banner and the notices of a link that is being opened.
  */
 export interface LinkNotices {
   readonly setPending: (link: LinkContent, run: Run) => void;

@@ -17,8 +17,8 @@ import type { LazyCode } from './lazy-code.ts';
 import { inOpening } from './player/guided.ts';
 import type { Autosave } from './autosave.ts';
 import type { LazyCodeLoader } from './lazy-code-loader.ts';
-import type { LinkRestore } from './link-restore.ts';
-import type { OwnRun } from './own-run.ts';
+import type { LinkNoticePresenter } from './link-restore.ts';
+import type { OwnRunTracker } from './own-run.ts';
 import type { AppPorts } from './ports.ts';
 import type { ReplayController } from './replays.ts';
 import type { RunStarter } from './roles.ts';
@@ -28,9 +28,9 @@ interface Parts extends LinkOpenerDeps {
   readonly ports: AppPorts;
   readonly autosave: Autosave;
   readonly lazyCode: LazyCodeLoader;
-  readonly ownRun: OwnRun;
+  readonly ownRun: OwnRunTracker;
   readonly replays: ReplayController;
-  readonly linkRestore: LinkRestore;
+  readonly linkRestore: LinkNoticePresenter;
   readonly prefersReducedMotion: boolean;
 }
 
@@ -83,7 +83,7 @@ export class RunOpener implements RunStarter {
     } else if (playground || !code?.reopenLastSavedRun(this.app)) {
       // Start free play. A playground URL must not replace a saved run that the user has changed.
       // So if there is such a run, open the playground as a visit, which is a temporary run.
-      const stored = code?.savedRuns(this.app).own;
+      const stored = code?.savedRunsOf(this.app).own;
       const isVisit = code ? stored && code.isWorthKeeping(stored) : autosave.hasRun;
       this.freePlay(playground ?? undefined, {}, isVisit ? null : undefined);
     }

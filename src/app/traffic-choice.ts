@@ -1,5 +1,5 @@
 import type { Run } from '../engine/internal.ts';
-import { readTrafficOff, writeTrafficLevel } from './persistence/saved.ts';
+import { wasTrafficSwitchedOff, writeTrafficLevel } from './persistence/saved.ts';
 import { OPENING_SEED } from './run/first-run.ts';
 import { STANDARD_SETTINGS, blankRun } from './run/initial.ts';
 import { trafficChanges, withLightTraffic } from './run/traffic.ts';
@@ -15,10 +15,10 @@ import type { RunReplacer } from './roles.ts';
 export function newPlaygroundRun(scenario: string, tab: Storage): Run {
   const blank = blankRun(scenario, OPENING_SEED);
   const run = isPlayground(blank) ? { ...blank, settings: STANDARD_SETTINGS } : blank;
-  return readTrafficOff(tab) ? run : withLightTraffic(run);
+  return wasTrafficSwitchedOff(tab) ? run : withLightTraffic(run);
 }
 
-export function chooseTraffic(
+export function applyTrafficLevel(
   level: TrafficLevel,
   run: Run,
   replays: Pick<RunReplacer, 'changeSettings'>,

@@ -319,4 +319,4 @@ const PRODUCTS: Group[] = [
   ...text('tools', '.*'),
 ];
 
-export const CHUNKS: Group[] = [...WORKERS, ...FIRST_LOAD, ...CORE, ...PRODUCTS];
+export const CHUNK_GROUPS: Group[] = [...WORKERS, ...FIRST_LOAD, ...CORE, ...PRODUCTS];

@@ -3,7 +3,7 @@
  * The standard `@custom-media` is not enough: Lightning CSS limits it to one stylesheet, and
  * scripts cannot read it.
  */
-export function customMedia(queries: Readonly<Record<string, string>>) {
+export function customMediaPlugin(queries: Readonly<Record<string, string>>) {
   const media = (rule: { params: string }): void => {
     rule.params = rule.params.replaceAll(/\(--([\w-]+)\)/g, (use, name: string) => {
       const query = queries[name];

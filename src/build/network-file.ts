@@ -2,13 +2,13 @@
 import type { Plugin } from 'vite';
 
 /** Endpoint that returns the page's LAN URLs as a JSON list. The URL most likely to be reachable comes first. */
-export const NETWORK_PATH = '/network.json';
+export const LAN_URLS_PATH = '/network.json';
 
 export function lanUrlsPlugin(): Plugin {
   return {
     name: 'network-file',
     configurePreviewServer: (server) => {
-      server.middlewares.use(NETWORK_PATH, (_, response) => {
+      server.middlewares.use(LAN_URLS_PATH, (_, response) => {
         response.writeHead(200, {
           'Content-Type': 'application/json',
           'Cache-Control': 'no-cache',

@@ -6,7 +6,7 @@ import { usesUpstreamDefaults } from '../engine/internal.ts';
 import type { Mode, Run } from '../engine/internal.ts';
 import type { BatchRunOptions, BatchRunResult } from './batch-run.ts';
 import type { DroppedRequests } from './findings.ts';
-import { summarise } from './statistics.ts';
+import { summaryStatisticsOf } from './statistics.ts';
 import type { SummaryStatistics } from './statistics.ts';
 import { runTasks } from './tasks.ts';
 
@@ -70,15 +70,17 @@ function summary(results: readonly BatchRunResult[]): BatchReport {
     }
   }
   const metrics: Record<string, SummaryStatistics> = {};
-  for (const [name, list] of values) metrics[name] = summarise(list)!;
+  for (const [name, list] of values) metrics[name] = summaryStatisticsOf(list)!;
   return {
     scenario: results[0]!.scenario,
     mode: results[0]!.mode,
     runs: results.length,
     metrics,
     pooled: {
-      'latencyMs.read': summarise(results.flatMap(({ readLatencies }) => readLatencies)),
-      'latencyMs.write': summarise(results.flatMap(({ writeLatencies }) => writeLatencies)),
+      'latencyMs.read': summaryStatisticsOf(results.flatMap(({ readLatencies }) => readLatencies)),
+      'latencyMs.write': summaryStatisticsOf(
+        results.flatMap(({ writeLatencies }) => writeLatencies),
+      ),
     },
   };
 }

@@ -10,19 +10,19 @@ import {
   KPI_TARGET_PRESETS,
   goalStatusOf,
   losesWrites,
-  measureBattery,
+  runFailureTests,
   availabilityVerdictOf,
-  checklistOf,
+  checklistAnswersOf,
   isAboutSafety,
   summariseBatteryTests,
-  whyUntested,
+  untestedReasonOf,
 } from '../tools/model.ts';
 import type { Scenario } from '../engine/internal.ts';
 import type {
   AvailabilityVerdict,
   BatteryRun,
   ChecklistAnswer,
-  ScenarioChange,
+  SurvivalFix,
   KpiTargets,
 } from '../tools/model.ts';
 import { formatSimTime } from '../ui/text/format.ts';
@@ -35,7 +35,7 @@ import {
 import {
   batteryReport,
   batterySummary,
-  testHeading,
+  failureTestHeading,
 } from '../tools/reports/operate/battery-report.ts';
 import type { BatteryResult } from '../tools/reports/operate/battery-report.ts';
 import type { OperateWording } from '../tools/reports/operate/wording.ts';
@@ -50,7 +50,7 @@ import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
 import { BATTERY_DEFINITION } from './definitions/battery.ts';
 import { computeWithTasks } from './tasks.ts';
-import { forTerminal } from './usage.ts';
+import { withPlainSpaces } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 import { microsToMs } from './milliseconds.ts';
 
@@ -58,7 +58,7 @@ const runJson = (run: BatteryRun, targets: KpiTargets) => ({
   failure: run.test,
   about: run.failureTargets,
   verdict: run.verdict,
-  untested: run.verdict === 'untested' ? whyUntested(run, run.incident) : null,
+  untested: run.verdict === 'untested' ? untestedReasonOf(run, run.incident) : null,
   availability: availabilityVerdictOf(run, targets),
   incident: incidentJson(run.incident),
   link: linkTo(run),
@@ -75,7 +75,7 @@ const hasLoss = ({ runs, table }: BatteryResult, scenario: Scenario): boolean =>
   (modePreset(modeOf(scenario)).agreesBy === 'log' &&
     table.some(({ outcomes }) => outcomes.some(losesWrites)));
 
-const changeJson = ({ settings, promoted, cables = [], table, run }: ScenarioChange) => ({
+const changeJson = ({ settings, promoted, cables = [], table, run }: SurvivalFix) => ({
   settings,
   machines: promoted ? Object.fromEntries(table[0]!.layout) : null,
   promoted: promoted ?? [],
@@ -94,7 +94,7 @@ function plainLines(
   const { plan, runs: all } = found;
   const { battery: messages, checklist } = w.messages;
   const tests = summariseBatteryTests(all, targets);
-  const answers = checklistOf(plan, all, targets, found.table);
+  const answers = checklistAnswersOf(plan, all, targets, found.table);
   const linkLine = (batteryRun: BatteryRun | null, indent: string): string[] =>
     batteryRun?.verdict === 'broken' ? [`${indent}${linkTo(batteryRun) ?? cli.swarm.noLink}`] : [];
   return [
@@ -106,7 +106,7 @@ function plainLines(
     messages.span({ startTime: formatSimTime(plan.from), endTime: formatSimTime(plan.to), seed }),
     ...tests.flatMap((test) => [
       '',
-      testHeading(w, test),
+      failureTestHeading(w, test),
       ...(test.runs.length === 0 ? [`  ${messages.untested}`] : []),
       ...test.runs.flatMap((run) => {
         const { title, text } = batteryRunText(w, run);
@@ -144,13 +144,13 @@ async function runBattery({
   const w = cliWordingFor(language);
   const { battery: messages } = w.messages;
   const found = await computeWithTasks(
-    (need) => measureBattery(need, chosen.run, goal).result!,
+    (need) => runFailureTests(need, chosen.run, goal).result!,
     (finishedRuns, totalRuns) => messages.progress({ finishedRuns, totalRuns }),
   );
   const { plan, runs: all, table, change } = found;
   const goalStatus = goalStatusOf(table, goal);
   const tests = summariseBatteryTests(all, targets);
-  const answers = checklistOf(plan, all, targets, table);
+  const answers = checklistAnswersOf(plan, all, targets, table);
   const namesWith = (verdict: AvailabilityVerdict, answer: ChecklistAnswer['answer']) =>
     [
       ...tests.filter((test) => test.availability === verdict),
@@ -174,7 +174,7 @@ async function runBattery({
   const json = () => ({
     scenario,
     seed,
-    headline: forTerminal(batterySummary(w, found).headline),
+    headline: withPlainSpaces(batterySummary(w, found).headline),
     survive: goal,
     goal: goalStatus,
     survives: survivalJson(table),
@@ -188,7 +188,7 @@ async function runBattery({
     checklist: answers.map((answer) => ({
       name: answer.name,
       answer: answer.answer,
-      text: forTerminal(checklistAnswerText(w, answer, plan, all)),
+      text: withPlainSpaces(checklistAnswerText(w, answer, plan, all)),
       run: answer.run && runJson(answer.run, targets),
     })),
     worst: worstAnswerOf(answers),
@@ -204,7 +204,7 @@ async function runBattery({
   const report = () =>
     html
       ? reportToHtml(batteryReport(w, found, { language, subtitle, targets }))
-      : forTerminal(`${lines().join('\n')}\n`);
+      : withPlainSpaces(`${lines().join('\n')}\n`);
   const result = values.json ? json() : report();
   const isBroken = all.some(({ verdict }) => verdict === 'broken');
   const exitCode = isBroken || unmet.size > 0 ? 1 : 0;

@@ -1,5 +1,5 @@
 /** `swarm --scenario`: finds the fewest faults that cause a violation, lost write or outage in a scenario. */
-import { BREAK_RUNS, BREAK_GOALS, survivalTasks } from '../tools/model.ts';
+import { BREAK_SEARCH_RUN_COUNT, BREAK_GOALS, survivalTasksByFamily } from '../tools/model.ts';
 import type { Language } from '../engine/internal.ts';
 import { CLI_WORDS } from './text/index.ts';
 import { faultSearchLines } from '../tools/reports/operate/wording.ts';
@@ -10,21 +10,21 @@ import type { SWARM_DEFINITION } from './definitions/swarm.ts';
 import type { OptionValues } from './definitions/types.ts';
 import { brokenInvariantLines } from './swarm-runs.ts';
 import { runTasks } from './tasks.ts';
-import { forTerminal } from './usage.ts';
+import { withPlainSpaces } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 import { microsToMs } from './milliseconds.ts';
 
-export async function breakScenario(
+export async function searchScenarioForFailures(
   what: string,
   values: OptionValues<typeof SWARM_DEFINITION.options>,
   language: Language,
 ): Promise<CommandResult> {
   const cli = CLI_WORDS[language];
-  const { runs: maxRuns = BREAK_RUNS, from: firstSeed = 1 } = values;
+  const { runs: maxRuns = BREAK_SEARCH_RUN_COUNT, from: firstSeed = 1 } = values;
   const goals = values.goal === undefined ? BREAK_GOALS : [values.goal];
   const chosen = await loadChosenRun(what, values, cli);
   const w = cliWordingFor(language);
-  const rows = goals.includes('lost-write') ? survivalTasks({ run: chosen.run }) : [];
+  const rows = goals.includes('lost-write') ? survivalTasksByFamily({ run: chosen.run }) : [];
   const table = (await runTasks('survival', rows)).flat();
   const progress = await runTasks(
     'break',
@@ -82,6 +82,6 @@ export async function breakScenario(
   const isFailure = results.some(
     ({ goal, counterexample }) => counterexample && (goal !== 'outage' || goals.length === 1),
   );
-  const result = values.json ? { scenario, findings } : forTerminal(text);
+  const result = values.json ? { scenario, findings } : withPlainSpaces(text);
   return { ...toCommandResult(result, chosen.warnings, [], cli), exitCode: isFailure ? 1 : 0 };
 }

@@ -1,7 +1,7 @@
 import { formatHistoryValue, unwrapEdnInJson } from '../engine/internal.ts';
 import type { Verdict } from '../engine/internal.ts';
-import type { ExplainedRecordOperation, Explanation } from '../formats/history/explain.ts';
-import { recordVerdict } from '../tools/histories/formats/check.ts';
+import type { ExplainedOperation, Explanation } from '../formats/history/explain.ts';
+import { verdictOfRecord } from '../tools/histories/formats/check.ts';
 import { TRANSACTION_LEVELS } from '../tools/histories/formats/judged.ts';
 import type { JudgedRecord } from '../tools/histories/formats/check.ts';
 import { count } from '../ui/text/format.ts';
@@ -23,7 +23,7 @@ import {
   historyWarningText,
   unreadableHistoryText,
 } from '../tools/histories/problem-text.ts';
-import { forTerminal } from './usage.ts';
+import { withPlainSpaces } from './usage.ts';
 
 export function formatCheckResultsAsJson(
   judged: readonly JudgedRecord[],
@@ -86,7 +86,7 @@ function objectOf(judged: JudgedRecord, words: HistoryIoMessages): object {
 }
 
 function witnessJson(
-  operation: ExplainedRecordOperation,
+  operation: ExplainedOperation,
   { operations, offendingIndex, validResults }: Explanation,
 ): object {
   const { process, f, key, invokedValue, returnedValue, type } = operation;
@@ -143,8 +143,10 @@ function linesOf(
       expected: expected ?? 0,
     }),
   );
-  indented.push(...broken.map((sentence) => `  ${forTerminal(sentence)}.`));
-  indented.push(...checkResultNotes(words, judged).map((sentence) => `  ${forTerminal(sentence)}`));
+  indented.push(...broken.map((sentence) => `  ${withPlainSpaces(sentence)}.`));
+  indented.push(
+    ...checkResultNotes(words, judged).map((sentence) => `  ${withPlainSpaces(sentence)}`),
+  );
   if (judged.isolation) {
     const named = isolationSentences(words, judged.isolation);
     indented.unshift(...named.map((sentence) => `  ${sentence}`));
@@ -162,7 +164,7 @@ function linesOf(
 
 function summary(judged: readonly JudgedRecord[], words: HistoryIoMessages): string {
   const of = (verdict: Verdict | 'broken'): string =>
-    count(judged.filter((record) => recordVerdict(record) === verdict).length);
+    count(judged.filter((record) => verdictOfRecord(record) === verdict).length);
   const parts = { ok: of('ok'), violated: of('violated'), unknown: of('unknown') };
   return words.judged.all({ ...parts, unreadable: of('broken') });
 }

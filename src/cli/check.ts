@@ -1,6 +1,6 @@
 import { createReadStream, statSync } from 'node:fs';
 import { decodeTextStream } from '../formats/scenario/decode.ts';
-import { judgeRecord, recordVerdict } from '../tools/histories/formats/check.ts';
+import { judgeRecord, verdictOfRecord } from '../tools/histories/formats/check.ts';
 import type { JudgedRecord } from '../tools/histories/formats/check.ts';
 import { WEAKER_MODELS } from '../tools/histories/formats/judged.ts';
 import { DATA_MODELS } from '../tools/histories/formats/models.ts';
@@ -91,7 +91,7 @@ async function* recordsOf(
  * otherwise 3 if any is undecided, otherwise 0.
  */
 function exitCode(judged: readonly JudgedRecord[]): number {
-  const found = new Set(judged.map(recordVerdict));
+  const found = new Set(judged.map(verdictOfRecord));
   if (found.has('broken')) return 2;
   if (found.has('violated')) return 1;
   return found.has('unknown') ? 3 : 0;

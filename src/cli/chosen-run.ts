@@ -12,7 +12,7 @@ import {
   COMMON_READINGS,
   FAILOVER_READINGS,
 } from '../engine/internal.ts';
-import { endOfBoard, upgradeBoardRun } from '../whiteboard/model.ts';
+import { boardEndTime, upgradeBoardRun } from '../whiteboard/model.ts';
 import type { Micros, Run, Scenario, Readings } from '../engine/internal.ts';
 import { isBareNumber } from '../formats/scenario/warnings.ts';
 import type { CliWords } from './text/index.ts';
@@ -91,7 +91,7 @@ export async function loadChosenRun(
   await loadSandboxFor(run);
   // A saved run may extend past the scenario's duration; simulate up to the saved time.
   const savedEnd = Math.max(scenario.value.duration, source.savedPlayhead);
-  const endTime = chosenEnd ?? (isBoardRun(run) ? endOfBoard(run) : savedEnd);
+  const endTime = chosenEnd ?? (isBoardRun(run) ? boardEndTime(run) : savedEnd);
   const warnings = collectInputWarnings(run, scenario.value, endTime, options, source, words);
   const all = {
     ...COMMON_READINGS,

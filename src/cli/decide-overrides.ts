@@ -10,7 +10,7 @@ import type { DecideMessages } from '../tools/test-layout/text/decide/en.ts';
 import type { DECIDE_DEFINITION } from './definitions/decide.ts';
 import type { OptionValues } from './definitions/types.ts';
 import { parseIntegerOption } from './options.ts';
-import { UsageError, forTerminal } from './usage.ts';
+import { UsageError, withPlainSpaces } from './usage.ts';
 
 export function applyDecideOptions(
   file: DecisionFile,
@@ -19,7 +19,7 @@ export function applyDecideOptions(
   { cli }: DecideMessages,
 ): DecisionFile {
   const refuse = (message: string): never => {
-    throw new UsageError(forTerminal(message));
+    throw new UsageError(withPlainSpaces(message));
   };
   const perSite = (name: 'rate' | 'replicas', read: (given: string) => number): number[] => {
     const given = values[name];

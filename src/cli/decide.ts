@@ -4,7 +4,7 @@
  */
 import Papa from 'papaparse';
 import {
-  DECISION_RUNS,
+  FINAL_RUN_COUNT,
   DEFAULT_DECISION,
   throughputLimitOf,
   hasUserCostInputs,
@@ -16,7 +16,7 @@ import type { CliWords } from './text/index.ts';
 import { en } from '../tools/test-layout/text/decide/en.ts';
 import { hi } from '../tools/test-layout/text/decide/hi.ts';
 import { hiLatn } from '../tools/test-layout/text/decide/hi-latn.ts';
-import { decisionCsv, decisionData } from '../tools/reports/decision/data.ts';
+import { decisionCsv, decisionJson } from '../tools/reports/decision/data.ts';
 import { siteLossWarnings } from '../tools/reports/decision/caveats.ts';
 import { decisionStatusOf } from '../tools/reports/decision/doubts.ts';
 import { decisionReport } from '../tools/reports/decision/report.ts';
@@ -26,12 +26,12 @@ import { plainTextLines } from '../tools/reports/plain-text.ts';
 import { el } from '../tools/reports/report.ts';
 import { reportToHtml } from '../tools/reports/html.ts';
 import {
-  isDecisionText,
+  looksLikeDecisionFile,
   readDecisionFile,
   resolveDecision,
 } from '../tools/test-layout/formats/decision-file.ts';
 import { withSitesFromTable } from '../tools/test-layout/formats/decision-file.ts';
-import { decisionFailure } from '../tools/test-layout/formats/decision-notes.ts';
+import { decisionErrorResult } from '../tools/test-layout/formats/decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from '../tools/test-layout/formats/decision-notes.ts';
 import {
   readRoundTripTable,
@@ -45,7 +45,7 @@ import type { CommandInput } from './define-command.ts';
 import { DECIDE_DEFINITION } from './definitions/decide.ts';
 import { readInputText, inputName } from './input.ts';
 import { computeWithTasks, runTasks } from './tasks.ts';
-import { UsageError, forTerminal } from './usage.ts';
+import { UsageError, withPlainSpaces } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 
 const TEXTS = { en, 'hi-Latn': hiLatn, hi };
@@ -66,9 +66,9 @@ async function fileOf(
 ): Promise<ResultWithNotes<DecisionFile>> {
   const link = queryIn(what.includes('?') ? what : `?${what}`).get('decide');
   const text = link === null ? await readInputText(what, words) : decodeDecision(link);
-  if (text === null) return decisionFailure('bad-link');
-  if (isDecisionText(text))
-    return sites ? decisionFailure('sites-of-file') : readDecisionFile(text);
+  if (text === null) return decisionErrorResult('bad-link');
+  if (looksLikeDecisionFile(text))
+    return sites ? decisionErrorResult('sites-of-file') : readDecisionFile(text);
   const table = readRoundTripTable(text);
   if (!table.ok) return table;
   const chosen = sites ?? table.value.names;
@@ -90,10 +90,10 @@ async function runDecide({
     if (read.ok) return read.value;
     const advice = read.problem.kind === 'too-many-sites' ? ` ${text.cli.useSites}` : '';
     const problem = decisionProblemText(text, words.problems, read.problem);
-    throw new UsageError(forTerminal(`${inputName(what).slice(0, 200)}: ${problem}${advice}`));
+    throw new UsageError(withPlainSpaces(`${inputName(what).slice(0, 200)}: ${problem}${advice}`));
   };
   const skipped: DecisionNote[] = [];
-  const { sites, data, levels, survive, runs = DECISION_RUNS } = values;
+  const { sites, data, levels, survive, runs = FINAL_RUN_COUNT } = values;
   const given: DecisionFile = {
     ...valueOf(await fileOf(what, sites === undefined ? undefined : listOf(sites), words, skipped)),
     ...(data && { data }),
@@ -106,7 +106,7 @@ async function runDecide({
   const warnings = [...skipped, ...found];
   const warn = (note: WordedNote): void =>
     void process.stderr.write(
-      `${words.warnings.line({ text: forTerminal(decisionNoteText(text, note)) })}\n`,
+      `${words.warnings.line({ text: withPlainSpaces(decisionNoteText(text, note)) })}\n`,
     );
   // Print the warnings before starting the simulations, which may take minutes.
   warnings.forEach(warn);
@@ -126,7 +126,7 @@ async function runDecide({
       )
     : null;
   const json = () => ({
-    ...decisionData(outcome, warnings),
+    ...decisionJson(outcome, warnings),
     ...(load && {
       load: load.map((points, i) => ({ level: decision.levels[i], ...throughputLimitOf(points) })),
     }),
@@ -140,7 +140,7 @@ async function runDecide({
       encodedDecision: encodeDecision(file),
     });
     if (values.html) return reportToHtml(report);
-    return forTerminal(
+    return withPlainSpaces(
       `${[...plainTextLines(el('div', report.pages)), '', report.subtitle].join('\n')}\n`,
     );
   };

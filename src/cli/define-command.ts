@@ -5,9 +5,9 @@ import { CLI_WORDS } from './text/index.ts';
 import type { CliWords } from './text/index.ts';
 import { COMMON_EXIT_CODES, LANGUAGE_OPTION } from './definitions/shared.ts';
 import type { CommandDefinition, OptionDefinition, OptionValues } from './definitions/types.ts';
-import { exampleText, formatOptionFlags, optionText, stripBackticks } from './help.ts';
+import { formatUsageExample, formatOptionFlags, optionHelpText, stripBackticks } from './help.ts';
 import { parseChoice, parseIntegerOption } from './options.ts';
-import { newCommand, parseAndRun } from './parser.ts';
+import { createCommanderCommand, parseAndRun } from './parser.ts';
 import type { CommandContext } from './parser.ts';
 import { npmRunPrefix } from './usage.ts';
 import type { CommandPrefix, CommandResult } from './usage.ts';
@@ -61,7 +61,7 @@ export function defineCommand<Definition extends CommandDefinition>(
 function buildCommand(definition: CommandDefinition, call: CommandContext): Command {
   const { name, argument, secondArgument, details, options, examples, exitCodes } = definition;
   const words = CLI_WORDS[call.language];
-  const command = newCommand(name, call)
+  const command = createCommanderCommand(name, call)
     .summary(words.commands[name])
     .description(stripBackticks([words.commands[name], details].filter(Boolean).join('\n\n')));
   for (const positional of [argument, secondArgument])
@@ -72,7 +72,7 @@ function buildCommand(definition: CommandDefinition, call: CommandContext): Comm
   const codes = Object.entries({ ...COMMON_EXIT_CODES, ...exitCodes }).map(([code, meaning]) =>
     help.formatItem(code, 1, stripBackticks(meaning), help),
   );
-  const shown = examples.map((example) => exampleText(call.invocation(name), example));
+  const shown = examples.map((example) => formatUsageExample(call.invocation(name), example));
   return command.addHelpText(
     'after',
     ['', words.help.examples, ...shown, '', words.help.exitCodes, ...codes].join('\n'),
@@ -87,7 +87,7 @@ export function createCommanderOption(
   const { value, choices, range, list, multiple, conflicts = [] } = definition;
   const option = new Option(
     formatOptionFlags(name, definition),
-    stripBackticks(optionText(definition)),
+    stripBackticks(optionHelpText(definition)),
   );
   option.conflicts(conflicts.map((other) => new Option(`--${other}`).attributeName()));
   if (!value) return option;

@@ -25,14 +25,14 @@ import {
   searchHistory,
   withLabels,
 } from '../whiteboard/model.ts';
-import type { BoardLabels, HistorySearch, HistorySearchResult } from '../whiteboard/model.ts';
+import type { BoardLabels, HistorySearchInput, HistorySearchResult } from '../whiteboard/model.ts';
 import type { EXPLORE_DEFINITION } from './definitions/explore.ts';
 import type { OptionValues } from './definitions/types.ts';
 import { toCommandResult } from './chosen-run.ts';
 import { inputName } from './input.ts';
-import { linkLines } from './link-lines.ts';
+import { shareLinkLines } from './link-lines.ts';
 import type { CliWords } from './text/index.ts';
-import { UsageError, forTerminal, showProgress } from './usage.ts';
+import { UsageError, withPlainSpaces, showProgress } from './usage.ts';
 
 /** The values of `--allow` that apply only to a history, and not to a whiteboard. */
 export const HISTORY_ONLY_FAULTS: readonly string[] = ['slow-clock', 'open-write'];
@@ -80,7 +80,7 @@ function refuseBoardOptions({ values, words }: HistoryInput): void {
 }
 
 function answerOf(
-  search: HistorySearch,
+  search: HistorySearchInput,
   progressText: (states: number) => string,
 ): HistorySearchResult {
   for (const progress of searchHistory(search)) {
@@ -143,13 +143,13 @@ export async function exploreHistory(input: HistoryInput) {
   };
   const rowLines = rows.map(({ system, answer }) => {
     const details = answerDetailsText(answer, { history, labels }, text);
-    return forTerminal(
+    return withPlainSpaces(
       `${text.systems[system]}: ${text.answers[answer.kind]}${details && ` (${details})`}`,
     );
   });
   const links = rows.flatMap(({ system, answer, link }) =>
     answer.kind === 'yes'
-      ? ['', text.showOf({ name: text.systems[system] }), ...linkLines(link, words)]
+      ? ['', text.showOf({ name: text.systems[system] }), ...shareLinkLines(link, words)]
       : [],
   );
   const lines = [

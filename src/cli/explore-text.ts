@@ -2,7 +2,7 @@
  * Formats a whiteboard's steps as lines of text. Each step is followed by the replies that clients
  * received during it.
  */
-import { manualOperation } from '../engine/internal.ts';
+import { operationOfManualRequest } from '../engine/internal.ts';
 import { boardAt, availableBoardActions, boardVerdicts } from '../whiteboard/model.ts';
 import type { Operation } from '../engine/internal.ts';
 import type { ActionOf, Board, BoardAction, BoardRequest } from '../whiteboard/model.ts';
@@ -16,7 +16,7 @@ function operationText(op: Operation): string {
 
 export function requestText({ client, replica, request }: ActionOf<'request'>): string {
   const from = [client, replica].filter(Boolean).join(' → ');
-  return `${from}: ${operationText(manualOperation(request))}`;
+  return `${from}: ${operationText(operationOfManualRequest(request))}`;
 }
 
 function actionText(before: Board, action: BoardAction, { explore: text }: CliWords): string {

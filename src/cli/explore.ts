@@ -14,7 +14,7 @@ import {
   rememberedRequests,
   searchBoard,
 } from '../whiteboard/model.ts';
-import type { Board, BoardSearch, BoardSearchResult } from '../whiteboard/model.ts';
+import type { Board, BoardSearchInput, BoardSearchResult } from '../whiteboard/model.ts';
 import { linkTo } from '../formats/link/link-to.ts';
 import type { CliWords } from './text/index.ts';
 import { protocolProblemText } from '../ui/text/protocol-problem.ts';
@@ -24,7 +24,7 @@ import { EXPLORE_DEFINITION } from './definitions/explore.ts';
 import { HISTORY_ONLY_FAULTS, exploreHistory } from './explore-history.ts';
 import { requestText, formatBoardSteps } from './explore-text.ts';
 import { STDIN, readInputText } from './input.ts';
-import { linkLines } from './link-lines.ts';
+import { shareLinkLines } from './link-lines.ts';
 import { readProtocolSource } from './protocol-file.ts';
 import { loadRunFromText, truncateArgument, loadRunArgument } from './source.ts';
 import { UsageError, showProgress } from './usage.ts';
@@ -72,7 +72,7 @@ async function chosenBoard(
   }
 }
 
-function resultOf(search: BoardSearch, words: CliWords): BoardSearchResult {
+function resultOf(search: BoardSearchInput, words: CliWords): BoardSearchResult {
   for (const progress of searchBoard(search)) {
     showProgress(progress.kind === 'searching' ? words.explore.progress(progress) : '');
     if (progress.kind !== 'searching') return progress;
@@ -144,7 +144,7 @@ export const exploreCommand = defineCommand(
           ...allowed.map((fault) => text.faults[fault]),
         ],
       }),
-      ...(story ? ['', ...formatBoardSteps(story, words), '', ...linkLines(link, words)] : []),
+      ...(story ? ['', ...formatBoardSteps(story, words), '', ...shareLinkLines(link, words)] : []),
     ];
     const report = {
       verdict: kind,

@@ -2,7 +2,7 @@ import type { CliWords } from './text/index.ts';
 import { count, duration, exactSeconds, rupees } from '../ui/text/format.ts';
 import type { Findings } from './findings.ts';
 import type { RunReport } from './report.ts';
-import { forTerminal } from './usage.ts';
+import { withPlainSpaces } from './usage.ts';
 
 type Row = [name: string, text: string];
 
@@ -78,7 +78,9 @@ const splitBrainRows = ({ splitBrainMs }: Findings, { findings: messages }: CliW
     ? [
         [
           messages.splitBrain,
-          messages.primaries({ splitBrainDuration: forTerminal(duration(splitBrainMs * 1000)) }),
+          messages.primaries({
+            splitBrainDuration: withPlainSpaces(duration(splitBrainMs * 1000)),
+          }),
         ],
       ]
     : [];
@@ -107,7 +109,7 @@ export function findingWarnings(
   const requests = skipped.map(({ atMs, client, ...request }) =>
     messages.request({
       ...request,
-      client: forTerminal(client),
+      client: withPlainSpaces(client),
       sentAtSeconds: exactSeconds(Math.round(atMs * 1000)),
     }),
   );

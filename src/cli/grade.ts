@@ -11,9 +11,9 @@ import {
   studentName,
   submissionsProblemText,
   taskProblemText,
-  verdictsToCount,
+  verdictsShownInSummary,
 } from '../course/homework/formats/results.ts';
-import type { DescribeMissedCondition, GradedRow } from '../course/homework/formats/results.ts';
+import type { MissedConditionFormatter, GradedRow } from '../course/homework/formats/results.ts';
 import {
   SUBMISSION_LIMITS,
   readClassListFile,
@@ -32,7 +32,7 @@ import { GRADE_DEFINITION } from './definitions/grade.ts';
 import { readInputBytes, readInputText, inputName } from './input.ts';
 import { truncateArgument } from './source.ts';
 import { runTasks } from './tasks.ts';
-import { UsageError, forTerminal, showProgress } from './usage.ts';
+import { UsageError, withPlainSpaces, showProgress } from './usage.ts';
 
 const TEXT = { en, 'hi-Latn': hiLatn, hi };
 /**
@@ -41,7 +41,7 @@ const TEXT = { en, 'hi-Latn': hiLatn, hi };
  */
 const NAME_WIDTH_MAX = 32;
 
-const describe: DescribeMissedCondition = ({ condition: [name], value }) => `${name} = ${value}`;
+const describe: MissedConditionFormatter = ({ condition: [name], value }) => `${name} = ${value}`;
 
 export const gradeCommand = defineCommand(
   GRADE_DEFINITION,
@@ -88,7 +88,7 @@ async function taskFrom(
   const isLink = !existsSync(argument) && /[#?]|^\d+\.[\w-]+$|^[a-z]+-\d+$/i.test(argument);
   const read = readTask(isLink ? argument : await readInputText(argument, words));
   if (read.ok) return read.task;
-  const problem = forTerminal(taskProblemText(text, words.problems, read.problem));
+  const problem = withPlainSpaces(taskProblemText(text, words.problems, read.problem));
   throw new UsageError(`${isLink ? truncateArgument(argument) : inputName(argument)}: ${problem}`);
 }
 
@@ -107,7 +107,7 @@ async function submissionsFrom(
   if (read.ok) return read.value;
   const { problem } = read;
   throw new UsageError(
-    `${inputName(path)}: ${forTerminal(submissionsProblemText(text, problem))}`,
+    `${inputName(path)}: ${withPlainSpaces(submissionsProblemText(text, problem))}`,
     problem.kind === 'whichColumn'
       ? problem.columns.map(({ number, heading }) => `  --column ${number}  ${heading}`)
       : [],
@@ -115,7 +115,7 @@ async function submissionsFrom(
 }
 
 const countsOf = (rows: readonly GradedRow[]) =>
-  verdictsToCount(rows).map(
+  verdictsShownInSummary(rows).map(
     (verdict) => [verdict, rows.filter((row) => row.verdict === verdict).length] as const,
   );
 
@@ -144,7 +144,7 @@ function tableText(
     Math.max(...rows.map((row) => studentName(text, row).length)),
   );
   const verdictWidth = Math.max(
-    ...verdictsToCount(rows).map((verdict) => text.verdicts[verdict].length),
+    ...verdictsShownInSummary(rows).map((verdict) => text.verdicts[verdict].length),
   );
   const lines = rows.map((row) => {
     const others = identicalSubmittersText(text, row);

@@ -8,7 +8,7 @@ export const formatOptionFlags = (name: string, { short, value }: OptionDefiniti
  * Returns an option's description, followed by notes in brackets, such as its choices and its
  * default.
  */
-export function optionText(option: OptionDefinition): string {
+export function optionHelpText(option: OptionDefinition): string {
   const notes = [
     option.choices && `choices: ${option.choices.map((name) => `\`${name}\``).join(', ')}`,
     option.default !== undefined && `default: ${option.default}`,
@@ -19,5 +19,7 @@ export function optionText(option: OptionDefinition): string {
 
 export const stripBackticks = (text: string): string => text.replaceAll('`', '');
 
-export const exampleText = (command: string, [purpose, rest]: readonly [string, string]): string =>
-  `  # ${purpose}\n  ${command} ${rest}`;
+export const formatUsageExample = (
+  command: string,
+  [purpose, rest]: readonly [string, string],
+): string => `  # ${purpose}\n  ${command} ${rest}`;

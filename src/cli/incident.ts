@@ -23,7 +23,7 @@ import { TARGETS_OPTION } from './definitions/shared.ts';
 import { microsToMs } from './milliseconds.ts';
 import type { RunReport } from './report.ts';
 import { runTasks } from './tasks.ts';
-import { forTerminal } from './usage.ts';
+import { withPlainSpaces } from './usage.ts';
 
 /**
  * Returns the translated wording for CLI reports. The wording refers to sites and other parts of a
@@ -174,5 +174,5 @@ export async function incidentOutput(
         : null,
     link: report.link,
   });
-  return options.html ? reportToHtml(printable) : forTerminal(reportToPlainText(printable));
+  return options.html ? reportToHtml(printable) : withPlainSpaces(reportToPlainText(printable));
 }

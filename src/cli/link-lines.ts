@@ -7,7 +7,7 @@ import { publishedUrl } from './site.ts';
  * Returns the lines to print for a share link with the given URL fragment. The link points to the
  * published site if one is configured, and otherwise to the local address of `serve`.
  */
-export function linkLines(fragment: string | null, words: CliWords): string[] {
+export function shareLinkLines(fragment: string | null, words: CliWords): string[] {
   if (fragment === null || !decodeLink(fragment).ok) return [words.swarm.noLink];
   const site = publishedUrl();
   return site

@@ -6,7 +6,7 @@ import { extname } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { ASSET_HEADERS } from '../build/content-policy.ts';
 import { contentTypeOf } from '../build/content-types.ts';
-import { NETWORK_PATH } from '../build/network-file.ts';
+import { LAN_URLS_PATH } from '../build/network-file.ts';
 import { readAddress } from '../formats/link/address.ts';
 import type { Address } from '../formats/link/address.ts';
 import type { Site } from './site.ts';
@@ -64,7 +64,7 @@ export function createPageServer(site: Site['files'], network: () => readonly st
   return createServer(({ method, url = '/', headers }, response) => {
     const [path = '/'] = url.split('?');
     const found =
-      path === NETWORK_PATH
+      path === LAN_URLS_PATH
         ? createServedFile(path, Buffer.from(JSON.stringify(network())))
         : files.get(path.endsWith('/') ? `${path}index.html` : path);
     const file = found?.(acceptsGzip(headers['accept-encoding']));

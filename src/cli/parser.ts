@@ -20,7 +20,10 @@ export interface CommandContext {
   readonly finish: (result: string | CommandResult) => void;
 }
 
-export const newCommand = (name: string, { invocation, write }: CommandContext): Command =>
+export const createCommanderCommand = (
+  name: string,
+  { invocation, write }: CommandContext,
+): Command =>
   new Command(name)
     .exitOverride()
     .helpOption(formatOptionFlags('help', HELP_OPTION), HELP_OPTION.description)

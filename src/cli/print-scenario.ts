@@ -11,7 +11,7 @@ import type { Run, Scenario } from '../engine/internal.ts';
 import { simulateRun } from './report.ts';
 
 /** Returns the text of a scenario file that contains the run's settings and the user's actions. */
-export function scenarioText(run: Run): string {
+export function scenarioFileText(run: Run): string {
   const written = scenarioAsSaved(run);
   if (!written.ok) throw new Error(`the run does not resolve: ${written.problem.path}`);
   const timeline = playedInterventions(written.value, runWithResolvedInterventions(run)).toSorted(

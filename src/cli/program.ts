@@ -6,9 +6,9 @@ import { CLI_WORDS } from './text/index.ts';
 import { createCommanderOption } from './define-command.ts';
 import type { CliCommand } from './define-command.ts';
 import { LANGUAGE_OPTION } from './definitions/shared.ts';
-import { exampleText } from './help.ts';
+import { formatUsageExample } from './help.ts';
 import { languageFromArgs } from './options.ts';
-import { newCommand, parseAndRun } from './parser.ts';
+import { createCommanderCommand, parseAndRun } from './parser.ts';
 import type { CommandContext } from './parser.ts';
 import { UsageError } from './usage.ts';
 import type { CommandPrefix } from './usage.ts';
@@ -25,9 +25,11 @@ function programCommand({ commands, root }: Program, call: CommandContext) {
   const words = CLI_WORDS[call.language];
   const examples = commands
     .slice(0, 3)
-    .map(({ definition: { name, examples } }) => exampleText(call.invocation(name), examples[0]!));
+    .map(({ definition: { name, examples } }) =>
+      formatUsageExample(call.invocation(name), examples[0]!),
+    );
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  const program = newCommand('<command>', call)
+  const program = createCommanderCommand('<command>', call)
     .usage('[options]')
     .description(words.help.about)
     .enablePositionalOptions()

@@ -13,9 +13,9 @@ import type { CliWords } from './text/index.ts';
 import { protocolProblemText, protocolWarningText } from '../ui/text/protocol-problem.ts';
 import { microsToMs } from './milliseconds.ts';
 import { CODE_TEXT, failureLines, passedTestLines } from './protocol-test-text.ts';
-import { linkLines } from './link-lines.ts';
+import { shareLinkLines } from './link-lines.ts';
 import { createTaskRunner } from './tasks.ts';
-import { UsageError, forTerminal, showProgress } from './usage.ts';
+import { UsageError, withPlainSpaces, showProgress } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 
 /**
@@ -95,8 +95,8 @@ export async function testProtocol(
   const lines = [
     ...(result.kind === 'passed' ? passedTestLines(language, result) : []),
     ...(failing
-      ? [...(await failureLines(language, failing, failure)), '', ...linkLines(link, words)]
+      ? [...(await failureLines(language, failing, failure)), '', ...shareLinkLines(link, words)]
       : []),
   ];
-  return { ...ending, text: forTerminal(lines.map((line) => `${line}\n`).join('')) };
+  return { ...ending, text: withPlainSpaces(lines.map((line) => `${line}\n`).join('')) };
 }

@@ -1,7 +1,7 @@
 import {
   convergenceStatusOf,
   createSimulation,
-  firstElection,
+  firstElectionOf,
   usesUpstreamDefaults,
   isBoardRun,
   isRegisterKey,
@@ -352,7 +352,7 @@ function freshness({ history, scenario }: Simulation): [string, number][] {
  */
 function metricsOf(simulation: Simulation, measures: Measures): Record<string, number> {
   const metrics: Record<string, number> = Object.fromEntries(freshness(simulation));
-  const leader = firstElection(simulation.notes);
+  const leader = firstElectionOf(simulation.notes);
   if (leader !== null) {
     metrics['raft.firstLeaderMs'] = leader.at / 1000;
     metrics['raft.splitVote'] = Number(leader.split);

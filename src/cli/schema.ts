@@ -2,7 +2,7 @@ import { toJsonSchema } from '@valibot/to-json-schema';
 import { LIMITS, TIME_TEXT_PATTERN, scenarioSchema, DEFAULTED_FIELDS } from '../engine/internal.ts';
 import {
   schemaDescriptions,
-  schemaKeywordField,
+  schemaUrlProperty,
   latencyDescription,
   scenarioSchemaDescription,
   timeDescription,
@@ -40,7 +40,7 @@ export function scenarioJsonSchema(): string {
     ...whole,
     // Allow a `$schema` field, which code editors use to find this schema. The field is never
     // passed to the engine.
-    properties: { $schema: schemaKeywordField, ...(whole['properties'] as Node) },
+    properties: { $schema: schemaUrlProperty, ...(whole['properties'] as Node) },
     $defs: {
       [LATENCY.named]: {
         description: latencyDescription,

@@ -13,13 +13,13 @@ import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
 import { SIMULATE_DEFINITION } from './definitions/simulate.ts';
 import { simulateBatch } from './batch.ts';
-import { scenarioText } from './print-scenario.ts';
+import { scenarioFileText } from './print-scenario.ts';
 import { simulateRun } from './report.ts';
 import type { RunReport } from './report.ts';
-import { scenarioListText, batchText, reportText } from './text.ts';
+import { scenarioListText, batchReportText, reportText } from './text.ts';
 import { UsageError } from './usage.ts';
 import type { CommandResult } from './usage.ts';
-import { abandonedWarnings, interventionWarningsOf } from './warnings.ts';
+import { abandonedRequestWarnings, interventionWarningsOf } from './warnings.ts';
 
 export const simulateCommand = defineCommand(SIMULATE_DEFINITION, simulateOrList);
 
@@ -41,7 +41,7 @@ async function simulateOrList({
   }
   const chosen = await loadChosenRun(source, options, cli);
   const { run, endTime, readings, warnings } = chosen;
-  if (options['print-scenario']) return toCommandResult(scenarioText(run), warnings, [], cli);
+  if (options['print-scenario']) return toCommandResult(scenarioFileText(run), warnings, [], cli);
   if (options.runs ?? options.readings) {
     const question = { until: endTime, readings, readingsOnly: 'readings' in options };
     const { report: many, warnings: remarks } = await simulateBatch(
@@ -53,13 +53,15 @@ async function simulateOrList({
       [
         ...interventionWarningsOf(found, chosen, cli).map(({ text }) => text),
         ...findingWarnings(found, cli),
-        ...abandonedWarnings(found, run, cli),
+        ...abandonedRequestWarnings(found, run, cli),
       ].map((findingText) =>
         cli.findings.inRuns({ runCount: String(runs), seed: String(seed), findingText }),
       ),
     );
     return toCommandResult(
-      options.json ? many : batchText(many, cli, options.readings ? Object.keys(readings) : null),
+      options.json
+        ? many
+        : batchReportText(many, cli, options.readings ? Object.keys(readings) : null),
       warnings,
       ofRuns,
       cli,
@@ -74,7 +76,7 @@ async function simulateOrList({
   return toCommandResult(
     result,
     [...warnings, ...interventionWarningsOf(report, chosen, cli)],
-    [...findingWarnings(report, cli), ...abandonedWarnings(report, run, cli)],
+    [...findingWarnings(report, cli), ...abandonedRequestWarnings(report, run, cli)],
     cli,
   );
 }

@@ -21,7 +21,7 @@ import type { CliWords } from './text/index.ts';
 import { fileWarningText } from '../ui/text/problems.ts';
 import { readInputText, inputName } from './input.ts';
 import { withSuggestion } from './suggest.ts';
-import { UsageError, forTerminal, problemLine } from './usage.ts';
+import { UsageError, withPlainSpaces, problemLine } from './usage.ts';
 
 export interface InputWarning {
   /** The message, prefixed with the field's path, as printed by `--json`. */
@@ -117,7 +117,7 @@ function sourceOf(path: string, words: CliWords, file: RunFile): LoadedRun {
     warnings: [
       ...revisionWarnings(run, words),
       ...[...duplicateFieldWarnings(json), ...systemTextWarnings(run, json)].map((warning) => ({
-        text: `${warning.path}: ${forTerminal(fileWarningText(words.problems, warning))}`,
+        text: `${warning.path}: ${withPlainSpaces(fileWarningText(words.problems, warning))}`,
         location: `${place({ line: json.lineOf(warning.path) })}: `,
       })),
     ],

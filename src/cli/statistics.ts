@@ -20,7 +20,7 @@ export interface SummaryStatistics {
  * Returns the mean, extremes and percentiles of the values, or null if there are none. Percentiles
  * interpolate between the two nearest ranks.
  */
-export function summarise(values: readonly number[]): SummaryStatistics | null {
+export function summaryStatisticsOf(values: readonly number[]): SummaryStatistics | null {
   if (values.length === 0) return null;
   const sorted = values.toSorted((a, b) => a - b);
   const at = (share: number): number => quantileSorted(sorted, share)!;

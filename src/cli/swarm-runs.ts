@@ -2,7 +2,7 @@
 import { createSimulation } from '../engine/internal.ts';
 import { shrinkFailure, shrinkBrokenInvariant } from '../tools/model.ts';
 import type { Micros, RandomRunProfile, Run } from '../engine/internal.ts';
-import type { AssertedFailure, BrokenInvariant } from '../tools/model.ts';
+import type { FailureWithAssertion, BrokenInvariant } from '../tools/model.ts';
 import { encodeLink } from '../formats/link/link.ts';
 import type { CliWords } from './text/index.ts';
 import { createTaskRunner } from './tasks.ts';
@@ -52,7 +52,7 @@ function trySeeds({ profile, firstSeed, runs, onlyProperty }: SwarmRequest, unti
     at: (index: number) => [firstSeed + index, profile, onlyProperty] as const,
   };
   const runner = createTaskRunner();
-  const results: (AssertedFailure | null)[] = [];
+  const results: (FailureWithAssertion | null)[] = [];
   let done = 0;
   let firstNotPassed = 0;
   return new Promise<typeof results>((resolve, reject) => {
@@ -110,7 +110,7 @@ export async function runSwarmSeeds(
  * the broken engine invariant or of the first linearizability violation. If the run has neither,
  * `at` is its end time.
  */
-function shrink(failure: AssertedFailure): { readonly run: Run; readonly at: Micros } {
+function shrink(failure: FailureWithAssertion): { readonly run: Run; readonly at: Micros } {
   if (failure.assertion) return shrinkBrokenInvariant(failure.run, failure.assertion);
   const run = shrinkFailure(failure);
   const simulation = createSimulation(run);

@@ -17,7 +17,7 @@ interface Row {
 }
 
 /** For each bug, reports whether `runs` random runs catch it, and whether control runs without it pass. */
-export async function bugTable(
+export async function runBugDetectionTable(
   bugs: readonly Bug[],
   from: number,
   runs: number,

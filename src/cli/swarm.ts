@@ -6,10 +6,10 @@ import {
   SERIAL_PROFILE,
   loadSandboxFor,
 } from '../engine/internal.ts';
-import { SWARM_PROPERTIES, findCounterexample, customProfile } from '../tools/model.ts';
+import { SWARM_PROPERTIES, findCounterexample, profileForCustomProtocol } from '../tools/model.ts';
 import type { Run, Scenario, Language } from '../engine/internal.ts';
 import type { CliWords } from './text/index.ts';
-import { breakScenario } from './break.ts';
+import { searchScenarioForFailures } from './break.ts';
 import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
 import {
@@ -20,11 +20,11 @@ import {
   DEFAULT_BUG_TABLE_RUNS,
 } from './definitions/swarm.ts';
 import { parseChoice } from './options.ts';
-import { linkLines } from './link-lines.ts';
+import { shareLinkLines } from './link-lines.ts';
 import { brokenInvariantLines, runSwarmSeeds } from './swarm-runs.ts';
 import type { SwarmResult } from './swarm-runs.ts';
-import { bugTable } from './swarm-table.ts';
-import { UsageError, forTerminal } from './usage.ts';
+import { runBugDetectionTable } from './swarm-table.ts';
+import { UsageError, withPlainSpaces } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 import { readProtocolSource } from './protocol-file.ts';
 import { failureLines } from './protocol-test-text.ts';
@@ -48,7 +48,8 @@ async function runSwarm({
   } else if (isGiven('scenario') && isGiven('protocol'))
     throw new UsageError(words.usage.notBoth({ option: '--scenario', otherOption: '--protocol' }));
   checkSearchOptions(values, file, words);
-  if (values.scenario !== undefined) return breakScenario(values.scenario, values, language);
+  if (values.scenario !== undefined)
+    return searchScenarioForFailures(values.scenario, values, language);
   const lone = ['goal', 'mode', 'strategy', 'set', 'as-shipped'].find(isGiven);
   if (lone)
     throw new UsageError(words.usage.needs({ option: `--${lone}`, otherOption: '--scenario' }));
@@ -76,7 +77,7 @@ async function runSwarm({
     const bugs = INJECTABLE_BUGS.filter(
       (candidate) => (!bug || candidate === bug) && (!protocol || candidate.protocol === protocol),
     );
-    return bugTable(bugs, firstSeed, runs, json, words);
+    return runBugDetectionTable(bugs, firstSeed, runs, json, words);
   }
   // Use the faults that best expose the chosen bug. `--sound` is the control experiment: it injects
   // the same faults, but not the bug.
@@ -86,7 +87,9 @@ async function runSwarm({
   const modes = protocol ? modesOfProtocol(protocol) : aimed.modes;
   const onlyProperty = injectBug ? bug.property : undefined;
   const request = {
-    profile: file ? customProfile(await readProtocolSource(file, words)) : { ...aimed, modes },
+    profile: file
+      ? profileForCustomProtocol(await readProtocolSource(file, words))
+      : { ...aimed, modes },
     firstSeed,
     runs,
     onlyProperty,
@@ -124,7 +127,7 @@ async function shrunkLines(run: Run, language: Language): Promise<string[]> {
   // `interventions`. Copy them there.
   const interventions = (run.scenario as Scenario).timeline;
   const failing = { ...failure, run: { ...run, interventions } };
-  return ['', ...(await failureLines(language, failing, failure)), ''].map(forTerminal);
+  return ['', ...(await failureLines(language, failing, failure)), ''].map(withPlainSpaces);
 }
 
 interface Listed {
@@ -176,7 +179,7 @@ function formatResult(result: SwarmResult, details: readonly string[], words: Cl
         ? brokenInvariantLines(assertion, words)
         : [messages.first({ seed: String(seed), invariantName: property, violationText })]),
       ...details,
-      ...linkLines(link, words),
+      ...shareLinkLines(link, words),
     );
   }
   return `${lines.join('\n')}\n`;

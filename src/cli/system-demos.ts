@@ -7,7 +7,7 @@ import {
   planDemo,
   predictionAnsweredBy,
   correctOptionIndex,
-  unmetCondition,
+  unmetConditionKindOf,
 } from '../engine/internal.ts';
 import type { DemoInput, DemoMoment } from '../engine/internal.ts';
 import type { CliWords } from './text/index.ts';
@@ -57,7 +57,7 @@ export function demoTranscript(
       const cells = columns.map(
         (column) =>
           metricCellText(words, readings, column.reading, end.values).join(' ').trim() +
-          MARKS[unmetCondition(column, end.values) ?? 'none'],
+          MARKS[unmetConditionKindOf(column, end.values) ?? 'none'],
       );
       table.push([title, ...cells]);
     }

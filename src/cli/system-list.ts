@@ -3,17 +3,19 @@ import { loadSystemText } from '../course/content/systems/load-text.ts';
 import { toJsonLine } from './chosen-run.ts';
 import type { CommandInput } from './define-command.ts';
 import type { SYSTEMS_DEFINITION } from './definitions/systems.ts';
-import { UsageError, forTerminal } from './usage.ts';
+import { UsageError, withPlainSpaces } from './usage.ts';
 
 /** Returns the output of `systems --list`. */
-export async function systemList(input: CommandInput<typeof SYSTEMS_DEFINITION>): Promise<string> {
+export async function systemListText(
+  input: CommandInput<typeof SYSTEMS_DEFINITION>,
+): Promise<string> {
   const { values, positionals, language, words } = input;
   const [otherOption] = positionals;
   if (otherOption) throw new UsageError(words.usage.notBoth({ option: '--list', otherOption }));
   const rows = await Promise.all(
     BUILT_IN_SYSTEMS.map(async ({ scenario: { name, strategies = {} } }) => ({
       name,
-      title: forTerminal((await loadSystemText(name, language))['name'] ?? name),
+      title: withPlainSpaces((await loadSystemText(name, language))['name'] ?? name),
       strategies: Object.keys(strategies),
     })),
   );

@@ -1,7 +1,7 @@
 /** `schema --system`: converts the validation schema of system files to JSON Schema. */
 import { toJsonSchema } from '@valibot/to-json-schema';
 import { TIME_TEXT_PATTERN, systemScenarioSchema, systemSchema } from '../engine/internal.ts';
-import { schemaKeywordField } from './text/schema.ts';
+import { schemaUrlProperty } from './text/schema.ts';
 import { systemSchemaDescription, systemSchemaTitle } from './text/system-schema.ts';
 import { scenarioJsonSchema } from './schema.ts';
 import { withDescriptions } from './system-descriptions.ts';
@@ -123,7 +123,7 @@ export function systemJsonSchema(): string {
     title: systemSchemaTitle,
     description: systemSchemaDescription,
     ...root,
-    properties: { $schema: schemaKeywordField, ...(properties as Node) },
+    properties: { $schema: schemaUrlProperty, ...(properties as Node) },
     $defs: definitions,
   };
   return `${JSON.stringify(described)}\n`;

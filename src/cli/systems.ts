@@ -26,7 +26,7 @@ import { SYSTEMS_DEFINITION, DEFAULT_CLAIM_RUNS } from './definitions/systems.ts
 import { parseChoice } from './options.ts';
 import { loadRunFromFile } from './source.ts';
 import { STDIN, inputName } from './input.ts';
-import { systemList } from './system-list.ts';
+import { systemListText } from './system-list.ts';
 import { demoTranscript } from './system-demos.ts';
 import { STARTER_SYSTEM_FILE } from './system-starter.ts';
 import { evaluateClaims } from './systems-runs.ts';
@@ -45,7 +45,7 @@ interface Row extends Pick<Claim, 'id' | 'range'>, ClaimCheck {
 }
 
 export const systemsCommand = defineCommand(SYSTEMS_DEFINITION, (input) =>
-  input.values.list ? systemList(input) : runSystems(input),
+  input.values.list ? systemListText(input) : runSystems(input),
 );
 
 async function runSystems(

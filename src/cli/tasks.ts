@@ -9,7 +9,7 @@ import {
   searchProtocol,
   trySeedWithAssertions,
 } from '../tools/model.ts';
-import type { RequestTaskResults } from '../tools/model.ts';
+import type { TaskResultRequester } from '../tools/model.ts';
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
@@ -115,7 +115,7 @@ if (!isMainThread && workerData === ROLE) {
  * `measure` again, until no result is missing. It returns the value of the last call.
  */
 export const computeWithTasks = <Value>(
-  measure: (need: RequestTaskResults) => Value,
+  measure: (need: TaskResultRequester) => Value,
   progress: (done: number, total: number) => string,
 ): Promise<Value> =>
   withWorkers(async (run) => {

@@ -215,7 +215,7 @@ const SHOWN = [
 ];
 
 /** Formats a batch summary. If `readings` is given, only those metrics are listed. */
-export function batchText(
+export function batchReportText(
   batch: BatchReport,
   words: CliWords,
   readings: readonly string[] | null = null,

@@ -27,11 +27,11 @@ export const npmRunPrefix: CommandPrefix = (command) => `npm run --silent ${comm
 export function problemLine({ problems }: CliWords, problem: Problem | LinkProblem): string {
   const { kind, parameters } = problem;
   const field = 'path' in problem ? problem.path : problem.field;
-  return forTerminal(problemText(problems, { kind, field, parameters }));
+  return withPlainSpaces(problemText(problems, { kind, field, parameters }));
 }
 
 /** Replaces non-breaking spaces, so that terminal output can be searched. */
-export const forTerminal = (text: string): string => text.replaceAll('\u00a0', ' ');
+export const withPlainSpaces = (text: string): string => text.replaceAll('\u00a0', ' ');
 
 /** Overwrites the progress line on a terminal, or clears it. */
 export function showProgress(text = ''): void {

@@ -19,7 +19,7 @@ import { fileWarningText, interventionWarningText } from '../ui/text/problems.ts
 import type { Findings } from './findings.ts';
 import type { SimulateOptions } from './chosen-run.ts';
 import type { LoadedRun, InputWarning } from './source.ts';
-import { forTerminal } from './usage.ts';
+import { withPlainSpaces } from './usage.ts';
 
 const MAX_LISTED_WARNINGS = 3;
 
@@ -38,7 +38,7 @@ export function collectInputWarnings(
   const listed = scenarioWarnings.slice(0, MAX_LISTED_WARNINGS).map((warning) => {
     const written = source.lacksUnit(warning.path) ? warning : withoutUnitHint(warning);
     return {
-      text: `${written.path}: ${forTerminal(fileWarningText(words.problems, written))}`,
+      text: `${written.path}: ${withPlainSpaces(fileWarningText(words.problems, written))}`,
       location: own.has(warning.path) ? source.locationOf(run, warning.path) : '',
     };
   });
@@ -73,7 +73,7 @@ export function interventionWarningsOf(
   const listed = all
     .filter(({ cause }, i) => i < MAX_LISTED_INTERVENTIONS || cause === 'quorum-lost')
     .map(({ atMs, entry = -1, ...warning }) => {
-      const text = forTerminal(
+      const text = withPlainSpaces(
         interventionWarningText(problems, { ...warning, at: Math.round(atMs * 1000) }),
       );
       const path = paths[entry];
@@ -173,7 +173,7 @@ function sharesIgnored({ services }: Scenario, { findings }: CliWords): string[]
  * request. The advice is to change the gaps between requests. Users can do that only in their own
  * scenarios, so built-in scenarios get no advice.
  */
-export const abandonedWarnings = (
+export const abandonedRequestWarnings = (
   { abandoned }: Pick<Findings, 'abandoned'>,
   run: Run,
   { findings }: CliWords,

@@ -15,8 +15,13 @@ export {
   parseRecordedDemo,
   scenesOfDemo,
 } from './model/lesson/demo.ts';
-export type { BoxRow, FigureBox, FigureData, QuorumRow } from './model/lesson/figures.ts';
-export type { RunEvents } from './model/lesson/figures/events.ts';
+export type {
+  FigureBoxRow,
+  FigureBox,
+  FigureData,
+  QuorumFigureRow,
+} from './model/lesson/figures.ts';
+export type { EventsFigureData } from './model/lesson/figures/events.ts';
 export { isGoalReached, readingNamesForExercise } from './model/lesson/goals.ts';
 export { goalCheckTimes } from './model/lesson/judged-moments.ts';
 export { type LessonDraft, parseLessonDraft } from './model/lesson/migrate-draft.ts';

@@ -1,4 +1,4 @@
-import { measureDial } from './content/dials/runs.ts';
+import { simulateAllDialPositions } from './content/dials/runs.ts';
 import type { DialId } from './content/dials/dials.ts';
 import { runExerciseTrial, planDemo } from '../engine/internal.ts';
 import { LessonEvaluator, evaluateLessonSteps } from './model.ts';
@@ -7,7 +7,7 @@ import { gradeAnswer, gradeBatch } from './homework/formats/grade.ts';
 import type { GradeInput } from './homework/formats/grade.ts';
 import { tryAllSettings, tryOtherSeeds } from './lesson/tasks.ts';
 import type { LessonReadingsInput } from './lesson/tasks.ts';
-import { createRowMeasurer } from './systems/live-rows-task.ts';
+import { createMultiRunMeasurer } from './systems/live-rows-task.ts';
 import type { LiveRowsInput } from './systems/live-rows-task.ts';
 
 /**
@@ -16,10 +16,10 @@ import type { LiveRowsInput } from './systems/live-rows-task.ts';
  */
 export function createCourseTasks() {
   const evaluator = new LessonEvaluator();
-  const measureRows = createRowMeasurer();
+  const measureRows = createMultiRunMeasurer();
   return {
     demoPlan: (input: DemoInput) => [planDemo(input)],
-    dial: (id: DialId) => [measureDial(id)],
+    dial: (id: DialId) => [simulateAllDialPositions(id)],
     grade: (input: GradeInput) => [gradeAnswer(input)],
     gradeBatch,
     lessonReadings: ({ readingNames, moment, previousMoment }: LessonReadingsInput) => [

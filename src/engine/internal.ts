@@ -18,7 +18,7 @@ export * from './diagram/index.ts';
 export type * from './event-log/happenings.ts';
 export { noteToEventLogLine } from './event-log/note-line.ts';
 export type { PolicyChange } from './event-log/policy-log.ts';
-export { dataFreshAt } from './history/as-of.ts';
+export { freshnessTimeOf } from './history/as-of.ts';
 export type * from './history/history.ts';
 export { wrapEdnText, formatHistoryValue, unwrapEdnInJson } from './history/notation.ts';
 export { recordedEventsOf } from './history/recorded-events.ts';
@@ -30,7 +30,7 @@ export { binarySearchFirst } from './bisect.ts';
 export { overall, leastAvailableSite } from './measure/availability.ts';
 export { isServed } from './history/history.ts';
 export { branchRankOf } from './measure/branches.ts';
-export { firstElection } from './measure/first-election.ts';
+export { firstElectionOf } from './measure/first-election.ts';
 export { countInvariantBreaches } from './measure/invariants.ts';
 export { latencies, nearestRankQuantile } from './measure/latency.ts';
 export { LeadershipMeter, type LeaderlessGap } from './measure/leadership.ts';
@@ -40,7 +40,11 @@ export type { LastRequest } from './measure/outcomes/last-requests.ts';
 export * from './measure/outcomes/types.ts';
 export { RAFT_PROPERTIES, type RaftViolation } from './measure/raft-safety.ts';
 export { missedWritesByReadDelay } from './measure/read-back.ts';
-export { replicationLagOf, rivalPrimaries, type ReplicationLag } from './measure/replication.ts';
+export {
+  replicationLagOf,
+  splitBrainLeadersOf,
+  type ReplicationLag,
+} from './measure/replication.ts';
 export { siteComponents } from './measure/world.ts';
 export * from './mechanism/index.ts';
 export * from './model.ts';
@@ -80,7 +84,7 @@ export type { ChainInspection } from './protocol/state-machine/blocks.ts';
 export type { TendermintMessage } from './protocol/tendermint/messages.ts';
 export type { TendermintInspection } from './protocol/tendermint/record.ts';
 export type { TendermintConfig } from './protocol/tendermint/state.ts';
-export { isMajority, majorityOf, quorumOverlap } from './quorum.ts';
+export { isMajority, majorityThreshold, quorumOverlap } from './quorum.ts';
 export { metricCasesOf, type MetricCase, type MetricCaseGroup } from './reading/cases.ts';
 export {
   OUTCOMES,
@@ -108,12 +112,17 @@ export {
 export { runWithModeOrStrategy } from './reading/other-run.ts';
 export {
   resultsCountedBy,
-  withResultParts,
+  withResultBreakdowns,
   type RequestResult,
   type ResultCounts,
 } from './reading/results.ts';
 export type { NamedReading, Reading, Readings } from './reading/types.ts';
-export { builtIn, builtInSystem, builtInSystems, completeRegistration } from './run/built-in.ts';
+export {
+  builtIn,
+  builtInSystem,
+  builtInSystems,
+  ensureScenariosRegistered,
+} from './run/built-in.ts';
 export { createSimulation } from './run/create.ts';
 export { evaluateInvariants, type InvariantResult } from './run/invariants.ts';
 export {
@@ -158,13 +167,13 @@ export type {
   InterventionWarning,
 } from './simulation/intervention-warning.ts';
 export { leaderOf } from './simulation/leader.ts';
-export { describeMessageTarget, identifyMessage } from './simulation/message-name.ts';
+export { toMessageSelector, toUniqueMessageSelector } from './simulation/message-name.ts';
 export type { SimulationOptions } from './simulation/options.ts';
 export { PaymentTracker } from './simulation/payment-watch.ts';
 export { raftOnlyEngineParts } from './simulation/plain-parts.ts';
 export { interventionNeedsFullEngine, scenarioForRaftOnlyEngine } from './simulation/plain.ts';
 export { withRecordedIntent } from './simulation/record-meaning.ts';
-export { hostsDown, repairsForActiveFaults } from './simulation/repair-all.ts';
+export { crashedHostIds, repairsForActiveFaults } from './simulation/repair-all.ts';
 export type * from './simulation/simulation.ts';
 export type { Bug } from './bugs/bug.ts';
 export { INJECTABLE_BUGS } from './bugs/bugs.ts';
@@ -186,11 +195,11 @@ export {
   chapterOf,
   chaptersOf,
   defaultColumns,
-  invariantRowsOf,
+  invariantColumnsOf,
   mainDemos,
   predictionAnsweredBy,
   readingsOfColumns,
-  unmetCondition,
+  unmetConditionKindOf,
   systemViewFor,
 } from './systems/chapters.ts';
 export type { ScoreboardRow, SystemView } from './systems/controls.ts';
@@ -236,7 +245,7 @@ export type { TrackSettings } from './systems/track.ts';
 export {
   TaskRunner,
   serveTask,
-  runTaskToReplies,
+  generateTaskReplies,
   type TaskWorkerFactory,
   type TaskInput,
   type TaskReply,
@@ -245,12 +254,12 @@ export {
   type TaskRunnerOptions,
   type TaskTable,
 } from './task-runner.ts';
-export { isSerial } from './validation/level.ts';
+export { isSerialLevel } from './validation/level.ts';
 export { LIMITS } from './validation/limits.ts';
 export type { Parsed, Problem, ProblemKind } from './validation/problem.ts';
 export { createLenientMatcher } from './validation/spelling.ts';
 export { TIME_TEXT_PATTERN, parseMicros } from './validation/time-text.ts';
-export { findEscapedFault, type EscapedFault } from './what-if/escaped-faults.ts';
+export { findFaultLayoutMismatch, type FaultLayoutMismatch } from './what-if/escaped-faults.ts';
 export { remainingRepairs } from './what-if/remaining-repairs.ts';
 export {
   Replayer,
@@ -260,6 +269,6 @@ export {
   type ReplayUpdate,
   type ReplayWatch,
 } from './what-if/replay.ts';
-export { watchBeforeFaults, replayRows } from './what-if/rows.ts';
-export { manualOperation } from './workload/operations.ts';
+export { createPreFaultWatch, replayRunsIntoRows } from './what-if/rows.ts';
+export { operationOfManualRequest } from './workload/operations.ts';
 export type { ReadingCondition, ReadingValue } from './reading/conditions.ts';

@@ -1,8 +1,9 @@
 /** Quorum arithmetic that is shared by the protocols, the metrics and the page. */
 
-export const majorityOf = (total: number): number => Math.floor(total / 2) + 1;
+export const majorityThreshold = (total: number): number => Math.floor(total / 2) + 1;
 
-export const isMajority = (count: number, total: number): boolean => count >= majorityOf(total);
+export const isMajority = (count: number, total: number): boolean =>
+  count >= majorityThreshold(total);
 
 /**
  * Returns the fewest replicas that any read quorum shares with any write quorum. This is R + W - N,

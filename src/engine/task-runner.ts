@@ -36,7 +36,7 @@ const failureOf = (error: unknown): TaskReply => ({
 });
 
 /** Runs one task, and yields the messages to post back to the caller. */
-export function* runTaskToReplies(
+export function* generateTaskReplies(
   tasks: TaskTable,
   { name, input }: TaskRequest,
 ): Generator<TaskReply> {
@@ -59,7 +59,7 @@ export async function serveTask(
 ): Promise<void> {
   try {
     await loadSandboxFor(request.input);
-    for (const reply of runTaskToReplies(tasks, request)) post(reply);
+    for (const reply of generateTaskReplies(tasks, request)) post(reply);
   } catch (error) {
     post(failureOf(error));
   }

@@ -1,8 +1,8 @@
 import { essayDocument, figureDocument } from '../course/documents.ts';
-import type { OtherDocument } from '../ui/kit/feature.ts';
+import type { AlternateEntryPoint } from '../ui/kit/feature.ts';
 
 /** The pages that load the app's script but do not show the app, such as the essay. */
-export const STANDALONE_DOCUMENTS: readonly OtherDocument[] = [
+export const STANDALONE_DOCUMENTS: readonly AlternateEntryPoint[] = [
   // `main.tsx` starts the first document whose `isOpen` returns true. If there is none, it starts
   // the app.
   essayDocument,

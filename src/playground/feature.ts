@@ -1,5 +1,5 @@
 import type { Feature } from '../ui/kit/feature.ts';
-import { MapSwitch } from './map-switch.tsx';
+import { MapChoiceMenu } from './map-switch.tsx';
 
 export const feature: Feature = {
   sheets: [
@@ -9,5 +9,5 @@ export const feature: Feature = {
       load: async () => (await import('./speed/speed.tsx')).SpeedPanel,
     },
   ],
-  slots: { mapOverlay: MapSwitch },
+  slots: { mapOverlay: MapChoiceMenu },
 };

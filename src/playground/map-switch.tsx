@@ -16,7 +16,7 @@ import './map-switch.css';
  * The button shows the name only up to its first comma. The two maps of India then have the same
  * name, but their numbers of replicas tell them apart.
  */
-export function MapSwitch() {
+export function MapChoiceMenu() {
   const { words, screen } = useShell();
   const showsHeartbeats = useScreen((state) => state.showsHeartbeats === true);
   const text = words.navigation;

@@ -21,12 +21,12 @@ export {
 } from './model/challenge/search.ts';
 export { throughputLimitOf } from './model/decision/ceiling.ts';
 export { isInIndia } from './model/decision/cities.ts';
-export { hourlyFailureCost, totalOutcomeCost, yearCostsOf } from './model/decision/cost.ts';
+export { hourlyFailureCost, totalOutcomeCost, yearlyLevelCostsOf } from './model/decision/cost.ts';
 export {
   DECISION_DATA_KINDS,
   DECISION_LEVELS,
   DECISION_LIMITS,
-  DECISION_RUNS,
+  FINAL_RUN_COUNT,
   DEFAULT_DECISION,
   DEFAULT_PRICES,
   DEFAULT_SITE,
@@ -34,7 +34,7 @@ export {
   type DecisionInput,
   type DecisionLevel,
   type DecisionSite,
-  FAILURE_SPAN,
+  FAILURE_PERIOD,
   type FailureKind,
   HOURS_A_YEAR,
   LOCAL_ROUND_TRIP_MS,
@@ -56,7 +56,7 @@ export {
   type GridPlan,
   type Percentiles,
   gridTask,
-  hasLateP99,
+  isP99OverDeadline,
   planGrid,
   realKeyCountOf,
   summariseCell,
@@ -67,7 +67,7 @@ export {
   candidateLayoutChanges,
   planLayoutChange,
 } from './model/decision/layout-change.ts';
-export type { LoadPoint } from './model/decision/load.ts';
+export type { LoadTestPoint } from './model/decision/load.ts';
 export { servingSitesOf, usesPaxos } from './model/decision/placement.ts';
 export {
   type Recommendation,
@@ -76,12 +76,12 @@ export {
 } from './model/decision/recommend.ts';
 export type { Remedy } from './model/decision/remedies.ts';
 export { parseDecisionFile } from './model/decision/schema.ts';
-export type { LevelRanking } from './model/decision/standing.ts';
-export { survivalSubjectOf } from './model/decision/survival.ts';
+export type { LevelAssessment } from './model/decision/standing.ts';
+export { survivalInputForLevel } from './model/decision/survival.ts';
 export { dynamoTimersOf, raftTimersOf } from './model/decision/timers.ts';
 export {
   ACTUAL_FAILURE_KINDS,
-  columnHoursOf,
+  yearlyHoursByColumn,
   scaleHoursToLayout,
   layoutSizeOf,
 } from './model/decision/year.ts';
@@ -102,7 +102,11 @@ export {
   runExperiment,
 } from './model/laboratory/experiment.ts';
 export { EXPERIMENTS } from './model/laboratory/experiments.ts';
-export { measureBattery, measureDecision, measureWithCosts } from './model/measurements.ts';
+export {
+  runFailureTests,
+  measureDecision,
+  measureDecisionWithCosts,
+} from './model/measurements.ts';
 export { isAbandoned } from './model/operate/abandoned.ts';
 export {
   type Advice,
@@ -113,7 +117,7 @@ export {
 export type { Alert } from './model/operate/alerts.ts';
 export { INCIDENT_CLASSES, beginsFault, repairsFault } from './model/operate/classes.ts';
 export {
-  BREAK_RUNS,
+  BREAK_SEARCH_RUN_COUNT,
   type BreakFinding,
   type BreakGoal,
   type BreakProgress,
@@ -151,18 +155,22 @@ export {
   type ChecklistAnswer,
   availabilityVerdictOf,
   batteryRunsOf,
-  checklistOf,
+  checklistAnswersOf,
   isAboutSafety,
   liveReplicaAvailability,
   mostHarmfulRun,
   summariseBatteryTests,
-  whyUntested,
+  untestedReasonOf,
   lowestAvailabilitySite,
 } from './model/operate/verdicts.ts';
 export { MonitoredSimulation } from './model/operate/watch.ts';
 export { type RequirementStatus, overallStatusOf } from './model/requirement.ts';
-export { type SiteStop, failuresThatStopSite, worstLeaderFor } from './model/survival/by-site.ts';
-export type { ScenarioChange } from './model/survival/change.ts';
+export {
+  type SiteWriteOutage,
+  failuresThatStopSite,
+  worstLeaderFor,
+} from './model/survival/by-site.ts';
+export type { SurvivalFix } from './model/survival/change.ts';
 export { settingsText } from './model/survival/safer-settings.ts';
 export {
   DEFAULT_SURVIVAL_GOAL,
@@ -174,26 +182,26 @@ export {
   type SurvivalTable,
   familiesOfGoal,
   familyStatusOf,
-  mostImportantMiss,
+  mostImportantUnsurvivedRow,
   extraSurvivedFamilies,
   goalStatusOf,
   losesWrites,
-  isMissLeaderDependent,
+  isOutageLeaderDependent,
   stopsWrites,
   survivalStatusOf,
-  survivalTasks,
+  survivalTasksByFamily,
 } from './model/survival/table.ts';
 export {
-  type AssertedFailure,
+  type FailureWithAssertion,
   type BrokenInvariant,
   tryWithAssertions,
   shrinkBrokenInvariant,
   trySeedWithAssertions,
 } from './model/swarm/broken-invariant.ts';
-export { customProfile } from './model/swarm/custom/properties.ts';
+export { profileForCustomProtocol } from './model/swarm/custom/properties.ts';
 export { SWARM_PROPERTIES } from './model/swarm/properties.ts';
 export { shrinkFailure } from './model/swarm/swarm.ts';
-export { type RequestTaskResults, createTaskCache } from './model/task-cache.ts';
+export { type TaskResultRequester, createTaskCache } from './model/task-cache.ts';
 export { SHARED_TASKS } from './model/tasks.ts';
 export {
   type TextbookHistory,
@@ -215,8 +223,8 @@ export {
   textAfterMove,
   textWithRealTime,
 } from './model/textbook/edit.ts';
-export { checkModelsOfTextbook } from './model/textbook/ladder.ts';
-export { checkModelsOfRecords } from './model/ladder/of-records.ts';
+export { checkTextbookHistoryModels } from './model/textbook/ladder.ts';
+export { checkSimulatedHistoryModels } from './model/ladder/of-records.ts';
 export {
   LADDER_MODELS,
   type ConsistencyModelVerdicts,

@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'react';
 import { isEqualIgnoringKeyOrder } from '../formats/lesson/exercise-rules.ts';
 import { LinkButton, QuietButton } from '../ui/kit/buttons.tsx';
 import { useApp, useMessages, useScreen, useShell } from '../ui/kit/context.ts';
-import { TAKES_FOCUS } from '../ui/kit/focus.ts';
+import { TAKES_FOCUS_PROPS } from '../ui/kit/focus.ts';
 import { ToolIcon } from '../ui/kit/icons/icons.tsx';
 import { Checkbox } from '../ui/kit/inputs.tsx';
 import { Dropdown } from '../ui/kit/popup/dropdown.tsx';
@@ -41,7 +41,7 @@ function Steps() {
       />
       <span aria-hidden="true">{label}</span>
       {step < actions.length && (
-        <QuietButton {...TAKES_FOCUS} onClick={() => board.stepBy(1)}>
+        <QuietButton {...TAKES_FOCUS_PROPS} onClick={() => board.stepBy(1)}>
           {buttons.next}
         </QuietButton>
       )}

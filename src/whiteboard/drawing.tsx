@@ -8,7 +8,7 @@ import type { DiagramProps } from '../ui/diagram/diagram.tsx';
 import type { DiagramLabelContext } from '../ui/diagram/labels.ts';
 import type { DiagramLayout } from '../ui/diagram/layout.ts';
 import { useBoard, useBoardState } from './context.ts';
-import { Envelopes, envelopesHeightRem } from './envelopes.tsx';
+import { WaitingMessageEnvelopes, envelopesHeightRem } from './envelopes.tsx';
 import { simplifyDiagramForSlide } from './fold.ts';
 import { LANE_END_WIDTH_REM, LaneEndControls } from './lane-ends.tsx';
 import { LaneMenu } from './menu.tsx';
@@ -42,7 +42,7 @@ function Overlay({
     <>
       <SketchOverlay isDown={isDown} />
       {!view.puzzle && !choice && <ValueEditors layout={layout} />}
-      {isDown && <Envelopes layout={layout} />}
+      {isDown && <WaitingMessageEnvelopes layout={layout} />}
       {!isCompact && <LaneEndControls layout={layout} emsPerRem={emsPerRem} />}
       {!isCompact && choice && (
         <ChoiceTargetButtons key={JSON.stringify(choice)} choice={choice} placeOf={placeOf} />

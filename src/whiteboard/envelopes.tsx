@@ -60,7 +60,7 @@ function Envelope({ message }: { readonly message: WaitingMessage }) {
   );
 }
 
-export function Envelopes({ layout }: { readonly layout: DiagramLayout }) {
+export function WaitingMessageEnvelopes({ layout }: { readonly layout: DiagramLayout }) {
   const { view } = useBoard();
   const byLane = envelopesByLane(view);
   const ids = new Set(byLane.flat().map(({ id }) => id));

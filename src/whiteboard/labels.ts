@@ -1,7 +1,7 @@
 /** Builds the display text for the whiteboard's actions and undelivered messages. */
 import type { ClientRequest, Operation } from '../engine/internal.ts';
 import type { BoardAction, WaitingMessage } from './model.ts';
-import { list, rupees, wholeSeconds } from '../ui/text/format.ts';
+import { list, rupees, formatWholeSeconds } from '../ui/text/format.ts';
 import { nameOrId } from '../ui/text/names.ts';
 import type { BoardContext } from './context.ts';
 
@@ -121,7 +121,7 @@ export function actionLabel(context: BoardContext, action: BoardAction): string 
     }
     case 'clock': {
       const { offset } = action;
-      const time = wholeSeconds(Math.abs(offset));
+      const time = formatWholeSeconds(Math.abs(offset));
       return offset === 0
         ? text.clock.right
         : text.clock[offset > 0 ? 'ahead' : 'behind']({ time });

@@ -1,4 +1,4 @@
-import { NOT_ANNOUNCED } from '../ui/kit/announced.ts';
+import { NOT_ANNOUNCED_PROPS } from '../ui/kit/announced.ts';
 import { LinkButton } from '../ui/kit/buttons.tsx';
 import { useShell } from '../ui/kit/context.ts';
 import { useBoard } from './context.ts';
@@ -13,7 +13,7 @@ export function ConsistencyModelsLink() {
   if (view.verdicts.availability.answered === 0) return null;
   return (
     <LinkButton
-      {...NOT_ANNOUNCED}
+      {...NOT_ANNOUNCED_PROPS}
       data-slide="omit"
       onClick={() => app.actions.openPanel('board-ladder')}
     >

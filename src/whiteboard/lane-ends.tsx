@@ -11,7 +11,7 @@ import { beginChoice, useBoard, useBoardState } from './context.ts';
 import { dragToReplica } from './gestures.ts';
 import { requestLabel } from './labels.ts';
 import { MessageRow, MessageOverflowMenu } from './messages.tsx';
-import { spreadRows } from './stack.ts';
+import { nonOverlappingRowPositions } from './stack.ts';
 
 /** The width reserved for the controls, in rem. It must match the stylesheet. */
 export const LANE_END_WIDTH_REM = 18;
@@ -89,7 +89,7 @@ export function LaneEndControls({
   const rows = shown
     .map((message) => ({ message, end: ends.get(message.id) ?? most }))
     .sort((a, b) => a.end - b.end);
-  const places = spreadRows(
+  const places = nonOverlappingRowPositions(
     [...rows.map(({ end }) => end), ...(others.length > 0 ? [most] : [])],
     row,
     least,

@@ -12,7 +12,7 @@ import { actionsCompletingChoice, mainRequests } from './choice.ts';
 import { beginChoice, useBoard, useBoardState } from './context.ts';
 import type { BoardContext } from './context.ts';
 import { actionLabel } from './labels.ts';
-import { LaneNameField, WriteWordForm } from './rename.tsx';
+import { LaneNameField, WriteValueForm } from './rename.tsx';
 
 /**
  * Returns the actions for a lane's menu. Each request is listed once instead of once per replica,
@@ -94,7 +94,7 @@ export function LaneMenu(props: { readonly lane: DiagramLane; readonly children:
   return (
     <Dropdown className="board-lane-menu" label={label}>
       <Entries lane={id} />
-      {props.lane.kind === 'client' && <WriteWordForm client={id} />}
+      {props.lane.kind === 'client' && <WriteValueForm client={id} />}
       {!view.puzzle && <LaneNameField lane={id} />}
     </Dropdown>
   );

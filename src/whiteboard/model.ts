@@ -18,8 +18,8 @@ export {
 } from './model/board.ts';
 export { BOARD_GOALS, meetsGoal } from './model/goals.ts';
 export {
-  type HistorySearch,
-  type Relaxations,
+  type HistorySearchInput,
+  type SearchRelaxations,
   type HistorySearchResult,
   type HistorySearchProgress,
   searchHistory,
@@ -48,7 +48,7 @@ export {
   STEP_MICROS,
   SUBSTEP_MICROS,
   emptyBoardRun,
-  endOfBoard,
+  boardEndTime,
   countStepsUntil,
 } from './model/scenario.ts';
 export type { AllowedFaults } from './model/search/parts.ts';
@@ -59,7 +59,7 @@ export {
   untriedFaults,
 } from './model/search/scope.ts';
 export {
-  type BoardSearch,
+  type BoardSearchInput,
   type BoardSearchProgress,
   type BoardSearchResult,
   SEARCH_LIMITS,

@@ -183,7 +183,7 @@ function wordsInUse(context: BoardContext, key: string): string[] {
  * A form in which the user types a word as the value of the client's next write. Submitting it sets
  * that label and starts the write.
  */
-export function WriteWordForm({ client }: { readonly client: string }) {
+export function WriteValueForm({ client }: { readonly client: string }) {
   const context = useBoard();
   const { board, view, text } = context;
   const [word, setWord] = useState('');

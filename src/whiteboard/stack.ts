@@ -3,7 +3,7 @@
  * most]`, and as close as possible to its position in `wanted`. `wanted` must be in ascending
  * order.
  */
-export function spreadRows(
+export function nonOverlappingRowPositions(
   wanted: readonly number[],
   height: number,
   least: number,

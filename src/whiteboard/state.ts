@@ -12,7 +12,7 @@
  */
 import { createStore } from 'zustand/vanilla';
 import { WHITEBOARD_PANEL_ID, boardLinkStoreOf } from '../app/state/board.ts';
-import { puzzleOpenState } from '../app/state/open-puzzle.ts';
+import { puzzleOpenStateOf } from '../app/state/open-puzzle.ts';
 import { setOpenedFromPage } from '../app/state/origin.ts';
 import type { App } from '../app/state/app.ts';
 import { pageLocationInUrl, setPageLocationInUrl } from '../app/state/page-place.ts';
@@ -180,7 +180,7 @@ export class Whiteboard {
     const isHeld = waiting === this.receiving && this.state.notice?.kind === 'heldCode';
     if (waiting && !isHeld) takeLink();
     else if (!this.queue || puzzle !== this.state.view?.puzzle) {
-      const run = puzzle && !puzzleOpenState(this.app).isNew && this.storage.lastTry(puzzle);
+      const run = puzzle && !puzzleOpenStateOf(this.app).isNew && this.storage.lastTry(puzzle);
       if (run) this.open({ run, puzzle });
       else if (puzzle) this.openPuzzle(puzzle);
       else this.resume();
@@ -205,7 +205,7 @@ export class Whiteboard {
       clearTimeout(timer);
       setAddress(null);
       this.showSearch(false);
-      puzzleOpenState(this.app).isNew = false;
+      puzzleOpenStateOf(this.app).isNew = false;
     };
   };
 

@@ -8,7 +8,7 @@ import { stepsOfTalk } from '../../src/course/lesson/talks.ts';
 import { pageLocationInUrl } from '../../src/app/state/page-place.ts';
 import { branchTree } from '../../src/app/run/branch-tree.ts';
 import { isWeakenedCp } from '../../src/app/run/main-service.ts';
-import { returnToOrigin, returnToPageBefore } from '../../src/app/state/origin.ts';
+import { returnToOrigin, returnToPreviousPage } from '../../src/app/state/origin.ts';
 import type { App } from '../../src/app/state/app.ts';
 import type { WorkItem } from '../../src/app/state/work.ts';
 import type { State } from '../../src/app/state/state.ts';
@@ -365,7 +365,7 @@ const CLOSABLE: [string, (app: App) => void, (app: App) => void, boolean][] = [
   [
     'a puzzle',
     (app) => openPuzzle(app, PUZZLE_IDS[0]!),
-    () => returnToPageBefore(() => expect.unreachable()),
+    () => returnToPreviousPage(() => expect.unreachable()),
     false,
   ],
   ['a system', visitNamed('a system'), (app) => returnToOrigin(app, 'systems'), false],

@@ -1,8 +1,8 @@
 /** Checking a 20,000-line history must cause no long task on the main thread. */
 import { createSimulation } from '../../src/library.ts';
 import type { Run } from '../../src/library.ts';
-import { runHistories } from '../../src/formats/history/run-histories.ts';
-import { writeHistories } from '../../src/formats/history/write.ts';
+import { historiesOfRun } from '../../src/formats/history/run-histories.ts';
+import { serializeHistories } from '../../src/formats/history/write.ts';
 import { en as says } from '../../src/ui/consistency/text/en.ts';
 import type { BuiltPage } from './page.ts';
 import { waitUntilIdle, openLink } from './playground.ts';
@@ -36,7 +36,7 @@ function historyOf(run: Run): string {
   let text = '';
   for (let lines = 0; lines < LINES; lines = text.split('\n').length) {
     simulation.runUntil(simulation.now + 5_000_000);
-    text = writeHistories(runHistories(simulation), 'edn');
+    text = serializeHistories(historiesOfRun(simulation), 'edn');
   }
   return text;
 }

@@ -7,7 +7,7 @@ import type { Scenario } from '../../src/library.ts';
 import { encodeLink } from '../../src/formats/link/link.ts';
 import { runFileText } from '../../src/app/persistence/documents.ts';
 import { ISLAND, pay, runOf } from '../engine/runs.ts';
-import { smallDraft } from '../../src/playground/editor/draft/draft.ts';
+import { twoSiteDraft } from '../../src/playground/editor/draft/draft.ts';
 import { command } from './command.ts';
 import { scratchFolder } from './scratch.ts';
 
@@ -59,7 +59,7 @@ test('`simulate` warns about saved user actions that fall after the end time', a
   ]);
   expect(lines).toEqual(report.warnings.map((text) => `Warning: ${text}`));
   // Scripted events after the end time cause a warning only if `duration` set that time, not if `--until` did.
-  const draft = smallDraft();
+  const draft = twoSiteDraft();
   const cut = { kind: 'cut' as const, at: 20_000_000, fibres: [draft.fibres[0]!.id] };
   const scripted: Scenario = { ...draft, timeline: [cut] };
   expect((await simulateJson(put('story.json', scripted), '--until', '5s')).lines).toEqual([]);
@@ -70,7 +70,7 @@ test('`simulate` warns about saved user actions that fall after the end time', a
 });
 
 test('warns when a scenario file’s settings override --mode', async () => {
-  const draft = smallDraft();
+  const draft = twoSiteDraft();
   const main = { ...draft.services['main']!, mode: 'tunable' as const, read: 'ALL' as const };
   const file = put('own.json', { ...draft, services: { main } });
   const { report, lines } = await simulateJson(file, '--mode', 'ap', '--until', '1s');
@@ -91,7 +91,7 @@ test('warns when a scenario file’s settings override --mode', async () => {
 });
 
 test('warns about a latency that was probably given in the wrong unit, and gives its line number', async () => {
-  const draft = smallDraft();
+  const draft = twoSiteDraft();
   const fast = { ...draft.fibres[0]!, latency: { kind: 'constant', micros: 15 } };
   const more = Array.from({ length: 5 }, (_, i) => ({ ...fast, id: `cable-${i}` }));
   const file = put('fast.json', { ...draft, fibres: [fast] });
@@ -144,7 +144,7 @@ test('an invalid setting is reported with a line number only if it comes from th
 });
 
 test('using units and comments in a scenario file does not change its trace hash', async () => {
-  const draft = { ...smallDraft(), duration: 1_000_000 };
+  const draft = { ...twoSiteDraft(), duration: 1_000_000 };
   const plain = await simulateJson(put('plain.json', draft));
   const text = JSON.stringify(draft, null, 2).replace('1000000,', '"1 s", // short');
   const typed = await simulateJson(put('typed.json', text));

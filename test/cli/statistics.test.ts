@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { numericLeaves, summarise } from '../../src/cli/statistics.ts';
+import { numericLeaves, summaryStatisticsOf } from '../../src/cli/statistics.ts';
 
 test('a summary gives the count, minimum, median and maximum of a list of numbers, and is null for an empty list', () => {
-  expect(summarise([10, 9, 100])).toMatchObject({ count: 3, min: 9, p50: 10, max: 100 });
-  expect(summarise([])).toBeNull();
+  expect(summaryStatisticsOf([10, 9, 100])).toMatchObject({ count: 3, min: 9, p50: 10, max: 100 });
+  expect(summaryStatisticsOf([])).toBeNull();
 });
 
 test('flattens a report’s numbers to dotted paths', () => {

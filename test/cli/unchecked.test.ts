@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { formatCheckResultsAsJson, formatCheckResultsAsText } from '../../src/cli/check-text.ts';
 import { reportText } from '../../src/cli/text.ts';
 import { judgeDomainOfRun } from '../../src/engine/internal.ts';
-import { recordVerdict, judgeRecord } from '../../src/tools/histories/formats/check.ts';
+import { verdictOfRecord, judgeRecord } from '../../src/tools/histories/formats/check.ts';
 import { serializeRunHistories } from '../../src/formats/history/run-histories.ts';
 import { CLI_WORDS } from '../../src/cli/text/index.ts';
 import { en as judge } from '../../src/ui/consistency/text/en.ts';
@@ -45,7 +45,7 @@ test('the `check` command reports exported CRDT operations as not checked, and d
   const judged = read(serializeRunHistories(simulation, 'jsonl')).map((record) =>
     judgeRecord(record),
   );
-  expect(judged.map(recordVerdict)).toEqual(['ok', 'unknown']);
+  expect(judged.map(verdictOfRecord)).toEqual(['ok', 'unknown']);
   const text = formatCheckResultsAsText(judged, en, judge.rules);
   expect(text).toContain('(unchecked, 2 operations): not checked for linearizability');
   expect(text).toContain('1 ok, 0 violated, 1 undecided or not checked');

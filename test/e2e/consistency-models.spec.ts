@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { CONSISTENCY_MODELS, createSimulation } from '../../src/engine/internal.ts';
 import type { ConsistencyModel, Run } from '../../src/engine/internal.ts';
-import { writeHistories } from '../../src/formats/history/write.ts';
+import { serializeHistories } from '../../src/formats/history/write.ts';
 import type { Language } from '../../src/ui/text/load.ts';
 import { PINNED_HISTORIES, PINNED_RUNS } from '../engine/checker/ladder.ts';
 import { openRun, runOf } from './run-by-link.ts';
@@ -62,7 +62,7 @@ test('imported histories show their violated consistency models, each with a pro
   const { text } = CHECKER_CATALOGUES.en;
   const panel = await openPage(page, 'histories');
   const histories = PINNED_HISTORIES.map(({ history }) => history);
-  await check(panel, 'litmus.jsonl', writeHistories(histories, 'jsonl'));
+  await check(panel, 'litmus.jsonl', serializeHistories(histories, 'jsonl'));
   for (const { what, history, broken } of PINNED_HISTORIES) {
     await panel.getByRole('button', { name: new RegExp(`^${history.id}\\b`) }).click();
     await waitForVerdicts(panel);

@@ -8,7 +8,7 @@ import { sample, sized } from '../tiers.ts';
 import { fragmentOf, runOf, waitForFreePlay } from './run-by-link.ts';
 import { focusDefect, listen } from './steps/hearing.ts';
 import { expect, speedUp, test } from './steps/test.ts';
-import { lessonPlaceOf } from '../../src/course/lesson/lesson-steps.ts';
+import { lessonPositionOf } from '../../src/course/lesson/lesson-steps.ts';
 import { SELF_STUDY_LESSONS } from '../../src/course/lesson/talks.ts';
 
 test.use({ hearsAnnouncer: true, savesData: true });
@@ -148,7 +148,7 @@ const WALKS = [
   { start: 'the opening', address: './', size: [1280, 720], steps: 150 },
   {
     start: 'a lesson',
-    address: `./#${fragmentOf(run, from, { lesson: lessonPlaceOf(LESSON, 0) })}`,
+    address: `./#${fragmentOf(run, from, { lesson: lessonPositionOf(LESSON, 0) })}`,
     size: [1280, 720],
     steps: 150,
   },

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { lessonPlaceOf } from '../../src/course/lesson/lesson-steps.ts';
+import { lessonPositionOf } from '../../src/course/lesson/lesson-steps.ts';
 import {
   SELF_STUDY_LESSONS,
   TALK_LENGTHS_MINUTES,
@@ -9,7 +9,7 @@ import {
 import { scenesOf } from '../../src/formats/lesson/scenes.ts';
 import type { Lesson } from '../../src/formats/lesson/types.ts';
 import { text as irctc } from '../../src/course/content/systems/irctc/text/en.ts';
-import { loadRecord } from '../../src/course/record/text/load.ts';
+import { loadRecorderText } from '../../src/course/record/text/load.ts';
 import type { Language } from '../../src/ui/text/load.ts';
 import { en as learn } from '../../src/course/lesson/views/text/all-en.ts';
 import { en as words } from '../../src/ui/text/en.ts';
@@ -66,7 +66,7 @@ async function openSystem(page: Page): Promise<void> {
 
 async function openLesson(page: Page, lesson: Lesson, index: number) {
   const { run, from } = scenesOf(lesson)[index]!;
-  await page.goto(`./#${fragmentOf(run, from, { lesson: lessonPlaceOf(lesson, index) })}`);
+  await page.goto(`./#${fragmentOf(run, from, { lesson: lessonPositionOf(lesson, index) })}`);
   await page.locator('.story-step').waitFor();
 }
 
@@ -303,7 +303,7 @@ for (const language of sampleLanguage('en')) {
     test.slow();
     await speedUp(page);
     const { captions, question } = DEMOS[language];
-    const text = await loadRecord(language);
+    const text = await loadRecorderText(language);
     await recordDemo(page, DEMOS[language]);
     await chooseLanguage({ page }, language);
     await button({ page }, text.share).click();

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { ENGINE_REVISION } from '../../src/library.ts';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
-import { PARTIAL_WRITE_LINK } from '../../src/playground/what-if/quorums/pinned.ts';
+import { PARTIAL_WRITE_RUN_FRAGMENT } from '../../src/playground/what-if/quorums/pinned.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { en as panelWords } from '../../src/playground/what-if/quorums/text/en.ts';
 import { en as grid } from '../../src/playground/what-if/r-and-w/text/en.ts';
@@ -70,7 +70,7 @@ test('the quorum panel’s example run shows a consistency violation even though
   await expect(on.caption(visit)).toContainText(
     'Vashi’s till saw ₹500, later BKC’s till saw the older ₹600.',
   );
-  const pinned = decodeLink(PARTIAL_WRITE_LINK);
+  const pinned = decodeLink(PARTIAL_WRITE_RUN_FRAGMENT);
   expect((await readShareLink(page)).link.run).toEqual(
     pinned.ok && { ...pinned.value.run, engineRevision: ENGINE_REVISION },
   );

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { TaskRunner, runTaskToReplies } from '../../src/engine/task-runner.ts';
+import { TaskRunner, generateTaskReplies } from '../../src/engine/task-runner.ts';
 import type { TaskRequest, TaskRunnerOptions } from '../../src/engine/task-runner.ts';
 
 const TASKS = {
@@ -16,7 +16,7 @@ function setUp(options: Partial<TaskRunnerOptions> = {}) {
     maxWorkers: 2,
     openWorker: (onReply, crash) => {
       let request: TaskRequest;
-      const finish = () => [...runTaskToReplies(TASKS, request)].forEach(onReply);
+      const finish = () => [...generateTaskReplies(TASKS, request)].forEach(onReply);
       const worker = { isOpen: true, finish, crash };
       workers.push(worker);
       return { send: (sent) => (request = sent), close: () => (worker.isOpen = false) };

@@ -1,6 +1,6 @@
 /** Kills each machine and each site of a real etcd, and compares where writing goes on with the table. */
 import { expect, test, vi } from 'vitest';
-import { etcdLines } from '../../src/tools/reports/decision/settings.ts';
+import { etcdConfigLines } from '../../src/tools/reports/decision/settings.ts';
 import { fileOf, planOf, tablesOf } from '../tools/model/decision/measured.ts';
 import { findOrInstallEtcd } from '../find-browsers.mjs';
 import { put, startCluster } from './cluster.ts';
@@ -21,7 +21,7 @@ test.each(['1+1+1', '2+2+1', '3+2'])(
     const outcomes = tablesOf(plan)[0]!
       .flatMap((row) => row.outcomes)
       .filter(({ failure }) => failure.kind === 'crashed' || failure.kind === 'lost');
-    const flags = etcdLines(plan.decision).filter((line) => line.startsWith('--'));
+    const flags = etcdConfigLines(plan.decision).filter((line) => line.startsWith('--'));
     const { names, clientUrls, kill, start, leader } = await startCluster(
       etcd,
       flags.join(' ').split(' '),

@@ -19,7 +19,7 @@ import { TRAINS_SYSTEM } from '../../src/course/content/systems/trains/index.ts'
 import { UPI_SYSTEM } from '../../src/course/content/systems/upi/index.ts';
 import { readJson } from '../../src/formats/scenario/json.ts';
 import { serializeSystemFile } from '../../src/formats/scenario/system-file.ts';
-import { judgeRecord, recordVerdict } from '../../src/tools/histories/formats/check.ts';
+import { judgeRecord, verdictOfRecord } from '../../src/tools/histories/formats/check.ts';
 import { decompress, fromBase64Url, toBase64Url } from '../../src/formats/link/bytes.ts';
 import { DICTIONARY_1 } from '../../src/formats/link/dictionary.ts';
 import { encodeLink } from '../../src/formats/link/link.ts';
@@ -170,7 +170,7 @@ const histories: Reader = {
   damaged: (dice) => corruptText(dice.oneOf(RECORDED), dice),
   answer: (text) => {
     const found = read(text).map((record) =>
-      recordVerdict(judgeRecord(record, { maxSteps: 1_000 })),
+      verdictOfRecord(judgeRecord(record, { maxSteps: 1_000 })),
     );
     if (found.length === 0) throw new Error('a file without any answer');
     return found[0]!;

@@ -2,7 +2,7 @@
 import { createSimulation } from '../../src/library.ts';
 import type { OpenWorkerChannel } from '../../src/worker/client/channel.ts';
 import type { FromWorkerMessage, ToWorkerMessage } from '../../src/worker/shared/messages.ts';
-import { createMailbox } from '../../src/worker/run/mailbox.ts';
+import { createRunMessageDispatcher } from '../../src/worker/run/mailbox.ts';
 import { createRunHandler } from '../../src/worker/run/serve.ts';
 import type { RunHandlerPorts } from '../../src/worker/run/serve.ts';
 import { QueryRunner } from '../../src/worker/run/queries.ts';
@@ -63,7 +63,7 @@ export function fakeEngine(options: EngineOptions = {}) {
     };
     const { loadFullEngine } = options;
     const hearServer = loadFullEngine
-      ? createMailbox({ ...served, loadFullEngine })
+      ? createRunMessageDispatcher({ ...served, loadFullEngine })
       : createRunHandler({
           ...served,
           createSimulation: options.createSimulation ?? createSimulation,

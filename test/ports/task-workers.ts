@@ -1,5 +1,5 @@
 import { beforeAll, vi } from 'vitest';
-import { runTaskToReplies } from '../../src/engine/task-runner.ts';
+import { generateTaskReplies } from '../../src/engine/task-runner.ts';
 import type {
   TaskWorkerFactory,
   TaskReply,
@@ -25,7 +25,7 @@ export function fakeTaskWorkers(ignored: readonly string[] = []) {
       send: (request) => {
         requests.push(request);
         if (!ignored.includes(request.name))
-          pending.set(onReply, runTaskToReplies(tasks, structuredClone(request)));
+          pending.set(onReply, generateTaskReplies(tasks, structuredClone(request)));
       },
       close: () => {
         closed++;

@@ -15,7 +15,7 @@ import { readRunFile } from '../../src/formats/scenario/run-file.ts';
 import { serializeSystemFile } from '../../src/formats/scenario/system-file.ts';
 import { decodeDecision } from '../../src/tools/test-layout/formats/decision-link.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
-import { readLessonText } from '../../src/course/lesson/links.ts';
+import { parseLessonFile } from '../../src/course/lesson/links.ts';
 import { restoreBackup } from '../../src/playground/my-work/backup.ts';
 import { createWorkLibrary } from '../../src/app/my-work/library.ts';
 import { fakeStorage } from '../ports/storage.ts';
@@ -44,7 +44,7 @@ test('a released decision opens whole, from its file and from its link', () => {
 test('a released recorded lesson opens whole, from its file and from its link, and its question keeps its answer', () => {
   const file = released('lesson.json');
   const link = decodeLink(released('lesson.link').slice(1));
-  for (const lesson of [readLessonText(file), parseLesson(link.ok && link.value.lesson?.source)]) {
+  for (const lesson of [parseLessonFile(file), parseLesson(link.ok && link.value.lesson?.source)]) {
     if (!lesson.ok) throw new Error(JSON.stringify(lesson.problem));
     expect(lesson.value).toMatchObject(migrateLesson(JSON.parse(file)));
     expect([...evaluateLessonSteps(lesson.value)].map(({ right }) => right)).toEqual([

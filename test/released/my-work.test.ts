@@ -6,7 +6,7 @@ import type { WorkItem, WorkKind } from '../../src/app/state/work.ts';
 import { parseProtocolDraft } from '../../src/tools/code/protocol-draft.ts';
 import { backupText, isBackup, restoreBackup } from '../../src/playground/my-work/backup.ts';
 import { openerForKind, loadItemOpeners } from '../../src/playground/my-work/open.ts';
-import { readTargets } from '../../src/tools/test-layout/open-run/targets.ts';
+import { parseTargetsFile } from '../../src/tools/test-layout/open-run/targets.ts';
 import { parseDemoFile } from '../../src/course/record/demo-file.ts';
 import { readTask } from '../../src/course/homework/formats/task.ts';
 import { readDecisionFile } from '../../src/tools/test-layout/formats/decision-file.ts';
@@ -43,7 +43,7 @@ test.each(ITEMS)('a released $kind is listed as it was stored, and opens in its 
 test.each([
   ['topology', parseDraft, migrateScenario],
   ['system', parseDraft, migrateScenario],
-  ['targets', readTargets, Object],
+  ['targets', parseTargetsFile, Object],
   ['demo', parseDemoFile, migrateDemo],
   ['protocol', parseProtocolDraft, Object],
 ] as const)('a released %s is read with every field', (kind, read, migrated) => {

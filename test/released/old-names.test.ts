@@ -1,6 +1,6 @@
 // @everyday
 import { expect, test } from 'vitest';
-import { readLessonText } from '../../src/course/lesson/links.ts';
+import { parseLessonFile } from '../../src/course/lesson/links.ts';
 import { parseDraft } from '../../src/app/my-work/draft.ts';
 import { parseRunFileText } from '../../src/app/persistence/documents.ts';
 import { simulateCommand } from '../../src/cli/simulate.ts';
@@ -207,7 +207,7 @@ test('an error below an old name has the line on which it was written', () => {
 
 test('a field that is given under both names is refused, with the line of the old one', () => {
   const text = EXAMPLE.replace('"hint"', '"hands": 1,\n$&');
-  expect(readLessonText(text)).toMatchObject({
+  expect(parseLessonFile(text)).toMatchObject({
     problem: { path: 'steps.3.exercise.hands', parameters: { line: lineWith(text, '"hands"') } },
   });
 });

@@ -2,13 +2,13 @@
 import { createHash } from 'node:crypto';
 import { canonicalJson } from '../../src/formats/lesson/exercise-rules.ts';
 import type { Scenario } from '../../src/engine/internal.ts';
-import { measurementTasksOf } from '../../src/course/learn/practice/question.ts';
+import { measurementInputsOf } from '../../src/course/learn/practice/question.ts';
 import type { PracticeQuestion } from '../../src/course/learn/practice/question.ts';
 
 /** A hash of the options in their order, each with the settings, faults and requests of its run. */
 export function hashOfQuestions(questions: readonly PracticeQuestion[]): string {
   const runs = questions.map((question) =>
-    measurementTasksOf(question).map(({ moment: { run, until } }, index) => [
+    measurementInputsOf(question).map(({ moment: { run, until } }, index) => [
       question.options[index]!.id,
       (run.scenario as Scenario).services,
       run.seed,

@@ -5,13 +5,13 @@ import {
   questionKindsDueForReview,
   readPracticeRecord,
 } from '../../src/course/lesson/practice-record.ts';
-import { measurementTasksOf, rightOptions } from '../../src/course/learn/practice/question.ts';
+import { measurementInputsOf, correctOptions } from '../../src/course/learn/practice/question.ts';
 import {
   QUESTION_GENERATORS,
   drawNumberedSet,
   drawQuestion,
   drawSet,
-  questionBank,
+  createQuestionBank,
   withNextSeed,
   setNumberFromQuery,
 } from '../../src/course/learn/practice/set.ts';
@@ -28,7 +28,7 @@ const ANSWERED: { address: string; retries: string; questions: object[] }[] =
   read('practice-answers.json');
 
 /** A later Practice, which has a new kind in first place and the others in reverse order. */
-const extended = questionBank<QuestionKind | 'added'>({
+const extended = createQuestionBank<QuestionKind | 'added'>({
   added: QUESTION_GENERATORS.crash,
   ...(Object.fromEntries(
     Object.entries(QUESTION_GENERATORS).toReversed(),
@@ -55,14 +55,14 @@ test('an added kind is asked in a learner’s own sets, and comes first once it 
 function answered(ref: QuestionRef) {
   const question = drawQuestion(ref);
   const evaluator = new LessonEvaluator();
-  const measurements = measurementTasksOf(question);
+  const measurements = measurementInputsOf(question);
   const readings = measurements.map(({ readingNames, moment }) =>
     evaluator.read(readingNames, moment, null),
   );
   return {
     kind: ref.kind,
     options: question.options.map(({ id }) => id),
-    right: rightOptions(question, readings).map(({ id }) => id),
+    right: correctOptions(question, readings).map(({ id }) => id),
     traceHash: evaluator.hashAt(measurements.at(-1)!.moment),
   };
 }

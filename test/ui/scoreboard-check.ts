@@ -12,7 +12,7 @@ import type {
   SystemText,
 } from '../../src/engine/internal.ts';
 import { evaluateReading } from '../../src/engine/reading/evaluate.ts';
-import { requestResultsOf } from '../../src/engine/reading/results.ts';
+import { requestClassifierFor } from '../../src/engine/reading/results.ts';
 import { createSimulation } from '../../src/engine/run/create.ts';
 import { en } from '../../src/ui/text/page/outcomes/en.ts';
 import { hiLatn } from '../../src/ui/text/page/outcomes/hi-latn.ts';
@@ -67,7 +67,7 @@ export function screenDisagreements(
 ) {
   const found: string[] = [];
   const scenario = { ...simulation.scenario, shown: { ...simulation.scenario.shown, ...shown } };
-  const { resultOf, count } = requestResultsOf(simulation);
+  const { resultOf, count } = requestClassifierFor(simulation);
   const held = heldWrites(simulation);
   for (const one of simulation.history) {
     if (resultOf(one) === 'lost' && held.has(one.id)) found.push(`${one.id} is held, but lost`);

@@ -1,7 +1,7 @@
 /** Every count on screen has the scoreboard's name and the run's value. Talks consist of these lessons and demos. */
 import { describe, expect, test } from 'vitest';
 import { DIALS } from '../../src/course/content/dials/dials.ts';
-import { dialRuns } from '../../src/course/content/dials/runs.ts';
+import { runsAtDialPosition } from '../../src/course/content/dials/runs.ts';
 import { essayFigures } from '../../src/course/figure/run/essay-runs.ts';
 import { parseFigureFragment } from '../../src/course/figure/run/figure-run.ts';
 import { OPENING_SEED } from '../../src/app/run/first-run.ts';
@@ -19,11 +19,11 @@ import {
   resultsCountedBy,
 } from '../../src/engine/internal.ts';
 import { scenesOf } from '../../src/formats/lesson/scenes.ts';
-import { requestResultsOf } from '../../src/engine/reading/results.ts';
+import { requestClassifierFor } from '../../src/engine/reading/results.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 
 import { latencyAxisLength, queueScale } from '../../src/ui/mechanism/scales.ts';
-import { anomalyParts } from '../../src/ui/wording/outcome-parts.ts';
+import { anomalyCountTexts } from '../../src/ui/wording/outcome-parts.ts';
 import { en as page } from '../../src/ui/text/en.ts';
 import { anomalyText } from '../../src/ui/wording/anomaly-text.ts';
 import { verdictsOf } from '../../src/ui/wording/outcomes.ts';
@@ -202,7 +202,7 @@ describe('a figure agrees with what stands beside it', { timeout: 60_000 }, () =
   ])('at step %i of a split brain, the dashboard says “%s”', (step, part, sentence) => {
     const { simulation, scenario, metrics } = stepOf('bank', 'split-brain', step);
     const outcomes = metrics.wholeRun;
-    expect(anomalyParts(page, outcomes).map(({ text }) => text)).toContain(part);
+    expect(anomalyCountTexts(page, outcomes).map(({ text }) => text)).toContain(part);
     const [write] = listRequests(simulation, { figure: 'lostWrite' }).requests;
     expect(anomalyText(page, scenario, write)).toMatch(sentence);
     const unread = { ...outcomes, verdict: 'lostWrite' } as const;
@@ -226,7 +226,7 @@ test.each(Object.entries(essayFigures()))(
   'the essay’s figure “%s” counts as the run does',
   (_, { address, dial }) => {
     const moments = dial
-      ? DIALS[dial].stops.flatMap((stop) => dialRuns(dial, stop))
+      ? DIALS[dial].stops.flatMap((stop) => runsAtDialPosition(dial, stop))
       : [parseFigureFragment(address.split('#')[1]).link];
     for (const { run, until, playhead = until } of moments)
       expect(screenDisagreements(simulated(run, playhead), null, undefined).found).toEqual([]);
@@ -267,7 +267,7 @@ test('under last write wins, the writes at risk before a repair are those that i
   });
   const [before, after] = [7, 20].map((second) => {
     const simulation = simulated(run, second * SECOND);
-    return simulation.history.map(requestResultsOf(simulation).resultOf);
+    return simulation.history.map(requestClassifierFor(simulation).resultOf);
   });
   expect(before).toEqual(['atRisk', 'atRisk', 'atRisk', 'ok']);
   expect(after).toEqual(['lost', 'lost', 'lost', 'ok']);

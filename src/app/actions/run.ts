@@ -2,11 +2,11 @@
 import { protocolSourceOf } from '../../engine/internal.ts';
 import type { Actions } from '../state/state.ts';
 import { inLesson } from '../player/guided.ts';
-import { chooseTraffic } from '../traffic-choice.ts';
+import { applyTrafficLevel } from '../traffic-choice.ts';
 import type { ComparisonRuns } from '../compare/comparison-runs.ts';
 import type { LazyCodeLoader } from '../lazy-code-loader.ts';
-import type { LinkRestore } from '../link-restore.ts';
-import type { OwnRun } from '../own-run.ts';
+import type { LinkNoticePresenter } from '../link-restore.ts';
+import type { OwnRunTracker } from '../own-run.ts';
 import type { AppPorts } from '../ports.ts';
 import type { ReplayController } from '../replays.ts';
 import type { RunOpener } from '../run-opener.ts';
@@ -18,9 +18,9 @@ interface Parts extends App {
   readonly ports: Pick<AppPorts, 'openChannel' | 'tabStorage'>;
   readonly lazyCode: LazyCodeLoader;
   readonly opener: RunOpener;
-  readonly ownRun: OwnRun;
+  readonly ownRun: OwnRunTracker;
   readonly replays: ReplayController;
-  readonly linkRestore: LinkRestore;
+  readonly linkRestore: LinkNoticePresenter;
   comparisons: ComparisonRuns | null;
 }
 
@@ -50,7 +50,8 @@ export function createRunActions(app: Parts) {
     restart: () => replays.restart(),
     afterActions: (then) => replays.enqueue(then),
     setScenarioField: (path, value) => replays.changeSettings([{ path, value }], undefined, false),
-    setTraffic: (level) => chooseTraffic(level, store.getState().run, replays, ports.tabStorage),
+    setTraffic: (level) =>
+      applyTrafficLevel(level, store.getState().run, replays, ports.tabStorage),
     reseed: () => replays.reseed(),
     showRun: (run, at) =>
       replays.replaceRun('run', { run, savedTunableSettings: [] }, at, {

@@ -1,7 +1,7 @@
 import {
   isSameExceptInterventions,
   isSameRun,
-  simulationsIdenticalUntil,
+  lastTimeSimulationsMatch,
 } from '../../engine/internal.ts';
 import type { Micros, Run, Scenario } from '../../engine/internal.ts';
 import { EngineClient } from '../../worker/client/client.ts';
@@ -133,7 +133,7 @@ export class PrefetchedRun {
     const isSameSoFar =
       isSameExceptInterventions(latestSummary.run, run) &&
       latestSummary.summary.time <=
-        simulationsIdenticalUntil(latestSummary.run.interventions, run.interventions);
+        lastTimeSimulationsMatch(latestSummary.run.interventions, run.interventions);
     return isSameSoFar ? latestSummary.summary : null;
   }
 

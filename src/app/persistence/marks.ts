@@ -25,7 +25,7 @@ export function writeProgressMark(storage: Storage, mark: string, value = '1'): 
 }
 
 /** The mark that holds the name of the course item that the user opened last. */
-export const COURSE_MARK = 'course';
+export const LAST_COURSE_ITEM_MARK = 'course';
 
 /** The mark that is set once the opening (the introductory script) has been played to its end. */
-export const OPENING_MARK = 'finished-opening';
+export const OPENING_FINISHED_MARK = 'finished-opening';

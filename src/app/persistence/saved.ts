@@ -161,7 +161,7 @@ export const TRAFFIC_KEY = 'cap-local-traffic';
  * Returns true if background traffic was last switched off in this tab. New runs then start without
  * traffic.
  */
-export function readTrafficOff(tab: Storage): boolean {
+export function wasTrafficSwitchedOff(tab: Storage): boolean {
   try {
     return tab.getItem(TRAFFIC_KEY) === 'off';
   } catch {

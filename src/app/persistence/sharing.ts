@@ -10,7 +10,7 @@ import {
 import type { Micros } from '../../engine/internal.ts';
 import { encodeLink } from '../../formats/link/link.ts';
 import type { LinkContent } from '../../formats/link/link.ts';
-import { BRANCHES_MAX } from '../../formats/link/others.ts';
+import { MAX_LINK_BRANCHES } from '../../formats/link/others.ts';
 import { branchesToShare } from '../run/branch-tree.ts';
 import { PLAYBACK_START_TIME } from '../run/first-run.ts';
 import type {
@@ -20,7 +20,7 @@ import type {
   LinkStartPoint,
   State,
 } from '../state/state.ts';
-import { currentLessonPlace } from '../player/guided.ts';
+import { currentLessonPosition } from '../player/guided.ts';
 
 export { MAX_LINK_TEXT_LENGTH as TITLE_MAX } from '../../formats/link/values.ts';
 
@@ -43,7 +43,7 @@ const BEFORE_FIRST: Micros = 500_000;
  * Returns the time at which playback starts for the recipient of a share link, which is just before
  * the first intervention.
  */
-export function playbackStart(state: State): Micros {
+export function recipientStartTime(state: State): Micros {
   const interventions = playedInterventions(state.scenario, state.run).map(({ at }) => at);
   return Math.max(beginning(state), Math.min(...interventions, state.playhead) - BEFORE_FIRST);
 }
@@ -105,7 +105,7 @@ export function buildShareLink(
     lock: choice.lock ?? state.lock,
     comparedRuns: state.comparedRuns,
     shown: chosenFocus(state),
-    lesson: currentLessonPlace(state),
+    lesson: currentLessonPosition(state),
     ...(state.codeEditor?.challenge && { challenge: state.codeEditor.challenge }),
   };
   const { playedUntil } = state;
@@ -117,7 +117,7 @@ export function buildShareLink(
   const branches = all.filter((branch) =>
     protocolSourcesIn(branch.run).every((source) => sources.includes(source)),
   );
-  let count = Math.min(branches.length, BRANCHES_MAX);
+  let count = Math.min(branches.length, MAX_LINK_BRANCHES);
   for (;;) {
     const newest = branches.slice(branches.length - count);
     const encoded = encodeLink({ ...link, branches: newest });

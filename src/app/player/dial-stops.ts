@@ -5,18 +5,21 @@
 import type { State, StoreAndActions } from '../state/state.ts';
 import type { ScriptStep } from './script.ts';
 
-export const setDialStop = ({ store }: Pick<StoreAndActions, 'store'>, dialStop: number): void =>
+export const setSliderStop = ({ store }: Pick<StoreAndActions, 'store'>, dialStop: number): void =>
   store.setState(({ guided }) => ({ guided: guided && { ...guided, dialStop } }));
 
 /**
  * Moves the dial to its next or previous stop. Returns false if there is no further stop in that
  * direction, or the app is not in presenter view.
  */
-export function moveDialStop(app: Pick<StoreAndActions, 'store'>, direction: 1 | -1): boolean {
+export function moveToAdjacentSliderStop(
+  app: Pick<StoreAndActions, 'store'>,
+  direction: 1 | -1,
+): boolean {
   const { guided, isPresenterPaced } = app.store.getState();
   const next = (guided?.dialStop ?? 0) + direction;
   if (!isPresenterPaced || next < 0 || next >= (guided?.step.dialStops ?? 0)) return false;
-  setDialStop(app, next);
+  setSliderStop(app, next);
   return true;
 }
 
@@ -24,7 +27,7 @@ export function moveDialStop(app: Pick<StoreAndActions, 'store'>, direction: 1 |
  * Returns the dial's stop on entering a step. The dial starts at its last stop if a presenter is
  * going backwards through the script, and otherwise at its first stop.
  */
-export const initialDialStop = (
+export const initialSliderStop = (
   { isPresenterPaced }: State,
   step: ScriptStep,
   direction: 1 | -1,

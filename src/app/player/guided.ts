@@ -2,14 +2,14 @@
  * Selectors for guided play, in which the player runs a script such as the opening (the
  * introduction), a lesson or a demo. `state.guided` is null in free play.
  */
-import { ANSWER_PREFIX } from '../../formats/lesson/answer-prefix.ts';
+import { ANSWER_LESSON_ID_PREFIX } from '../../formats/lesson/answer-prefix.ts';
 import { areAllConditionsMet } from '../../engine/internal.ts';
 import type { LessonPosition } from '../../formats/link/link.ts';
 import type { RevealableControl, GuidedState, PlayerState, Prompt, Script } from './script.ts';
 
 export const inOpening = ({ guided }: PlayerState): boolean => guided?.script.kind === 'opening';
 export const inLesson = ({ guided }: PlayerState): boolean => guided?.script.kind === 'lesson';
-export const isRecording = ({ guided }: PlayerState): boolean =>
+export const isPlayingRecording = ({ guided }: PlayerState): boolean =>
   guided?.script.kind === 'recording';
 
 export const currentPrompt = ({ guided }: PlayerState): Prompt | null => guided?.prompt ?? null;
@@ -26,7 +26,7 @@ export const layoutStepOf = (state: PlayerState): string =>
 export const currentDemoId = ({ guided }: PlayerState): string | null =>
   guided?.script.kind === 'demo' ? guided.script.id : null;
 
-export const currentLessonPlace = ({ guided }: PlayerState): LessonPosition | null =>
+export const currentLessonPosition = ({ guided }: PlayerState): LessonPosition | null =>
   guided?.step.lessonPlace ?? null;
 
 /**
@@ -34,8 +34,8 @@ export const currentLessonPlace = ({ guided }: PlayerState): LessonPosition | nu
  * that explains a safeguard, a bug or a database.
  */
 export function isPlayingAnswer(state: PlayerState): boolean {
-  const source = currentLessonPlace(state)?.source;
-  return typeof source === 'string' && source.startsWith(ANSWER_PREFIX);
+  const source = currentLessonPosition(state)?.source;
+  return typeof source === 'string' && source.startsWith(ANSWER_LESSON_ID_PREFIX);
 }
 
 /** Returns true if the script accepts the user's actions only as answers to its prompts. */

@@ -9,7 +9,7 @@
  * are never merged. The remaining branches form a tree, in which a branch's parent is the branch
  * that shares the longest history with it.
  */
-import { builtIn, isSameRunPart, interventionsAgreeUntil } from '../../engine/internal.ts';
+import { builtIn, isSameRunPart, lastTimeInterventionsMatch } from '../../engine/internal.ts';
 import type { Intervention, Micros, Mode, Run } from '../../engine/internal.ts';
 import { mainService } from '../../worker/shared/groups.ts';
 import type { Branch } from '../../worker/shared/summary-types.ts';
@@ -51,7 +51,7 @@ const isSamePart = (part: (typeof SETUP_FIELDS)[number], a: Run, b: Run): boolea
  */
 export function divergenceTime(a: Run, b: Run): Micros {
   if (SETUP_FIELDS.some((part) => !isSamePart(part, a, b))) return 0;
-  return interventionsAgreeUntil(a.interventions, b.interventions);
+  return lastTimeInterventionsMatch(a.interventions, b.interventions);
 }
 
 /**
@@ -178,7 +178,7 @@ const isUnderOtherMode = (run: Run, other: Run): boolean =>
   isSamePart('scenario', run, other) &&
   isSamePart('seed', run, other) &&
   !(isSamePart('mode', run, other) && isSamePart('settings', run, other)) &&
-  interventionsAgreeUntil(run.interventions, other.interventions) >=
+  lastTimeInterventionsMatch(run.interventions, other.interventions) >=
     (run.interventions.at(-1)?.at ?? -1);
 
 /**

@@ -8,9 +8,9 @@ import {
   resolveScenario,
   modePreset,
   protocolSettingsOf,
-  allowsSerial,
+  supportsSerialLevels,
   isSafeguardBug,
-  isSerial,
+  isSerialLevel,
   safeguardsOf,
   serialLevelIn,
 } from '../../engine/internal.ts';
@@ -59,13 +59,14 @@ function affectedServices(scenario: Scenario, { kind }: Pick<Bug, 'kind'>): read
   );
 }
 
-const isOfPaxos = ({ profile }: Bug): boolean => isSerial(profile.service.write);
+const isOfPaxos = ({ profile }: Bug): boolean => isSerialLevel(profile.service.write);
 
 /** True if the main service runs Paxos, or can be switched to it. */
 function offersPaxos(scenario: Scenario): boolean {
   const { settings } = mainServiceOf(scenario);
   return (
-    serialLevelIn(settings) !== null || (settings.switchable === true && allowsSerial(settings))
+    serialLevelIn(settings) !== null ||
+    (settings.switchable === true && supportsSerialLevels(settings))
   );
 }
 
@@ -90,7 +91,7 @@ export function paxosSetupFor(
   const resolved = resolveScenario(run);
   if (!bug || !isOfPaxos(bug) || !resolved.ok) return null;
   const { id, settings } = mainServiceOf(resolved.value);
-  if (serialLevelIn(settings) !== null && isSerial(settings.read)) return null;
+  if (serialLevelIn(settings) !== null && isSerialLevel(settings.read)) return null;
   const changes = Object.entries(bug.profile.service).map(([field, value]) => ({
     path: `services.${id}.${field}`,
     value,
@@ -158,7 +159,7 @@ export function injectedBugGroups(run: Run): readonly InjectedBugGroup[] {
  * Returns the setting changes that enable the bug `name` and disable the protocol's other bugs. If
  * `name` is null, the changes disable all of the protocol's bugs.
  */
-export function enableBugChanges(
+export function changesToEnableBug(
   run: Run,
   protocol: BugProtocol,
   name: InjectedBugName | null,
@@ -166,7 +167,7 @@ export function enableBugChanges(
   const resolved = resolveScenario(run);
   if (!resolved.ok) return [];
   const bug = INJECTABLE_BUGS.find((candidate) => candidate.name === name);
-  const others = disableBugsChanges(run).filter((change) =>
+  const others = changesToDisableBugs(run).filter((change) =>
     change.path.endsWith(`.${protocol}.bug`),
   );
   if (!bug) return others;
@@ -179,7 +180,7 @@ export function enableBugChanges(
   return [...others.filter((other) => !isMade(other)), ...made];
 }
 
-export function disableBugsChanges(run: Run): SettingChange[] {
+export function changesToDisableBugs(run: Run): SettingChange[] {
   const resolved = resolveScenario(run);
   if (!resolved.ok || enabledBugs(resolved.value).length === 0) return [];
   const protocols = new Set(INJECTABLE_BUGS.map(({ protocol }) => protocol));

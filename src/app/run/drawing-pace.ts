@@ -35,7 +35,7 @@ const JERKY_TICK_MS = 45;
  * - `slowdown` multiplies the interval between updates of the metrics.
  * - `leastTickMs` is the minimum time between two ticks of the run.
  */
-export function renderThrottle(
+export function renderThrottlingFor(
   { guided, run, playing, speed, comparedRuns }: State,
   session: RunSession,
   device: { readonly isJerky: boolean } | undefined,

@@ -5,7 +5,7 @@ import {
   formatSetPath,
 } from '../../engine/internal.ts';
 import type {
-  SetTarget,
+  SetInterventionTarget,
   SettableProperty,
   Fibre,
   FibreFault,
@@ -40,4 +40,4 @@ export function currentLossRate({ loss: usual = 0 }: Fibre, fault: FibreFault | 
   return fault.stormUntil === null ? fault.loss : Math.min(1, fault.loss + STORM_EXTRA_LOSS_RATE);
 }
 
-export const setTargetOfPath = (path: string): SetTarget | null => parseSetPath(path);
+export const setTargetOfPath = (path: string): SetInterventionTarget | null => parseSetPath(path);

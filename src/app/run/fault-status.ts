@@ -3,7 +3,7 @@ import type { State } from '../state/state.ts';
 import { playedInterventions } from '../../engine/internal.ts';
 
 export { enabledBugs } from '../../worker/shared/groups.ts';
-export { hostsDown } from '../../engine/internal.ts';
+export { crashedHostIds } from '../../engine/internal.ts';
 
 /** Returns true if any link is in a storm, a temporary fault that adds delay and loss. */
 export const hasActiveStorm = ({ faults }: Pick<RunSummary, 'faults'>): boolean =>

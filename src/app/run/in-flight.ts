@@ -1,4 +1,4 @@
-import { describeMessageTarget, identifyMessage } from '../../engine/internal.ts';
+import { toMessageSelector, toUniqueMessageSelector } from '../../engine/internal.ts';
 import type { MessageAction, MessageSelector, Micros, Scenario } from '../../engine/internal.ts';
 import type { FlightFrame, Frame } from '../../worker/shared/frame.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
@@ -12,7 +12,7 @@ export const inFlightMessages = ({ flights }: Pick<Frame, 'flights'>): readonly 
     .toSorted((a, b) => ORDER.indexOf(a.prominence) - ORDER.indexOf(b.prominence));
 
 export const messageNameOf = (scenario: Scenario, flight: FlightFrame): MessageSelector =>
-  describeMessageTarget(scenario, flight);
+  toMessageSelector(scenario, flight);
 
 /** Builds an intervention that targets this one message. A held message is released after `duration`. */
 export function messageIntervention(
@@ -22,6 +22,6 @@ export function messageIntervention(
   scenario: Scenario,
   duration?: Micros,
 ): UntimedIntervention {
-  const message = identifyMessage(scenario, flight, inFlightMessages(frame));
+  const message = toUniqueMessageSelector(scenario, flight, inFlightMessages(frame));
   return { kind: 'message', action, message, ...(duration !== undefined && { duration }) };
 }

@@ -5,7 +5,7 @@
 import {
   FIRST_LEADER_SETTING_PATH,
   REPLICAS_SETTING_PATH,
-  growingLayouts,
+  layoutsOfIncreasingSize,
   isReplicationFactor,
   isDefaultLayout,
   layoutSettingValue,
@@ -25,7 +25,7 @@ const ACROSS_CITIES = ['300', '330', '111', '221', '333'];
 export function offeredLayouts({ map, counts }: ReplicaLayout): ReplicaLayout[] {
   const usual = map.hasRacks
     ? ACROSS_CITIES
-    : growingLayouts(map).map((layout) => layout.counts.join(''));
+    : layoutsOfIncreasingSize(map).map((layout) => layout.counts.join(''));
   return [...new Set([...usual, counts.join('')])].map((digits) => ({
     map,
     counts: Array.from(digits, Number),

@@ -10,7 +10,7 @@ interface PendingAction {
   readonly isRetry: boolean;
 }
 
-export class InterventionRetry {
+export class InterventionRetrier {
   private inFlight: PendingAction | null = null;
   private lostAction: PendingAction | null = null;
 

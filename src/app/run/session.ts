@@ -32,7 +32,7 @@ import type {
   RunCheckpoint,
 } from '../../worker/shared/messages.ts';
 import type { Branch } from '../../worker/shared/summary-types.ts';
-import { InterventionRetry } from './pending-intervention.ts';
+import { InterventionRetrier } from './pending-intervention.ts';
 import { clearRewindIfCaughtUp, clearRewindOnRunChange } from './moments.ts';
 import { PlaybackClock, MAX_RUN_TIME, nextHopTime } from './pacing.ts';
 import { FallbackRuns } from './fallback-runs.ts';
@@ -67,7 +67,7 @@ export class RunSession {
    */
   private eventJumpLimit: Micros | null = null;
   private sinceCommitMs = 0;
-  private readonly retry = new InterventionRetry();
+  private readonly retry = new InterventionRetrier();
   /**
    * Receives the results of worker queries. `time-machine.ts` sets this callback once it is loaded.
    */

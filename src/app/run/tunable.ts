@@ -4,8 +4,8 @@ import {
   dynamoConfig,
   resolveScenario,
   resolveService,
-  allowsSerial,
-  isSerial,
+  supportsSerialLevels,
+  isSerialLevel,
 } from '../../engine/internal.ts';
 import type {
   QuorumAnalysis,
@@ -115,7 +115,7 @@ export function describeTunableService(
     >,
     isReplicaCountSetByUser: userSetPaths.has(modeFieldPath(id, replicaCountField(quorumAnalysis))),
     levels: levelsFor(quorumAnalysis, [values.read, values.write]).filter(
-      (level) => !isSerial(level) || allowsSerial(settings),
+      (level) => !isSerialLevel(level) || supportsSerialLevels(settings),
     ),
     quorumAnalysis,
     clientTimeouts: clientTimeoutsOf(asTunable.value, id, userSetPaths),
@@ -216,7 +216,7 @@ function clientTimeoutsOf(
  * Returns the setting changes that restore the defaults of the mode, the replica count and the
  * clients' timeouts.
  */
-export function resetTunableChanges({
+export function changesToResetTunable({
   serviceId,
   clientTimeouts,
 }: TunableService): SettingChange[] {
@@ -249,11 +249,11 @@ export function consistencyLevelChanges(
   const { values } = tunable;
   const other = field === 'read' ? 'write' : 'read';
   const changes = [tunableFieldChange(tunable, field, level)];
-  if (isSerial(level)) {
-    if (field === 'read' || isSerial(values.read))
+  if (isSerialLevel(level)) {
+    if (field === 'read' || isSerialLevel(values.read))
       changes.push(tunableFieldChange(tunable, other, level));
     if (values.quorum === 'sloppy') changes.push(tunableFieldChange(tunable, 'quorum', 'strict'));
-  } else if (field === 'write' && isSerial(values.read)) {
+  } else if (field === 'write' && isSerialLevel(values.read)) {
     changes.push(
       tunableFieldChange(tunable, other, values[other] === 'SERIAL' ? 'QUORUM' : 'LOCAL_QUORUM'),
     );

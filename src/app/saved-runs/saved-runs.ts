@@ -28,7 +28,7 @@ import {
   writeStoredText,
 } from '../persistence/saved.ts';
 import { buildShareLink } from '../persistence/sharing.ts';
-import { currentLessonPlace, isPlayingAnswer } from '../player/guided.ts';
+import { currentLessonPosition, isPlayingAnswer } from '../player/guided.ts';
 import { perApp } from '../state/per-app.ts';
 import type { State } from '../state/state.ts';
 import type { Storage } from '../state/storage.ts';
@@ -290,7 +290,7 @@ class SavedRuns {
     // Remember an unfinished lesson only if a learner is going through it. That excludes embeds,
     // answers to questions, and code that steps through a lesson to make slides.
     const isStudied = !state.embedded && !isPlayingAnswer(state) && !this.app.player.isStepping;
-    if (!isStudied || !currentLessonPlace(state)) return;
+    if (!isStudied || !currentLessonPosition(state)) return;
     const { index, script } = state.guided!;
     writeStoredText(
       storage,
@@ -354,4 +354,4 @@ class SavedRuns {
   }
 }
 
-export const savedRuns = perApp((app: SavedRunsDeps) => new SavedRuns(app));
+export const savedRunsOf = perApp((app: SavedRunsDeps) => new SavedRuns(app));

@@ -5,7 +5,7 @@
 
 import { panelDescriptorOf, panelIds } from './panels.ts';
 import type { PanelId, Playground, State } from './state.ts';
-import { inOpening, inLesson, isRecording } from '../player/guided.ts';
+import { inOpening, inLesson, isPlayingRecording } from '../player/guided.ts';
 import { LAYOUT_MAPS, protocolSourceOf } from '../../engine/internal.ts';
 import type { LinkContent } from '../../formats/link/link.ts';
 
@@ -83,7 +83,7 @@ export function currentPlayground({ run, guided, codeEditor }: State): Playgroun
     !codeEditor &&
     !inOpening({ guided }) &&
     !inLesson({ guided }) &&
-    !isRecording({ guided })
+    !isPlayingRecording({ guided })
     ? (run.scenario as Playground)
     : null;
 }

@@ -8,10 +8,10 @@ import { perApp } from './per-app.ts';
  * Records whether the user has just chosen the puzzle. A newly chosen puzzle starts from the
  * beginning, whereas after a reload the last attempt continues.
  */
-export const puzzleOpenState = perApp(() => ({ isNew: false }));
+export const puzzleOpenStateOf = perApp(() => ({ isNew: false }));
 
 export function openPuzzle(app: App, id: string): void {
-  puzzleOpenState(app).isNew = true;
+  puzzleOpenStateOf(app).isNew = true;
   openPageAt(app, WHITEBOARD_PANEL_ID, id);
   setOpenedFromPage(!app.store.getState().embedded);
 }

@@ -28,7 +28,7 @@ export const setOpenedFromPage = (isOpened: boolean): void =>
  * Goes back in the browser's history if the current page was opened from another page of the app.
  * Otherwise calls `otherwise`.
  */
-export const returnToPageBefore = (otherwise: () => void): void =>
+export const returnToPreviousPage = (otherwise: () => void): void =>
   isOpenedFromPage() ? history.back() : otherwise();
 
 /**

@@ -53,7 +53,7 @@ function sectionsOf(contents: string, pages: ReadonlyMap<string, ManualPage>): M
   return sections;
 }
 
-export function manualFiles({
+export function buildManualFiles({
   pages: names,
   read,
   generated,

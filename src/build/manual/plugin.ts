@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { build } from 'vite';
 import type { Plugin, Rolldown } from 'vite';
 import { contentTypeOf } from '../content-types.ts';
-import { DOCS_FOLDER, manualFiles } from './files.ts';
+import { DOCS_FOLDER, buildManualFiles } from './files.ts';
 import type { ManualSources } from './files.ts';
 import { generateReference } from './generate.ts';
 
@@ -48,7 +48,7 @@ export function manualPlugin(): Plugin {
       root = config.root;
     },
     async generateBundle() {
-      const files = manualFiles(readManualSources(root, await generateReference(root)));
+      const files = buildManualFiles(readManualSources(root, await generateReference(root)));
       for (const name of SCRIPTS.keys()) files.set(name, await script(root, name));
       for (const [name, source] of files)
         this.emitFile({ type: 'asset', fileName: `manual/${name}`, source });
@@ -57,7 +57,7 @@ export function manualPlugin(): Plugin {
       let generated: ManualSources['generated'] | undefined;
       async function fileCalled(name: string) {
         generated ??= await generateReference(root);
-        return manualFiles(readManualSources(root, generated)).get(name);
+        return buildManualFiles(readManualSources(root, generated)).get(name);
       }
       middlewares.use(({ url = '' }, response, next) => {
         const path = /^\/manual\/([^?]*)/.exec(url)?.[1];

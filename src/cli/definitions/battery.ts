@@ -4,7 +4,7 @@ import {
   RUN_OPTIONS,
   SCENARIO_ARGUMENT,
   SEED_OPTION,
-  SURVIVE_OPTION,
+  SURVIVAL_GOAL_OPTION,
   TARGETS_OPTION,
 } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
@@ -19,7 +19,7 @@ export const BATTERY_DEFINITION = {
     ...RUN_OPTIONS,
     seed: SEED_OPTION,
     targets: TARGETS_OPTION,
-    survive: SURVIVE_OPTION,
+    survive: SURVIVAL_GOAL_OPTION,
     strict: {
       description:
         'Fail if the goal is not met, the table of failures loses a write under CP, a test loses a confirmed write or misses its availability, as a CP system does in a partition, or any answer of the checklist is no',

@@ -2,10 +2,10 @@ import {
   DECISION_DATA_KINDS,
   DECISION_LEVELS,
   DECISION_LIMITS,
-  DECISION_RUNS,
+  FINAL_RUN_COUNT,
   DEFAULT_DECISION,
 } from '../../tools/model.ts';
-import { JSON_OPTION, SURVIVE_OPTION } from './shared.ts';
+import { JSON_OPTION, SURVIVAL_GOAL_OPTION } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
 
 export const DECIDE_DEFINITION = {
@@ -38,7 +38,10 @@ export const DECIDE_DEFINITION = {
       list: true,
       default: DEFAULT_DECISION.levels.join(','),
     },
-    survive: { ...SURVIVE_OPTION, description: 'What must be survived. A miss sets the exit code' },
+    survive: {
+      ...SURVIVAL_GOAL_OPTION,
+      description: 'What must be survived. A miss sets the exit code',
+    },
     deadline: {
       value: 'TIME',
       description: 'How long a client waits for an answer; a bare number is in ms',
@@ -76,7 +79,7 @@ export const DECIDE_DEFINITION = {
     runs: {
       value: 'N',
       description: 'Seeds for each level and failure',
-      default: DECISION_RUNS,
+      default: FINAL_RUN_COUNT,
       range: [1, 1000],
     },
     json: JSON_OPTION,

@@ -85,7 +85,7 @@ export const PUBLIC_URL_OPTION = {
   },
 } as const;
 
-export const SURVIVE_OPTION = {
+export const SURVIVAL_GOAL_OPTION = {
   value: 'FAILURE',
   description: 'What must be survived. If you give it, a miss sets the exit code',
   choices: FAILURE_FAMILIES,

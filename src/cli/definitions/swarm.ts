@@ -1,4 +1,4 @@
-import { SWARM_PROPERTIES, BREAK_RUNS, BREAK_GOALS } from '../../tools/model.ts';
+import { SWARM_PROPERTIES, BREAK_SEARCH_RUN_COUNT, BREAK_GOALS } from '../../tools/model.ts';
 import { EFFORT_OPTION } from './challenge.ts';
 import { FIRST_SEED_OPTION, JSON_OPTION, RUN_OPTIONS, SWARM_RUNS_MAX } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
@@ -31,7 +31,7 @@ export const SWARM_DEFINITION = {
     runs: {
       value: 'N',
       description: 'How many seeds to try',
-      default: `${DEFAULT_SWARM_RUNS}; ${DEFAULT_BUG_TABLE_RUNS} with \`--table\`; ${BREAK_RUNS} for each goal with \`--scenario\``,
+      default: `${DEFAULT_SWARM_RUNS}; ${DEFAULT_BUG_TABLE_RUNS} with \`--table\`; ${BREAK_SEARCH_RUN_COUNT} for each goal with \`--scenario\``,
       range: [1, SWARM_RUNS_MAX],
     },
     from: FIRST_SEED_OPTION,

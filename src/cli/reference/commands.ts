@@ -13,7 +13,7 @@ import { SWARM_DEFINITION } from '../definitions/swarm.ts';
 import { SYSTEMS_DEFINITION } from '../definitions/systems.ts';
 import { HELP_OPTION, LANGUAGE_OPTION } from '../definitions/shared.ts';
 import type { CommandDefinition, OptionDefinitions } from '../definitions/types.ts';
-import { formatOptionFlags, optionText } from '../help.ts';
+import { formatOptionFlags, optionHelpText } from '../help.ts';
 
 /**
  * The commands that the manual documents. Only their definitions are imported, so that building the
@@ -36,7 +36,7 @@ const DEFINITIONS = [
 
 const optionLines = (options: OptionDefinitions): string[] =>
   Object.entries(options).map(
-    ([name, option]) => `- \`${formatOptionFlags(name, option)}\`: ${optionText(option)}.`,
+    ([name, option]) => `- \`${formatOptionFlags(name, option)}\`: ${optionHelpText(option)}.`,
   );
 
 function section({
@@ -68,7 +68,7 @@ function section({
   ].join('\n');
 }
 
-export const commandReference = (): string =>
+export const commandReferenceMarkdown = (): string =>
   [
     'Every command takes:\n',
     ...optionLines({ lang: LANGUAGE_OPTION, help: HELP_OPTION }),

@@ -2,7 +2,7 @@
 import type { SchemaNode } from '../schema-node.ts';
 import { scenarioJsonSchema } from '../schema.ts';
 import { systemJsonSchema } from '../system-schema.ts';
-import { commandReference } from './commands.ts';
+import { commandReferenceMarkdown } from './commands.ts';
 import { fieldTables, headingLink } from './fields.ts';
 import type { FieldTableOutline } from './fields.ts';
 
@@ -66,7 +66,7 @@ export function generateManualSections(): Record<string, string> {
     $defs: { latency: SchemaNode };
   };
   return {
-    commands: commandReference(),
+    commands: commandReferenceMarkdown(),
     scenario: [
       fieldTables(scenario, SCENARIO),
       fieldTables(scenario.$defs.latency, { sections: { '': 'Latencies' } }),

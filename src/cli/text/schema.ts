@@ -9,7 +9,7 @@ export const latencyDescription =
   'A constant time, such as "15 ms", or a distribution with these fields.';
 export const timeDescription = 'A number and its unit: us, µs, ms, s, min or h.';
 
-export const schemaKeywordField = {
+export const schemaUrlProperty = {
   type: 'string',
   description: 'Where an editor finds this schema. It has no effect on the run.',
 };

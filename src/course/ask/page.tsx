@@ -19,7 +19,7 @@ import type { AskMessages } from './text/en.ts';
 import { loadAskText } from './text/load.ts';
 import { SuggestedTopics } from './topics.tsx';
 import { useSearchQuery } from './use-query.ts';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 import './ask.css';
 
 const loadEntries = (language: Language) => searchLibrary.load(language);
@@ -115,7 +115,7 @@ function Ask({ text }: { readonly text: AskMessages }) {
           onKeyDown={onKeyDown}
         />
       </div>
-      <output {...ANNOUNCED} className="ask-status">
+      <output {...ANNOUNCED_PROPS} className="ask-status">
         {found && (isSettled || hasAnswer) ? (
           <Heading text={text} id={headingId} hitCount={hits.length} hasAnswer={hasAnswer} />
         ) : null}{' '}

@@ -1,13 +1,13 @@
 import { useId } from 'react';
 import type { KeyboardEventHandler } from 'react';
 import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
-import type { SearchEntry, SearchPart } from '../../ui/kit/search-entry.ts';
+import type { SearchEntry, SearchableContent } from '../../ui/kit/search-entry.ts';
 import type { AskMessages } from './text/en.ts';
 
 export function SearchResultItem(props: {
   readonly text: AskMessages;
   readonly entry: SearchEntry;
-  readonly part: SearchPart;
+  readonly part: SearchableContent;
   readonly onOpen: () => void;
   readonly onKeyDown: KeyboardEventHandler;
 }) {

@@ -16,7 +16,7 @@ import { createDialTableLoader } from '../lesson/dial-tables.ts';
 import { FigureRun, parseFigureFragment } from './run/figure-run.ts';
 import { hasTraffic } from '../../app/run/traffic.ts';
 import type { FigureContent, FigurePorts } from './run/figure-run.ts';
-import { trackVisibility } from '../../app/frames.ts';
+import { trackViewportVisibility } from '../../app/frames.ts';
 import { dialForStep } from '../lesson/lesson-dials.ts';
 import { showsDiagram } from '../lesson/lesson-steps.ts';
 import type { Language } from '../../ui/text/load.ts';
@@ -39,7 +39,7 @@ import { OpenInAppLink } from './open-link.tsx';
 import { FigurePicture } from './picture.tsx';
 import type { FigureMessages } from './text/en.ts';
 import { FigureVerdicts } from './verdicts.tsx';
-import { ANNOUNCED, NOT_ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS, NOT_ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 import './figure.css';
 
 /** The texts and services that all figures in a document share. */
@@ -105,7 +105,7 @@ function Running({ host, options, content }: RunningProps) {
   const [figure] = useState(() => new FigureRun(content, host.ports));
   useEffect(() => {
     figure.start();
-    const stopFollowing = trackVisibility(figure.app.store, box.current!);
+    const stopFollowing = trackViewportVisibility(figure.app.store, box.current!);
     return () => {
       stopFollowing();
       figure.stop();
@@ -203,7 +203,7 @@ function Content(props: {
           <div className="run-figure-picture">
             <FigurePicture figure={figure} view={options.view} stepIndex={stepIndex} text={text} />
           </div>
-          <p className="run-figure-line" {...(isBusy ? NOT_ANNOUNCED : ANNOUNCED)}>
+          <p className="run-figure-line" {...(isBusy ? NOT_ANNOUNCED_PROPS : ANNOUNCED_PROPS)}>
             {line}
           </p>
         </>

@@ -28,7 +28,7 @@ export const isPayment = ({ op }: OperationRecord): boolean =>
  * Only the last write that was confirmed before `read` began is considered. It counts as missed if
  * it is a payment, and the read returned more than the balance after that payment.
  */
-export function missedPayment(read: OperationRecord, all: readonly OperationRecord[]) {
+export function findPaymentMissedByRead(read: OperationRecord, all: readonly OperationRecord[]) {
   const write = all.findLast(
     ({ op, outcome, finishedIndex }) =>
       op.f !== 'read' &&
@@ -74,7 +74,7 @@ function requestLine(words: Messages, text: FigureMessages, state: State): strin
   if (outcome !== 'ok') return text.reading[outcome]({ reader });
   if (typeof last.seen?.data !== 'number') return null;
   const value = rupees(last.seen.data);
-  const missed = missedPayment(last, all);
+  const missed = findPaymentMissedByRead(last, all);
   return missed
     ? text.reading.stale({ reader, value, ...paymentOf(missed) })
     : text.reading.ok({ reader, value, wait });

@@ -7,7 +7,7 @@ import { useStore } from 'zustand';
 import type { FigureView } from '../../app/routes/figure-address.ts';
 import { hasPendingRequest } from './run/figure-run.ts';
 import type { FigureRun } from './run/figure-run.ts';
-import { mechanismAt } from '../lesson/lesson-steps.ts';
+import { mechanismViewAtStep } from '../lesson/lesson-steps.ts';
 import { useApp, useShell } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import type { MapStageProps } from '../../ui/map/components/map-stage.tsx';
@@ -36,7 +36,7 @@ export function FigurePicture(props: {
   const isPlayground = useApp(isWritesGridAvailable);
   const isDone = useApp(({ guided }) => guided?.phase === 'done');
   const drawing = useStore(figure.results, ({ steps }) => steps[stepIndex]?.drawing);
-  const own = (lesson && mechanismAt(lesson, stepIndex)) ?? undefined;
+  const own = (lesson && mechanismViewAtStep(lesson, stepIndex)) ?? undefined;
   if (view === 'sequence') return <LazyMechanismView isDiagram />;
   if (view !== 'map' && lesson && text && drawing && isDone)
     return (

@@ -12,7 +12,7 @@ import {
   isUnanswered,
   unansweredOutcomeName,
 } from '../../ui/wording/phone-text.ts';
-import { isPayment, missedPayment, manualWalletRequests } from './line.ts';
+import { isPayment, findPaymentMissedByRead, manualWalletRequests } from './line.ts';
 import type { FigureMessages } from './text/en.ts';
 
 function tagOf(
@@ -29,7 +29,7 @@ function tagOf(
   if (isPayment(operation))
     return { text: tags.paid({ amount: rupees(requestedAmountOf(operation)) }), isBad: false };
   if (op.f !== 'read' || typeof seen?.data !== 'number') return null;
-  const isBad = missedPayment(operation, all) !== undefined;
+  const isBad = findPaymentMissedByRead(operation, all) !== undefined;
   return { text: tags[isBad ? 'stale' : 'told']({ amount: rupees(seen.data) }), isBad };
 }
 

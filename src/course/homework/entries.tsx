@@ -1,5 +1,5 @@
 /** The two components that lead to the Homework page from elsewhere in the app. */
-import { loadHomework } from './text/load.ts';
+import { loadHomeworkText } from './text/load.ts';
 import { Banner } from '../../ui/kit/banner.tsx';
 import { QuietButton } from '../../ui/kit/buttons.tsx';
 import { useShell } from '../../ui/kit/context.ts';
@@ -11,7 +11,7 @@ import { panelTitle } from '../../ui/kit/registry.ts';
 /** The section of the Teach page that introduces homework and opens the Homework page. */
 export function HomeworkTeachSection() {
   const { app, language } = useShell();
-  const text = useLazy(loadHomework);
+  const text = useLazy(loadHomeworkText);
   return (
     text && (
       <PageSection title={panelTitle('homework', language)}>
@@ -28,7 +28,7 @@ export function HomeworkTeachSection() {
  */
 export function BackToHomeworkBanner() {
   const { app } = useShell();
-  const text = useLazy(loadHomework);
+  const text = useLazy(loadHomeworkText);
   return (
     text && (
       <Banner

@@ -6,7 +6,7 @@ import { FileButton } from '../../ui/kit/inputs.tsx';
 import type { HomeworkTextProps } from './props.ts';
 import { getHomeworkController } from './state.ts';
 
-export function LinksForm({ text }: Pick<HomeworkTextProps, 'text'>) {
+export function SubmissionLinksForm({ text }: Pick<HomeworkTextProps, 'text'>) {
   const homework = getHomeworkController(useShell().app);
   const { task, pasted, grading } = useStore(homework.store);
   const isRunning = grading.status === 'running';

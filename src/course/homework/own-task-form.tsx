@@ -18,7 +18,7 @@ import type { GoalMeasurements, OwnTaskProblem, TaskDraft, TeacherRun } from './
 import type { HomeworkTextProps } from './props.ts';
 import { getHomeworkController } from './state.ts';
 import { describeTask } from './task-text.ts';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 
 /**
  * The form in which a teacher turns their own run into a task. If the teacher has not yet done
@@ -80,7 +80,7 @@ function TaskForm(props: HomeworkTextProps & { readonly teacher: TeacherRun }) {
           : text.problems[status]}
       </p>
     ) : (
-      <output {...ANNOUNCED}>{(status !== null || !measured) && text.checking}</output>
+      <output {...ANNOUNCED_PROPS}>{(status !== null || !measured) && text.checking}</output>
     );
   if (!measured) return message;
 

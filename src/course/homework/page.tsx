@@ -1,14 +1,14 @@
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { loadPuzzleText } from '../../whiteboard/model.ts';
-import { loadHomework } from './text/load.ts';
+import { loadHomeworkText } from './text/load.ts';
 import { useShell } from '../../ui/kit/context.ts';
 import { hideReturnBanner } from '../../ui/kit/detour.tsx';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { Page, PageSection } from '../../ui/kit/page.tsx';
 import { panelTitle } from '../../ui/kit/registry.ts';
 import { useLessonTextContext } from '../lesson/views/kit.ts';
-import { LinksForm } from './links-form.tsx';
+import { SubmissionLinksForm } from './links-form.tsx';
 import { HomeworkResults } from './results.tsx';
 import { getHomeworkController } from './state.ts';
 import { TaskCard } from './task-card.tsx';
@@ -18,7 +18,7 @@ import './homework.css';
 
 export function HomeworkPage() {
   const { app, language } = useShell();
-  const text = usePanelChunk(loadHomework);
+  const text = usePanelChunk(loadHomeworkText);
   const lessonText = useLessonTextContext();
   const puzzleText = usePanelChunk(loadPuzzleText);
   const { task, grading } = useStore(getHomeworkController(app).store);
@@ -46,7 +46,7 @@ export function HomeworkPage() {
       </PageSection>
       <PageSection id="homework-links" title={text.links.title}>
         {!task && <p className="second">{text.links.needsTask}</p>}
-        {(task || grading.status !== 'idle') && <LinksForm text={text} />}
+        {(task || grading.status !== 'idle') && <SubmissionLinksForm text={text} />}
       </PageSection>
       {grading.status === 'done' && <HomeworkResults {...props} {...grading} />}
     </Page>

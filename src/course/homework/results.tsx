@@ -7,9 +7,9 @@ import {
   listParsingNotes,
   resultsCsv,
   studentName,
-  verdictsToCount,
+  verdictsShownInSummary,
 } from './formats/results.ts';
-import type { DescribeMissedCondition, GradedRow, HomeworkVerdict } from './formats/results.ts';
+import type { MissedConditionFormatter, GradedRow, HomeworkVerdict } from './formats/results.ts';
 import { count } from '../../ui/text/format.ts';
 import { QuietButton, ToggleButton } from '../../ui/kit/buttons.tsx';
 import { PageSection } from '../../ui/kit/page.tsx';
@@ -38,7 +38,7 @@ export function HomeworkResults({
     heading?.focus();
     heading?.scrollIntoView();
   }, []);
-  const describe: DescribeMissedCondition = ({ condition: [name], value }) =>
+  const describe: MissedConditionFormatter = ({ condition: [name], value }) =>
     readingText(lessonText, name, { [name]: value });
   const save = (): void => {
     const csv = resultsCsv(text, submissions, rows, describe);
@@ -52,7 +52,7 @@ export function HomeworkResults({
   //   contradict that note.
   // - The task is a puzzle, whose solutions are never compared.
   const countsIdentical = rows.some(passes('identical')) || !(exemption || 'puzzle' in task);
-  const filters: Filter[] = ['all', ...verdictsToCount(rows)];
+  const filters: Filter[] = ['all', ...verdictsShownInSummary(rows)];
   if (countsIdentical) filters.push('identical');
   const filterNames = { ...text.verdicts, all: results.all, identical: results.identicalOnly };
   return (
@@ -101,7 +101,7 @@ function ResultRow({
   describe,
 }: Pick<HomeworkTextProps, 'text'> & {
   readonly row: GradedRow;
-  readonly describe: DescribeMissedCondition;
+  readonly describe: MissedConditionFormatter;
 }) {
   const { open, identical } = text.results;
   const name = studentName(text, row);

@@ -1,4 +1,4 @@
-import { COURSE_MARK, readProgressMark } from '../../app/persistence/marks.ts';
+import { LAST_COURSE_ITEM_MARK, readProgressMark } from '../../app/persistence/marks.ts';
 import type { Feature } from '../../ui/kit/feature.ts';
 import { LazyTermDialog } from './glossary/term-place.tsx';
 
@@ -72,7 +72,7 @@ export const feature: Feature = {
   slots: { dialog: LazyTermDialog },
   provides: {
     offerNextStep(app) {
-      if (!readProgressMark(app.storage, COURSE_MARK)) return;
+      if (!readProgressMark(app.storage, LAST_COURSE_ITEM_MARK)) return;
       // Ignore a failed download. The learner can still reach the next item of the course from the
       // Learn page.
       import('./course/offer.ts')

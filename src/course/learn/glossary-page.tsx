@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { pageLocationInUrl } from '../../app/state/page-place.ts';
 import { GLOSSARY_TERMS } from '../../ui/text/glossary-terms.ts';
-import { loadGlossary } from './glossary/text/load.ts';
+import { loadGlossaryText } from './glossary/text/load.ts';
 import type { GlossaryMessages } from './glossary/text/en.ts';
 import { useShell } from '../../ui/kit/context.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
@@ -11,7 +11,7 @@ import { GlossaryEntry, GlossaryTermName } from './glossary/entry.tsx';
 import { panelTitle } from '../../ui/kit/registry.ts';
 
 export function GlossaryPage() {
-  const messages = usePanelChunk(loadGlossary);
+  const messages = usePanelChunk(loadGlossaryText);
   return messages && <Glossary text={messages} />;
 }
 

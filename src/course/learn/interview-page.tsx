@@ -15,7 +15,7 @@ import { INTERVIEW_ITEM, INTERVIEW_QUESTIONS } from '../content/chapters.ts';
 import { markEnded, rehearsedStorageKey } from '../path/marks.ts';
 import { readProgressMark, writeProgressMark } from '../../app/persistence/marks.ts';
 import { GoalStatusIcon } from '../lesson/views/tick.tsx';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 
 export type InterviewQuestionId = (typeof INTERVIEW_QUESTIONS)[number];
 
@@ -175,8 +175,8 @@ export function InterviewQuestion({
       <p role="timer" className="learn-clock">
         {left !== null && left > 0 && text.left({ secondsLeft: left })}
       </p>
-      <p {...ANNOUNCED}>{left === 0 && linkGlossaryTerms(answer)}</p>
-      <div {...ANNOUNCED} lang="en">
+      <p {...ANNOUNCED_PROPS}>{left === 0 && linkGlossaryTerms(answer)}</p>
+      <div {...ANNOUNCED_PROPS} lang="en">
         {isEnglishShown && english && language !== 'en' && (
           <p>
             <b>{english[questionId][0]}</b> {english[questionId][1]}

@@ -15,7 +15,7 @@ import { MODEL_TERMS } from '../../ui/consistency/text/terms.ts';
 import { GLOSSARY_TERMS } from '../../ui/text/glossary-terms.ts';
 import type { Language } from '../../ui/text/load.ts';
 import { leadingSentences, withoutPlaceholders } from '../../ui/kit/search-entry.ts';
-import type { SearchEntry, SearchPart } from '../../ui/kit/search-entry.ts';
+import type { SearchEntry, SearchableContent } from '../../ui/kit/search-entry.ts';
 import { stripEssayMarkup } from '../essay/prose.tsx';
 import { loadEssayText } from '../essay/text/load.ts';
 import { loadLessonText } from '../lesson/views/text/load.ts';
@@ -26,7 +26,7 @@ import { loadRecordingWords } from './databases/text/load.ts';
 import { WALLET_VIEW_NAME } from './databases/wallet.tsx';
 import { GLOSSARY_ENTRIES } from './glossary/entries.ts';
 import { openGlossaryExample } from './glossary/examples.ts';
-import { loadGlossary } from './glossary/text/load.ts';
+import { loadGlossaryText } from './glossary/text/load.ts';
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -63,7 +63,7 @@ function lessonEntry(
 ): SearchEntry {
   const textOf = (key = ''): string => withoutPlaceholders(texts[key] ?? '');
   const openAt =
-    (stepIndex: number): SearchPart['open'] =>
+    (stepIndex: number): SearchableContent['open'] =>
     ({ app }) =>
       lessonControllerOf(app).start({ lesson, stepIndex });
   return {
@@ -103,7 +103,7 @@ async function lessonEntries(language: Language): Promise<SearchEntry[]> {
 
 async function termEntries(language: Language): Promise<SearchEntry[]> {
   const [{ entries }, { ladder }] = await Promise.all([
-    loadGlossary(language),
+    loadGlossaryText(language),
     loadCheckerMessages(language),
   ]);
   const terms = GLOSSARY_TERMS.map((term): SearchEntry => {
@@ -141,7 +141,7 @@ async function essayEntries(language: Language): Promise<SearchEntry[]> {
   const { sections, choice } = await loadEssayText(language);
   return Object.entries({ ...sections, 'what-to-choose': choice }).map(
     ([id, { heading, before, after }]) => {
-      const open: SearchPart['open'] = ({ app }) => openPageAt(app, 'cap', id);
+      const open: SearchableContent['open'] = ({ app }) => openPageAt(app, 'cap', id);
       const [first, ...others] = [...before, ...after].map(stripEssayMarkup);
       return {
         kind: 'essay',

@@ -1,5 +1,5 @@
 import { lessonControllerOf } from '../lesson/lessons.ts';
-import { readLessonText } from '../lesson/links.ts';
+import { parseLessonFile } from '../lesson/links.ts';
 import type { WorkItemOpener } from '../../ui/kit/feature.ts';
 
 /**
@@ -11,7 +11,7 @@ export const lessonFileOpener: WorkItemOpener = {
   open: () => 'unreadable',
   readFile: () => null,
   openOtherFile(app, _file, text) {
-    const lesson = readLessonText(text);
+    const lesson = parseLessonFile(text);
     if (lesson.ok) lessonControllerOf(app).startFromFile(lesson.value);
     return lesson.ok;
   },

@@ -1,5 +1,5 @@
 import { findAnswerByLessonId } from '../content/answers/list.ts';
-import { currentLessonPlace } from '../../app/player/guided.ts';
+import { currentLessonPosition } from '../../app/player/guided.ts';
 import { setQuestionIdInUrl } from '../../app/routes/question-address.ts';
 import type { App } from '../../app/state/app.ts';
 
@@ -10,7 +10,7 @@ import type { App } from '../../app/state/app.ts';
 export function syncAnswerUrl({ store }: App): void {
   let addressed: string | null = null;
   const follow = (): void => {
-    const source = currentLessonPlace(store.getState())?.source;
+    const source = currentLessonPosition(store.getState())?.source;
     const id = (typeof source === 'string' && findAnswerByLessonId(source)?.id) || null;
     if (id !== addressed) setQuestionIdInUrl((addressed = id));
   };

@@ -10,7 +10,11 @@ import {
   advanceResumeIndex,
   readResumeIndex,
 } from '../path/marks.ts';
-import { OPENING_MARK, readProgressMark, writeProgressMark } from '../../app/persistence/marks.ts';
+import {
+  OPENING_FINISHED_MARK,
+  readProgressMark,
+  writeProgressMark,
+} from '../../app/persistence/marks.ts';
 import { alwaysAnswerLesson } from '../content/lessons/modes.ts';
 import { itemOfLesson } from '../content/classics/guided.ts';
 
@@ -103,7 +107,8 @@ export class LessonCompletionTracker {
    */
   private firstNewStep(lesson: Lesson): number {
     const isRepeat =
-      lesson === alwaysAnswerLesson && readProgressMark(this.storage, OPENING_MARK) !== null;
+      lesson === alwaysAnswerLesson &&
+      readProgressMark(this.storage, OPENING_FINISHED_MARK) !== null;
     return isRepeat ? lesson.steps.findIndex(({ exercise }) => exercise) : 0;
   }
 

@@ -14,7 +14,11 @@ import { RECORDINGS_LESSON } from '../content/lessons/recordings.ts';
 import { builtInLesson, isShortLesson, adjacentLessonStep } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
 
-export const lessonPlaceOf = (lesson: Lesson, step: number, talkMinutes = 0): LessonPosition => ({
+export const lessonPositionOf = (
+  lesson: Lesson,
+  step: number,
+  talkMinutes = 0,
+): LessonPosition => ({
   source: builtInLesson(lesson.id) === lesson ? lesson.id : lesson,
   step,
   talkMinutes,
@@ -24,7 +28,7 @@ export const lessonPlaceOf = (lesson: Lesson, step: number, talkMinutes = 0): Le
  * Returns the view of the protocol's internals that a step shows. A step that sets no view inherits
  * the view of the nearest earlier step that does.
  */
-export const mechanismAt = ({ steps }: Lesson, stepIndex: number) =>
+export const mechanismViewAtStep = ({ steps }: Lesson, stepIndex: number) =>
   steps.findLast((step, index) => step.mechanism !== undefined && index <= stepIndex)?.mechanism;
 
 /**
@@ -41,17 +45,17 @@ export const showsDiagram = (lesson: Lesson, stepIndex: number): boolean =>
   lesson === RECORDINGS_LESSON ||
   dialForStep(lesson, stepIndex) !== undefined ||
   DIAGRAMS.includes(lesson.steps[stepIndex]?.figure?.kind) ||
-  ['sequence', 'terms'].includes(mechanismAt(lesson, stepIndex)?.view ?? '');
+  ['sequence', 'terms'].includes(mechanismViewAtStep(lesson, stepIndex)?.view ?? '');
 
 /** True if the step only shows text and leaves the run unchanged. */
-export const isRemark = (step: LessonStep): boolean =>
+export const isTextOnlyStep = (step: LessonStep): boolean =>
   !(step.duration || step.restart || step.run || step.bet || step.exercise || step.startsAt);
 
 /** True if this step starts automatically once the learner has done what the previous step asked for. */
 const startsAutomatically = (step: LessonStep): boolean =>
   step.gate
     ? !(step.restart || step.run || step.bet)
-    : isRemark(step) && step.assertions !== undefined;
+    : isTextOnlyStep(step) && step.assertions !== undefined;
 
 /**
  * Returns whether the learner's action is the one that the step asked for. Any subset of the
@@ -118,7 +122,7 @@ export function compileLessonStep(
     startsAutomatically(lesson.steps[next.stepIndex]!);
   return {
     id,
-    lessonPlace: lessonPlaceOf(lesson, index, talkMinutes),
+    lessonPlace: lessonPositionOf(lesson, index, talkMinutes),
     addsEntry: talkMinutes > 0 || !isShortLesson(lesson),
     start: { run, at: from },
     ...(gate && { prompt: 'next' }),
@@ -138,7 +142,9 @@ export function compileLessonStep(
     // refusing.
     ...(showsDiagram(lesson, index) && { reveals: ['mode', 'verdict'] }),
     // Never hide the map during an exercise, because the learner solves it there.
-    ...(lesson.map === false && mechanismAt(lesson, index) && !exercise && { hidesMap: true }),
+    ...(lesson.map === false &&
+      mechanismViewAtStep(lesson, index) &&
+      !exercise && { hidesMap: true }),
     ...(lesson === RECORDINGS_LESSON && { hidesMap: true }),
     ...(dial && { hidesMap: true, dialStops: DIALS[dial].stops.length }),
     isExercise,

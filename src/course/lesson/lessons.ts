@@ -26,7 +26,7 @@ import { perApp } from '../../app/state/per-app.ts';
 import type { LessonPosition } from '../../app/state/state.ts';
 import { LessonCompletionTracker } from './finished.ts';
 import { LessonGrader } from './grader.ts';
-import { compileLessonStep, isRemark } from './lesson-steps.ts';
+import { compileLessonStep, isTextOnlyStep } from './lesson-steps.ts';
 import { isExerciseDone, isHomework, hasUnshownSolution } from './progress.ts';
 import {
   TALK_END_STEP_ID,
@@ -40,7 +40,7 @@ import {
 } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
 import { exercisePauseAtPlayhead, exercisePausesIn } from './tries.ts';
-import { inLesson, currentLessonPlace } from '../../app/player/guided.ts';
+import { inLesson, currentLessonPosition } from '../../app/player/guided.ts';
 import { lessonPlaceholder } from '../../app/player/lesson-placeholder.ts';
 import type { CourseItem } from '../content/chapters.ts';
 import { continueCourseWith } from '../path/open-item.ts';
@@ -270,7 +270,7 @@ class Lessons {
     const { lesson, stepIndex, solution } = this.grader.store.getState();
     const written = next.lesson.steps[next.stepIndex]!;
     const isOffScript = solution !== null || next.stepIndex > stepIndex + 1;
-    return next.lesson === lesson && isOffScript && isRemark(written) && !written.assertions;
+    return next.lesson === lesson && isOffScript && isTextOnlyStep(written) && !written.assertions;
   }
 
   /** Navigates past the last (`direction` 1) or first (-1) step of the script. */
@@ -341,7 +341,7 @@ class Lessons {
   private showRefusal(): void {
     const { store, player } = this.app;
     this.script = {
-      ...lessonPlaceholder(currentLessonPlace(store.getState())!),
+      ...lessonPlaceholder(currentLessonPosition(store.getState())!),
       onEnd: (direction) => direction > 0 && this.leave(),
       onExit: this.onExit,
     };

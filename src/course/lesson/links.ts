@@ -5,7 +5,7 @@ import type { Parsed } from '../../engine/internal.ts';
 import type { Lesson } from '../../formats/lesson/types.ts';
 import { parseMigratedJson } from '../../formats/scenario/migrated-json.ts';
 import { encodeLink } from '../../formats/link/link.ts';
-import { lessonPlaceOf } from './lesson-steps.ts';
+import { lessonPositionOf } from './lesson-steps.ts';
 import type { StepAttempt } from './progress.ts';
 import type { LessonStepRef } from './talks.ts';
 
@@ -20,12 +20,12 @@ export function lessonStepFragment(
   const { run, from } = scenesOf(lesson)[stepIndex]!;
   const link = encodeLink({
     ...(tried ?? { run, playhead: from }),
-    lesson: lessonPlaceOf(lesson, stepIndex),
+    lesson: lessonPositionOf(lesson, stepIndex),
   });
   return link.ok ? link.value : '';
 }
 
 /** Parses a lesson file. Comments and trailing commas are allowed, as in scenario files. */
-export function readLessonText(text: string): Parsed<Lesson> {
+export function parseLessonFile(text: string): Parsed<Lesson> {
   return parseMigratedJson(text, migrateLesson, parseLesson);
 }

@@ -4,7 +4,7 @@ import type { StepResult } from '../model.ts';
 import type { RunMoment } from '../../formats/lesson/scenes.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 
-export async function gradeLessons(
+export async function evaluateLessonsInWorker(
   openWorker: TaskWorkerFactory,
   lessons: readonly Lesson[],
 ): Promise<ReadonlyMap<Lesson, readonly StepResult[]>> {

@@ -23,12 +23,16 @@ import {
   predictedStorageKey,
   rehearsedStorageKey,
 } from './marks.ts';
-import { COURSE_MARK, readProgressMark, writeProgressMark } from '../../app/persistence/marks.ts';
+import {
+  LAST_COURSE_ITEM_MARK,
+  readProgressMark,
+  writeProgressMark,
+} from '../../app/persistence/marks.ts';
 
 const MAX_MARK_LENGTH = 1000;
 
 const allMarks = (): string[] => [
-  COURSE_MARK,
+  LAST_COURSE_ITEM_MARK,
   ...[
     ...COURSE_PATH,
     ...CHAPTERS.flatMap(({ optional }) => [...optional]),

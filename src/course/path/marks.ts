@@ -8,7 +8,11 @@
  *   item is shown with a tick.
  */
 import { readPracticeRecord } from '../lesson/practice-record.ts';
-import { COURSE_MARK, readProgressMark, writeProgressMark } from '../../app/persistence/marks.ts';
+import {
+  LAST_COURSE_ITEM_MARK,
+  readProgressMark,
+  writeProgressMark,
+} from '../../app/persistence/marks.ts';
 import type { Storage } from '../../app/state/storage.ts';
 import { CHAPTERS, COURSE_PATH, indexInCourse, courseItemKey } from '../content/chapters.ts';
 import type { ChapterItem, CourseItem } from '../content/chapters.ts';
@@ -27,7 +31,7 @@ export const resumeIndexStorageKey = (item: ChapterItem): string => `place-${cou
 
 /** Returns true if this is the item that the learner opened most recently from the course. */
 export const isLastOpenedItem = (storage: Storage, item: CourseItem): boolean =>
-  readProgressMark(storage, COURSE_MARK) === courseItemKey(item);
+  readProgressMark(storage, LAST_COURSE_ITEM_MARK) === courseItemKey(item);
 
 export const markFinished = (storage: Storage, item: ChapterItem): void =>
   writeProgressMark(storage, finishedStorageKey(item));

@@ -12,7 +12,7 @@ import { perApp } from '../../app/state/per-app.ts';
 import { chapterNumberOf, indexInCourse, courseItemKey } from '../content/chapters.ts';
 import type { CourseItem } from '../content/chapters.ts';
 import { nextCourseItem } from './marks.ts';
-import { COURSE_MARK, writeProgressMark } from '../../app/persistence/marks.ts';
+import { LAST_COURSE_ITEM_MARK, writeProgressMark } from '../../app/persistence/marks.ts';
 
 type LoadLessons = () => Promise<{ readonly resume: (item: CourseItem) => void }>;
 
@@ -26,7 +26,8 @@ export const requestedCourseItemStore = perApp(() => createStore<CourseItem | nu
 export function openCourseItemWith(loadLessons: LoadLessons, app: App, item: CourseItem): void {
   const { actions, storage } = app;
   const { kind, id } = item;
-  if (indexInCourse(item) >= 0) writeProgressMark(storage, COURSE_MARK, courseItemKey(item));
+  if (indexInCourse(item) >= 0)
+    writeProgressMark(storage, LAST_COURSE_ITEM_MARK, courseItemKey(item));
   const { page, origin } = app.store.getState();
   // Make Close return to the course page, even if this item was opened from the end of another
   // item.

@@ -3,13 +3,13 @@ import { QUESTION_IDS } from '../content/answers/questions.ts';
 import type { QuestionId } from '../content/answers/questions.ts';
 import type { TranslatedLabel } from '../../ui/kit/feature.ts';
 import type { Language } from '../../ui/text/load.ts';
-import { loadQuestions } from '../content/answers/text/questions/load.ts';
+import { loadQuestionText } from '../content/answers/text/questions/load.ts';
 import type { LearnEntry, SearchEntry } from '../../ui/kit/search-entry.ts';
 import { openAnswer } from './open.ts';
 import { QUESTION_ALIASES } from './aliases.ts';
 
 export async function searchEntries(language: Language): Promise<SearchEntry[]> {
-  const texts = await loadQuestions(language);
+  const texts = await loadQuestionText(language);
   return QUESTION_IDS.map((id) => ({
     kind: 'question',
     id,
@@ -55,7 +55,7 @@ const TOPICS: Partial<Record<QuestionId, TranslatedLabel>> = {
 };
 
 export async function learnEntries(language: Language): Promise<LearnEntry[]> {
-  const texts = await loadQuestions(language);
+  const texts = await loadQuestionText(language);
   let topic = '';
   return QUESTION_IDS.map((id) => ({
     kind: 'question',

@@ -10,7 +10,7 @@ import { tooManyStepsMessage, previewDemo } from './publish.ts';
 import { StepList } from './step-list.tsx';
 import { useRecording } from './use-recording.ts';
 import type { Recording, RecordingProps } from './use-recording.ts';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 import '../../ui/story/story.css';
 import '../../ui/story/steps.css';
 import './record.css';
@@ -86,7 +86,7 @@ function Editor({ recording }: RecordingProps) {
         </ToolButton>
       </div>
       <StepList recording={recording} />
-      <output {...ANNOUNCED} className="record-next" data-problem={problem !== null}>
+      <output {...ANNOUNCED_PROPS} className="record-next" data-problem={problem !== null}>
         {problem ?? next}
       </output>
     </div>

@@ -8,7 +8,7 @@ export const feature: Feature = {
   ],
   slots: { teachSection: lazyComponent(async () => (await import('./section.tsx')).RecordSection) },
   provides: { loadRecorderStage: () => import('./column.tsx') },
-  loadWorkForm: async () => (await import('./work-form.ts')).workForm,
+  loadWorkForm: async () => (await import('./work-form.ts')).demoWorkItemOpener,
   onStart({ app }) {
     if (!wasRecording(app.storage)) return;
     import('./recorder.ts').then(

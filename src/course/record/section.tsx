@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { lastOpenedItem } from '../../app/my-work/resume.ts';
-import { inLesson, inOpening, isRecording } from '../../app/player/guided.ts';
+import { inLesson, inOpening, isPlayingRecording } from '../../app/player/guided.ts';
 import { STANDARD_SETTINGS } from '../../app/run/initial.ts';
 import { isPlayground } from '../../app/state/destinations.ts';
 import type { Playground } from '../../app/state/state.ts';
@@ -12,17 +12,17 @@ import { useLazy } from '../../ui/kit/lazy.ts';
 import { PageSection } from '../../ui/kit/page.tsx';
 import { recorderOf } from './recorder.ts';
 import { demoOfRun } from './steps.ts';
-import { loadRecord } from './text/load.ts';
-import { workForm } from './work-form.ts';
+import { loadRecorderText } from './text/load.ts';
+import { demoWorkItemOpener } from './work-form.ts';
 import './record.css';
 
 const hasOwnRun = (state: State): boolean =>
-  !(inOpening(state) || inLesson(state) || isRecording(state)) &&
+  !(inOpening(state) || inLesson(state) || isPlayingRecording(state)) &&
   (state.run.interventions.length > 0 || !isPlayground(state.run));
 
 export function RecordSection() {
   const { app } = useShell();
-  const text = useLazy(loadRecord);
+  const text = useLazy(loadRecorderText);
   const offersOwnRun = useApp(hasOwnRun);
   const [hasFailed, setFailed] = useState(false);
   // Offer recording only if the lessons feature is installed, because a demo is played as a lesson.
@@ -46,7 +46,7 @@ export function RecordSection() {
         <QuietButton onClick={() => startOn('india')}>{text.startOnIndia}</QuietButton>
         {offersOwnRun && <QuietButton onClick={startFromRun}>{text.startFromRun}</QuietButton>}
         {last && (
-          <QuietButton onClick={() => setFailed(workForm.open(app, last) !== null)}>
+          <QuietButton onClick={() => setFailed(demoWorkItemOpener.open(app, last) !== null)}>
             {text.resume({ name: last.name || last.title || text.untitled })}
           </QuietButton>
         )}

@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { LESSON_LIMITS } from '../../formats/lesson/types.ts';
 import type { Lesson } from '../../formats/lesson/types.ts';
 import { lessonStepFragment } from '../lesson/links.ts';
-import { isRecording } from '../../app/player/guided.ts';
+import { isPlayingRecording } from '../../app/player/guided.ts';
 import { loadShareMessages } from '../../ui/share/text/load.ts';
 import { Button, QuietButton } from '../../ui/kit/buttons.tsx';
 import { useActions, useApp, useShell } from '../../ui/kit/context.ts';
@@ -21,7 +21,7 @@ import '../../ui/share/share.css';
 export function ShareDemoSheet() {
   const recording = useRecording();
   const { openPanel } = useActions();
-  const isOpen = useApp(isRecording);
+  const isOpen = useApp(isPlayingRecording);
   // Close the sheet if nothing is being recorded. The browser's Forward button can reopen it after
   // the recorder was closed.
   useEffect(() => {

@@ -3,7 +3,7 @@ import type { RecordedStep } from '../model.ts';
 import {
   lessonActionText,
   readingName,
-  replayText,
+  replayActionLabel,
   requiredValueText,
 } from '../lesson/views/lesson-text.ts';
 import { capitalize } from '../../ui/wording/fault-text-context.ts';
@@ -28,7 +28,7 @@ export function stepName(
   { interventions, run, goal, duration }: RecordedStep,
 ): string {
   const { text, lessonContext: context } = recording;
-  if (run) return replayText(context, run);
+  if (run) return replayActionLabel(context, run);
   if (goal) {
     const parts = goal.map(
       (condition) =>

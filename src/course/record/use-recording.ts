@@ -6,7 +6,7 @@ import { useLazy } from '../../ui/kit/lazy.ts';
 import { useLessonTextContext } from '../lesson/views/kit.ts';
 import { faultTextContext } from '../../ui/wording/fault-text-context.ts';
 import { recorderOf } from './recorder.ts';
-import { loadRecord } from './text/load.ts';
+import { loadRecorderText } from './text/load.ts';
 
 /**
  * Returns the demo that is being recorded, with the recorder and the texts needed to display it.
@@ -17,7 +17,7 @@ export function useRecording() {
   const recorder = recorderOf(app);
   const state = useStore(recorder.store);
   const scenario = useApp((now) => now.scenario);
-  const text = useLazy(loadRecord);
+  const text = useLazy(loadRecorderText);
   const faults = useLazy(loadFaultMessages);
   const problems = useLazy(loadProblemMessages);
   const lessonContext = useLessonTextContext();

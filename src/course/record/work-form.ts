@@ -7,7 +7,7 @@ import { recorderOf } from './recorder.ts';
 import { convertLegacyDraft, parseLegacyDraft } from './released-draft.ts';
 
 /** Opens and imports recorded demos from the My work page. */
-export const workForm: WorkItemOpener = {
+export const demoWorkItemOpener: WorkItemOpener = {
   kinds: ['demo'],
   open(app, item) {
     if (!item) return 'noRun';

@@ -9,16 +9,16 @@ import { loadBugMessages } from '../../ui/text/bugs/load.ts';
 import { upperFirst } from '../../ui/text/datatypes/record.ts';
 import type { Language } from '../../ui/text/load.ts';
 import { SAFEGUARD_NAMES } from '../../ui/text/safeguard-names.ts';
-import { loadScenes } from '../content/answers/text/scenes/load.ts';
+import { loadSceneText } from '../content/answers/text/scenes/load.ts';
 import type { SearchEntry } from '../../ui/kit/search-entry.ts';
 import { openAnswer } from '../questions/open.ts';
-import { loadSafeguards } from '../../playground/what-if/safeguards/text/load.ts';
+import { loadSafeguardMessages } from '../../playground/what-if/safeguards/text/load.ts';
 
 export async function searchEntries(language: Language): Promise<SearchEntry[]> {
   const [text, bugs, { captions }] = await Promise.all([
-    loadSafeguards(language),
+    loadSafeguardMessages(language),
     loadBugMessages(language),
-    loadScenes(language),
+    loadSceneText(language),
   ]);
   const safeguards = (Object.keys(SAFEGUARD_NAMES) as SafeguardId[]).map((id): SearchEntry => ({
     kind: 'safeguard',

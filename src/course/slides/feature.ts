@@ -3,8 +3,8 @@ import { lazyComponent } from '../../ui/kit/slot.tsx';
 
 export const feature: Feature = {
   slots: {
-    shareSlides: lazyComponent(async () => (await import('./sections.tsx')).ShareSlides),
-    teachSection: lazyComponent(async () => (await import('./sections.tsx')).TeachSlides),
+    shareSlides: lazyComponent(async () => (await import('./sections.tsx')).ShareSlidesSection),
+    teachSection: lazyComponent(async () => (await import('./sections.tsx')).TeachSlidesSection),
   },
   provides: {
     printSlides: (shell) =>

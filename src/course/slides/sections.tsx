@@ -47,7 +47,7 @@ function CurrentButtons({ text }: { readonly text: SlidesMessages }) {
   );
 }
 
-export function ShareSlides() {
+export function ShareSlidesSection() {
   const text = useLazy(loadSlidesMessages);
   return (
     text && (
@@ -67,7 +67,7 @@ export function ShareSlides() {
  */
 const subjectOf = perApp(() => createStore(() => ''));
 
-export function TeachSlides() {
+export function TeachSlidesSection() {
   const shell = useShell();
   const text = useLazy(loadSlidesMessages);
   const context = useLessonTextContext();

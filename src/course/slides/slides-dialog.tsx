@@ -3,7 +3,7 @@ import { Button, QuietButton } from '../../ui/kit/buttons.tsx';
 import type { Slide } from './capture.ts';
 import { svgDataUrl } from './png.ts';
 import type { SlidesMessages } from './text/en.ts';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 import './slides-dialog.css';
 
 export type SlidesStatus =
@@ -38,7 +38,7 @@ export function SlidesDialog(props: {
       onClose={onClose}
     >
       <div className="slides-head">
-        <output {...ANNOUNCED}>
+        <output {...ANNOUNCED_PROPS}>
           {status.kind === 'deck'
             ? text.pages({ pageCount: status.slides.length })
             : text[status.kind]}

@@ -15,7 +15,7 @@ export interface LiveRowsInput {
  * Returns a function that measures several runs at the same simulated time. It keeps the
  * simulations of its previous call, and continues them if the time has moved forward.
  */
-export function createRowMeasurer() {
+export function createMultiRunMeasurer() {
   let previous = new Map<string, { simulation: Simulation; otherRuns: RerunProvider }>();
   return ({ runs, readings, at }: LiveRowsInput): Record<string, number | null>[] => {
     const all = Object.values(readings);

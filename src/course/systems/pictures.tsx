@@ -2,17 +2,17 @@ import type { ReactNode } from 'react';
 import type { GalleryMessages } from '../../ui/systems/text/en.ts';
 import {
   Arrow,
-  Board,
+  DepartureBoard,
   Box,
-  Check,
-  Cross,
+  CheckMark,
+  CrossMark,
   CutLink,
   Dot,
   Label,
-  Likes,
+  LikeHearts,
   Line,
-  Photo,
-  Servers,
+  ProfilePhoto,
+  ServerIcons,
 } from './shapes.tsx';
 
 interface Picture {
@@ -31,8 +31,8 @@ export const GALLERY_PICTURES: readonly Picture[] = [
     draw: (text) => (
       <>
         <CutLink x={168} />
-        <Board x={78} tone="group-2" name={text.dadar} text={text.late} />
-        <Board x={258} tone="group-1" name={text.borivali} text={text.onTime} />
+        <DepartureBoard x={78} tone="group-2" name={text.dadar} text={text.late} />
+        <DepartureBoard x={258} tone="group-1" name={text.borivali} text={text.onTime} />
       </>
     ),
   },
@@ -78,9 +78,9 @@ export const GALLERY_PICTURES: readonly Picture[] = [
         {[202, 238, 274].map((x) => (
           <Line key={x} d={`M${x} 8l-4 10m20-8l-4 10`} tone="message" />
         ))}
-        <Servers x={58} count={3} />
-        <Servers x={168} count={2} />
-        <Servers x={278} count={1} tone="group-1" />
+        <ServerIcons x={58} count={3} />
+        <ServerIcons x={168} count={2} />
+        <ServerIcons x={278} count={1} tone="group-1" />
         <Label x={58} text={text.metro} />
         <Label x={168} text={text.town} />
         <Label x={278} text={text.village} />
@@ -107,9 +107,9 @@ export const GALLERY_PICTURES: readonly Picture[] = [
       <>
         <CutLink x={113} y={40} />
         <Line d="M191 40H274" />
-        <Servers x={58} count={1} tone="group-1" />
-        <Servers x={170} count={2} />
-        <Servers x={274} count={3} />
+        <ServerIcons x={58} count={1} tone="group-1" />
+        <ServerIcons x={170} count={2} />
+        <ServerIcons x={274} count={3} />
         <Label x={58} text={text.edge} />
         <Label x={170} text={text.region} />
         <Label x={274} text={text.cloud} />
@@ -120,8 +120,8 @@ export const GALLERY_PICTURES: readonly Picture[] = [
     system: 'whatsapp',
     draw: (text) => (
       <>
-        <Photo x={64} />
-        <Photo x={272} />
+        <ProfilePhoto x={64} />
+        <ProfilePhoto x={272} />
         <Dot x={168} y={38} radius={22} tone="bad" text="?" dashed />
         {[116, 220].map((x) => (
           <Arrow key={x} x={x} y={38} />
@@ -138,10 +138,10 @@ export const GALLERY_PICTURES: readonly Picture[] = [
       <>
         <Line d="M70 47C115 47 105 26 140 26H176C210 26 200 47 240 47" tone="group-2" />
         <Line d="M70 47C115 47 105 68 140 68H176C210 68 200 47 240 47" tone="group-1" />
-        <Likes x={54} tones={['ink']} />
-        <Likes x={158} y={26} tones={['ink', 'group-2']} />
-        <Likes x={158} y={68} tones={['ink', 'group-1']} />
-        <Likes x={270} tones={['ink', 'group-2', 'group-1']} />
+        <LikeHearts x={54} tones={['ink']} />
+        <LikeHearts x={158} y={26} tones={['ink', 'group-2']} />
+        <LikeHearts x={158} y={68} tones={['ink', 'group-1']} />
+        <LikeHearts x={270} tones={['ink', 'group-2', 'group-1']} />
       </>
     ),
   },
@@ -164,7 +164,7 @@ export const GALLERY_PICTURES: readonly Picture[] = [
           <Box key={x} x={x} y={39} w={88} h={34} radius={17} tone="page" />
         ))}
         {[46, 72, 98, 142, 168].map((x) => (
-          <Check key={x} x={x} y={39} />
+          <CheckMark key={x} x={x} y={39} />
         ))}
         {[194, 238, 264, 290].map((x) => (
           <Dot key={x} x={x} y={39} radius={10} tone="ink2" dashed />
@@ -207,9 +207,9 @@ export const GALLERY_PICTURES: readonly Picture[] = [
       <>
         <Line d="M54 40H282" />
         {[54, 130].map((x) => (
-          <Check key={x} x={x} y={40} />
+          <CheckMark key={x} x={x} y={40} />
         ))}
-        <Cross x={206} y={40} />
+        <CrossMark x={206} y={40} />
         <Dot x={282} y={40} tone="ink2" dashed />
         <Label x={54} text={text.order} />
         <Label x={130} text={text.payment} />
@@ -230,7 +230,7 @@ export const GALLERY_PICTURES: readonly Picture[] = [
           <Arrow key={y} x={156} y={y} tone="bad" />
         ))}
         <CutLink x={224} y={40} />
-        <Servers x={280} count={3} tone="group-1" />
+        <ServerIcons x={280} count={3} tone="group-1" />
         <Label x={106} text={text.retries} />
         <Label x={280} text={text.bank} />
       </>
@@ -279,7 +279,7 @@ export const GALLERY_PICTURES: readonly Picture[] = [
         {[112, 142, 172, 202, 232].map((x) => (
           <Box key={x} x={x} y={30} h={22} tone="group-2" />
         ))}
-        <Cross x={274} y={30} />
+        <CrossMark x={274} y={30} />
         <Label x={56} y={64} text={text.standby} />
         {[112, 142, 172].map((x) => (
           <Box key={x} x={x} y={64} h={22} tone="group-1" />
@@ -301,7 +301,7 @@ export const GALLERY_PICTURES: readonly Picture[] = [
           <CutLink key={x} x={x} y={62} />
         ))}
         {[60, 168, 276].map((x) => (
-          <Servers key={x} x={x} y={62} count={2} />
+          <ServerIcons key={x} x={x} y={62} count={2} />
         ))}
       </>
     ),
@@ -310,12 +310,12 @@ export const GALLERY_PICTURES: readonly Picture[] = [
     system: 'migration',
     draw: (text) => (
       <>
-        <Servers x={68} count={3} tone="ink2" />
+        <ServerIcons x={68} count={3} tone="ink2" />
         <Arrow x={168} y={40} length={136} />
         {[132, 164, 196].map((x) => (
           <Dot key={x} x={x} y={40} tone="message" text="₹" />
         ))}
-        <Servers x={268} count={3} />
+        <ServerIcons x={268} count={3} />
         <Label x={68} text={text.old} />
         <Label x={268} text={text.new} />
       </>
@@ -330,7 +330,7 @@ export const GALLERY_PICTURES: readonly Picture[] = [
           <Box key={x} x={x} y={30} w={78} tone="group-2" text="QUORUM" />
         ))}
         <Box x={168} y={66} w={54} tone="group-1" text="ONE" />
-        <Cross x={168} y={30} />
+        <CrossMark x={168} y={30} />
       </>
     ),
   },

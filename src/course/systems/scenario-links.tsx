@@ -5,7 +5,7 @@ import { useActions, useApp } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { useScoreboard } from '../../ui/systems/scoreboard.ts';
 import { useReadings } from '../../ui/systems/system.ts';
-import { useScreenSubject } from '../../ui/kit/use-subject.ts';
+import { useReportScreenSubject } from '../../ui/kit/use-subject.ts';
 import { DecisionsLink } from './decisions/decisions-link.tsx';
 import '../../ui/mode/dials.css';
 
@@ -16,7 +16,7 @@ import '../../ui/mode/dials.css';
 export function ScenarioLinks() {
   const { openPanel } = useActions();
   const name = useApp(({ scenario }) => scenario.name);
-  useScreenSubject(useLazy(loadGalleryMessages)?.scenarios[name]?.name ?? null);
+  useReportScreenSubject(useLazy(loadGalleryMessages)?.scenarios[name]?.name ?? null);
   const { rows, readings, labelOf } = useScoreboard(useLazy(loadControlMessages)?.cases);
   const values = useReadings(
     rows.map(({ reading }) => reading),

@@ -87,7 +87,7 @@ export function Dot({ radius = 11, ...props }: BoxProps) {
   return <Box {...props} w={2 * radius} h={2 * radius} radius={radius} />;
 }
 
-export function Check({ x, y = MIDDLE }: Placed) {
+export function CheckMark({ x, y = MIDDLE }: Placed) {
   return (
     <>
       <Dot x={x} y={y} tone="ok" />
@@ -96,7 +96,7 @@ export function Check({ x, y = MIDDLE }: Placed) {
   );
 }
 
-export function Cross({ x, y = MIDDLE, tone = 'cut' }: Placed) {
+export function CrossMark({ x, y = MIDDLE, tone = 'cut' }: Placed) {
   return (
     <>
       <Dot x={x} y={y} tone={tone} />
@@ -109,7 +109,7 @@ export function CutLink({ x, y = MIDDLE }: Placed) {
   return (
     <>
       <Line d={`M${x - 38} ${y}h76`} tone="cut" dashed />
-      <Cross x={x} y={y} />
+      <CrossMark x={x} y={y} />
     </>
   );
 }
@@ -131,7 +131,7 @@ export function Arrow({
   );
 }
 
-export function Servers({
+export function ServerIcons({
   x,
   y = 40,
   tone = 'group-2',
@@ -145,7 +145,7 @@ export function Servers({
   ));
 }
 
-export function Board({
+export function DepartureBoard({
   x,
   tone = 'ink',
   name,
@@ -163,7 +163,7 @@ export function Board({
   );
 }
 
-export function Photo({ x }: Placed) {
+export function ProfilePhoto({ x }: Placed) {
   return (
     <>
       <Dot x={x} y={38} radius={23} tone="ok" />
@@ -174,7 +174,7 @@ export function Photo({ x }: Placed) {
   );
 }
 
-export function Likes({ x, y = MIDDLE, tones }: Placed & { readonly tones: readonly Tone[] }) {
+export function LikeHearts({ x, y = MIDDLE, tones }: Placed & { readonly tones: readonly Tone[] }) {
   return (
     <>
       <Box x={x} y={y} w={22 * tones.length + 14} h={30} radius={15} tone="page" />

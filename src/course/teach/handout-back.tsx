@@ -13,7 +13,7 @@ const READING = [
   'Ongaro & Ousterhout (2014). In search of an understandable consensus algorithm (Raft). USENIX ATC.',
 ];
 
-export function HandoutBack({
+export function HandoutBackPage({
   textContext,
   databases,
 }: LessonTextProps & { readonly databases: DatabaseMessages }) {

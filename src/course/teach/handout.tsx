@@ -6,25 +6,25 @@ import type { Lesson } from '../../formats/lesson/types.ts';
 import type { StepResult } from '../model.ts';
 import { shortFragmentOf } from '../../formats/link/short-address.ts';
 import { lessonStepFragment } from '../lesson/links.ts';
-import { gradeLessons } from '../lesson/questions.ts';
+import { evaluateLessonsInWorker } from '../lesson/questions.ts';
 import { isPairWorkStep, segmentMinutes, segmentsOfTalk } from '../lesson/talks.ts';
 import type { LessonStepRef } from '../lesson/talks.ts';
 import {
-  betQuestionText,
-  betOptionText,
+  predictionQuestionText,
+  predictionOptionText,
   readingText,
   lessonTextOf,
   lessonTitle,
 } from '../lesson/views/lesson-text.ts';
 import { findPageAddress } from '../../ui/share/page-address.ts';
 import { QR_MAX_LENGTH, qrDataUrl } from '../../ui/share/share-qr.tsx';
-import { loadDatabases } from '../learn/databases/text/settings/load.ts';
+import { loadDatabaseText } from '../learn/databases/text/settings/load.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
-import { HandoutBack } from './handout-back.tsx';
+import { HandoutBackPage } from './handout-back.tsx';
 import { useLessonController } from '../lesson/views/kit.ts';
 import type { LessonTextProps } from '../lesson/views/kit.ts';
-import { PaperMap } from './paper-map.tsx';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { PrintableMap } from './paper-map.tsx';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 import './handout.css';
 
 const TASKS = 2;
@@ -58,7 +58,7 @@ export function Handout(
   const { textContext, talkMinutes, stops, printRequest } = props;
   const { handout: messages } = textContext.text;
   const { openWorker } = useLessonController().grader;
-  const databases = usePanelChunk(loadDatabases);
+  const databases = usePanelChunk(loadDatabaseText);
   const hasDatabases = databases !== null;
   const [ready, setReady] = useState<{
     printRequest: typeof printRequest;
@@ -69,7 +69,9 @@ export function Handout(
   const bets = stops.filter((stop) => stepAt(stop).bet);
   const marked = useEffectEvent(async (): Promise<Marks | null> => {
     const lessons = [...new Set(bets.map(({ lesson }) => lesson))];
-    return lessons.length > 0 ? gradeLessons(openWorker, lessons).catch(() => null) : new Map();
+    return lessons.length > 0
+      ? evaluateLessonsInWorker(openWorker, lessons).catch(() => null)
+      : new Map();
   });
   useEffect(() => {
     const marks = printRequest.forTeacher ? marked() : Promise.resolve(null);
@@ -91,7 +93,10 @@ export function Handout(
       <section>
         <h1>{talkMinutes > 0 ? messages.title : lessonTitle(textContext, first.lesson)}</h1>
         <div className="handout-front">
-          <PaperMap textContext={textContext} scene={scenesOf(first.lesson)[first.stepIndex]!} />
+          <PrintableMap
+            textContext={textContext}
+            scene={scenesOf(first.lesson)[first.stepIndex]!}
+          />
           <div className="handout-tasks">
             <h2>{messages.tasks}</h2>
             {tasksOf(stops, talkMinutes).map((stop, index) => (
@@ -101,7 +106,7 @@ export function Handout(
         </div>
         <Bets textContext={textContext} bets={bets} />
       </section>
-      {databases && <HandoutBack textContext={textContext} databases={databases} />}
+      {databases && <HandoutBackPage textContext={textContext} databases={databases} />}
       {ready?.printRequest.forTeacher && (
         <section>
           <h1>{messages.notes}</h1>
@@ -119,7 +124,7 @@ export function Handout(
   );
   return (
     <>
-      <output {...ANNOUNCED}>
+      <output {...ANNOUNCED_PROPS}>
         {printed !== printRequest && (
           <>
             <progress aria-hidden="true" /> {messages.working}
@@ -186,12 +191,12 @@ function Bets({
                   bets[index - 1]!.lesson !== lesson &&
                   `${lessonTitle(textContext, lesson)}: `}
                 {lessonTextOf(textContext, lesson, caption)}{' '}
-                <b>{betQuestionText(textContext, lesson, bet!)}</b>
+                <b>{predictionQuestionText(textContext, lesson, bet!)}</b>
               </th>
               <td>
                 {bet!.options.map((option, position) => (
                   <p key={position}>
-                    <b>({position + 1})</b> {betOptionText(textContext, lesson, option)}
+                    <b>({position + 1})</b> {predictionOptionText(textContext, lesson, option)}
                   </p>
                 ))}
               </td>
@@ -220,10 +225,12 @@ function Answers({
         const { seed } = scenesOf(lesson)[stop.stepIndex]!.run;
         return (
           <li key={index}>
-            {betQuestionText(textContext, lesson, bet)}{' '}
+            {predictionQuestionText(textContext, lesson, bet)}{' '}
             <b>
               {right
-                .map((optionIndex) => betOptionText(textContext, lesson, bet.options[optionIndex]!))
+                .map((optionIndex) =>
+                  predictionOptionText(textContext, lesson, bet.options[optionIndex]!),
+                )
                 .join(' · ')}
             </b>{' '}
             <small>

@@ -17,7 +17,7 @@ function spread(values: readonly number[], from: number, to: number): (value: nu
   return (value) => from + (to - from) * (most > least ? (value - least) / (most - least) : 0.5);
 }
 
-export function PaperMap({
+export function PrintableMap({
   textContext: { words, text },
   scene,
 }: LessonTextProps & { readonly scene: Scene }) {

@@ -1,5 +1,5 @@
 /** Lists the faults of a run for the time line, which marks each fault with a band. */
-import { MOMENTARY_DURATION } from '../measure/outcomes/types.ts';
+import { MIN_LABELLED_FAULT_MICROS } from '../measure/outcomes/types.ts';
 import type { OutcomeWindow, Outcomes } from '../measure/outcomes/types.ts';
 import type { HostSide } from '../scenario/sides.ts';
 import type { OutcomeCounter, OutcomeScope } from './outcomes.ts';
@@ -20,7 +20,7 @@ const MAX_BANDS_WITH_TOTALS = 8;
 
 /**
  * Returns a band for each of the run's latest faults, oldest first. Faults that lasted less than
- * `MOMENTARY_DURATION` are skipped.
+ * `MIN_LABELLED_FAULT_MICROS` are skipped.
  */
 export function faultBandsOf(counter: OutcomeCounter, scope: OutcomeScope): FaultBand[] {
   const { now } = counter.judge.source;
@@ -30,7 +30,7 @@ export function faultBandsOf(counter: OutcomeCounter, scope: OutcomeScope): Faul
     if (!found) break;
     const window = { ...found, until: found.until ?? (end > now ? null : end) };
     end = window.since;
-    if ((window.until ?? Infinity) - window.since < MOMENTARY_DURATION) continue;
+    if ((window.until ?? Infinity) - window.since < MIN_LABELLED_FAULT_MICROS) continue;
     if (bands.length < MAX_BANDS_WITH_TOTALS) {
       const { availability, sides, anomalies, down } = counter.count(window);
       bands.unshift({ window, totals: { availability, sides, anomalies, down } });

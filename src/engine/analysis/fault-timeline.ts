@@ -9,7 +9,7 @@
  */
 import type { PartitionSpan } from '../measure/outcomes/judge.ts';
 import type { SideOfSite } from '../measure/outcomes/places.ts';
-import { MOMENTARY_DURATION, WHOLE_RUN_WINDOW } from '../measure/outcomes/types.ts';
+import { MIN_LABELLED_FAULT_MICROS, WHOLE_RUN_WINDOW } from '../measure/outcomes/types.ts';
 import type { WindowFaultKind, OutcomeWindow } from '../measure/outcomes/types.ts';
 import { siteComponents } from '../measure/world.ts';
 import type { World } from '../measure/world.ts';
@@ -251,7 +251,7 @@ export class FaultTimeline {
     const end = periods.findIndex((period, index) => index > at && differs(period));
     const window = windowOf(periods.slice(start, end < 0 ? undefined : end), now)!;
     const hasSameFault = ({ since, until, faultKinds }: FaultPeriod): boolean =>
-      until - since >= MOMENTARY_DURATION &&
+      until - since >= MIN_LABELLED_FAULT_MICROS &&
       faultKinds.some((kind) => window.faults.includes(kind));
     // Mark the window as partial if it leaves out an earlier period with the same kind of fault.
     if (!periods.slice(0, start).some(hasSameFault)) return window;
@@ -334,12 +334,12 @@ function windowOf(periods: readonly FaultPeriod[], now: Micros): OutcomeWindow |
 }
 
 /**
- * Drops the periods that have ended and were shorter than `MOMENTARY_DURATION`, unless that would drop all of
+ * Drops the periods that have ended and were shorter than `MIN_LABELLED_FAULT_MICROS`, unless that would drop all of
  * them.
  */
 function withoutBriefPeriods(periods: readonly FaultPeriod[], now: Micros): readonly FaultPeriod[] {
   const long = periods.filter(
-    ({ since, until }) => until > now || until - since >= MOMENTARY_DURATION,
+    ({ since, until }) => until > now || until - since >= MIN_LABELLED_FAULT_MICROS,
   );
   return long.length > 0 ? long : periods;
 }

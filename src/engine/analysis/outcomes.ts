@@ -25,7 +25,7 @@ import type { LostWrite } from '../measure/measures.ts';
 import type { World } from '../measure/world.ts';
 import { FaultTimeline } from './fault-timeline.ts';
 import type { TimeSpan } from './fault-timeline.ts';
-import { interventionsAgreeUntil } from '../scenario/same.ts';
+import { lastTimeInterventionsMatch } from '../scenario/same.ts';
 import type { HostSide } from '../scenario/sides.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { StatisticsWindow, Run, ScenarioFocus } from '../scenario/types.ts';
@@ -129,7 +129,7 @@ export class OutcomeCounter {
     const same =
       run === this.run
         ? Infinity
-        : interventionsAgreeUntil(this.run.interventions, run.interventions);
+        : lastTimeInterventionsMatch(this.run.interventions, run.interventions);
     if (
       keySubset !== this.keySubset ||
       Math.min(now, same) < before.now ||

@@ -11,7 +11,7 @@ import { regionLookupFor } from '../protocol/dynamo/placement.ts';
 import {
   minQuorumOverlap,
   leastOverlappingQuorums as leastOverlap,
-  canReachQuorums,
+  readWriteAbilityOf,
   preferenceListForConfig,
 } from '../protocol/dynamo/quorum-math.ts';
 import type { PreferenceList } from '../protocol/dynamo/ring.ts';
@@ -198,7 +198,7 @@ function sideAbility(
   const here = config.members.filter((member) => joined.includes(hosts[member]!));
   const parts: { hosts: string[]; powers: ReadWriteAbility }[] = [];
   for (const coordinator of here) {
-    const powers = canReachQuorums(config, preferenceList, coordinator, (replica) =>
+    const powers = readWriteAbilityOf(config, preferenceList, coordinator, (replica) =>
       here.includes(replica),
     );
     const alike = parts.find(

@@ -1,6 +1,6 @@
 import { isSent } from '../measure/outcomes/judge.ts';
 import type { AnyRequest } from '../measure/outcomes/judge.ts';
-import { isWaitingCount, RequestSelection } from '../measure/outcomes/select.ts';
+import { isWaitingRequestsFigure, RequestSelection } from '../measure/outcomes/select.ts';
 import { WHOLE_RUN_WINDOW } from '../measure/outcomes/types.ts';
 import type { JudgedRequest, OutcomeWindow, RequestFilter } from '../measure/outcomes/types.ts';
 import type { Micros, OperationId } from '../model.ts';
@@ -96,7 +96,7 @@ export function listRequests(
   const open = query.withWaiting ? selections.get(counter)!.waiting.read() : [];
   const byTime = (a: AnyRequest, b: AnyRequest) => judge.dueAt(a) - judge.dueAt(b);
   const found = open.length > 0 ? counted.concat(open).sort(byTime) : counted;
-  const waiting = new Set(isWaitingCount(figure) ? found : open);
+  const waiting = new Set(isWaitingRequestsFigure(figure) ? found : open);
   const first = Math.max(0, Math.min(from, found.length - limit));
   return {
     window,

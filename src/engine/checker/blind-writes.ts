@@ -14,7 +14,7 @@
 import { initialValueFor } from '../history/recorded.ts';
 import { splitIntoSnapshotsAndCommits, serialUnitsOf } from './search/reads-from.ts';
 import type { SerialUnit } from './search/reads-from.ts';
-import { SerialOrderSearch, stepBudgetFor } from './search/serial-order.ts';
+import { SerialOrderSearch, searchStepBudgetFor } from './search/serial-order.ts';
 import { ISOLATION_LEVELS, violatesLevel } from './serial/anomalies.ts';
 import type { IsolationLevel } from './serial/anomalies.ts';
 import { EDGE_KIND } from './serial/graph.ts';
@@ -129,7 +129,7 @@ function addDependencies(graph: DependencyGraph, units: readonly SerialUnit[]): 
  */
 function shrinkFailing(all: Transactions, fails: (part: Transactions) => boolean): Transactions {
   let part = all;
-  let budget = stepBudgetFor(all.length);
+  let budget = searchStepBudgetFor(all.length);
   for (let piece = all.length; piece > 1;) {
     piece = Math.ceil(piece / 2);
     for (let at = 0; at < part.length && budget > 0;) {
@@ -155,7 +155,8 @@ export function blindWriteAnomaly(
   const possible = all.filter(({ type }) => type !== 'fail');
   const sources = sourcesOf(possible, init);
   const fails = (part: Transactions): boolean =>
-    searchAt(level, unitsWithin(part, sources, init)).run(stepBudgetFor(2 * part.length)) === false;
+    searchAt(level, unitsWithin(part, sources, init)).run(searchStepBudgetFor(2 * part.length)) ===
+    false;
   if (!fails(possible)) return null;
   const proof = shrinkFailing(possible, fails);
   const units = unitsWithin(proof, sources, init);
@@ -165,7 +166,7 @@ export function blindWriteAnomaly(
       ISOLATION_LEVELS.indexOf('read-committed'),
     )
       .map((lower) => searchAt(lower, units))
-      .find((search) => search.run(stepBudgetFor(2 * units.length)))?.orderedInvokeIndexes ??
+      .find((search) => search.run(searchStepBudgetFor(2 * units.length)))?.orderedInvokeIndexes ??
     readOrder(units).map(({ invokeIndex }) => invokeIndex);
   // Map each transaction to its position in `order`. Under snapshot isolation, a transaction
   // appears twice: first for its reads and then for its commit. The map keeps the later position,

@@ -37,7 +37,7 @@ export function explainViolation(
   operationOf: (id: OperationId) => OperationRecord | undefined,
 ): ViolationExplanation {
   let members = operations.flatMap((id) => operationOf(id) ?? []);
-  let found = kind === 'thin-air' ? null : findContradictionAmong(members, blame);
+  let found = kind === 'thin-air' ? null : findContradictionInOperations(members, blame);
   while (!found) {
     // No cycle of ordering constraints was found among `members`. Add the writes that those
     // operations read from, and search again.
@@ -46,7 +46,7 @@ export function explainViolation(
     const isAll = more.length === members.length || more.length > MAX_OPERATIONS;
     if (kind === 'thin-air' || isAll) return { operations, contradiction: null };
     members = more;
-    found = findContradictionAmong(members, blame);
+    found = findContradictionInOperations(members, blame);
   }
   return found;
 }
@@ -55,14 +55,14 @@ export function explainViolation(
  * Looks for a cycle of ordering constraints among the given operations, preferably through the
  * operation `blame`. Returns null if there is none.
  */
-export function findContradictionAmong(
+export function findContradictionInOperations(
   members: readonly OperationRecord[],
   blame: OperationId,
 ): (ViolationExplanation & { readonly contradiction: OrderCycle }) | null {
   const ids = new Set([INITIAL_VERSION_ID, ...members.map(({ id }) => id)]);
   const blamed = members.findIndex(({ id }) => id === blame);
   const recorded = members.map((member, index) => asRecorded(member, index, ids));
-  const found = contradictionOf(
+  const found = findContradictionInEdges(
     orderingCycleOf('update-register', INITIAL_VERSION_ID, recorded, blamed),
     blamed,
   );
@@ -129,7 +129,10 @@ function asRecorded(
  * operation `wanted`. If there is no such cycle, it takes another one, and rotates it to start at a
  * stale read if possible.
  */
-export function contradictionOf(edges: readonly OrderingEdge[], wanted: number): OrderCycle | null {
+export function findContradictionInEdges(
+  edges: readonly OrderingEdge[],
+  wanted: number,
+): OrderCycle | null {
   const own = cycleFrom(edges, wanted);
   if (own) return own;
   const found = firstOf(new Set(edges.map(({ from }) => from)), (start) => cycleFrom(edges, start));

@@ -1,14 +1,14 @@
 /** Lists the exports of this folder that ../internal.ts passes on to the rest of the app. */
 export {
-  contradictionOf,
-  findContradictionAmong,
+  findContradictionInEdges,
+  findContradictionInOperations,
   explainViolation,
   reindexCycle,
   type ViolationExplanation,
   type OrderCycle,
 } from './contradiction.ts';
 export {
-  isEventualModel,
+  isEventuallyConsistentModel,
   judgeConvergence,
   type ConvergenceBreach,
   type ConvergenceJudgement,
@@ -42,7 +42,11 @@ export {
   type ModelReport,
   type ModelResult,
 } from './model-report.ts';
-export { judgePromisedModels, needsRealTime, type PromisedJudgement } from './promised-models.ts';
+export {
+  judgeRequestedModels,
+  needsRealTime,
+  type RequestedModelsJudgement,
+} from './promised-models.ts';
 export { judgeLinearizable, type JudgeOptions } from './search/judge.ts';
 export type { AnomalyName, ReadAnomaly } from './serial/anomalies.ts';
 export { isTransactional, judgeIsolation, type IsolationJudgement } from './transactional.ts';
@@ -50,5 +54,5 @@ export type * from './verdict.ts';
 export type { ReplicaConvergence } from './weak/agreement.ts';
 export type { ModelVerdict } from './weak/judged.ts';
 export type { ModelProof } from './weak/proof.ts';
-export { judgeTransactions } from './weak/transactional.ts';
+export { judgeWeakIsolation } from './weak/transactional.ts';
 export { transactionsOf, type WeakModelTransaction } from './weak/transactions.ts';

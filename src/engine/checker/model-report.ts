@@ -31,7 +31,7 @@ import { transactionsOfRecords } from './weak/of-records.ts';
 import type { ModelProof } from './weak/proof.ts';
 import { countConcurrentPairs, proofOfStaleRead, checkBoundedStaleness } from './weak/recency.ts';
 import type { StalenessBounds } from './weak/recency.ts';
-import { judgeTransactions } from './weak/transactional.ts';
+import { judgeWeakIsolation } from './weak/transactional.ts';
 import type { WeakModelTransaction } from './weak/transactions.ts';
 import type { ServiceKeyMap } from '../history/by-key.ts';
 import { checkValues } from './values.ts';
@@ -141,7 +141,7 @@ export function judgeRecordedWeakModel(
 export function modelReportOfTransactions(
   transactions: readonly WeakModelTransaction[],
 ): ModelReport {
-  const { rc, ra, cc } = judgeTransactions(transactions);
+  const { rc, ra, cc } = judgeWeakIsolation(transactions);
   const accesses = transactions.map((transaction) => transaction.accesses);
   const reads = accesses.flat().filter(({ f }) => f === 'read').length;
   const result = ({ verdict, why, proof }: ModelVerdict): ModelResult => {

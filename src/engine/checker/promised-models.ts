@@ -7,7 +7,7 @@ import type { RecordedHistory } from '../history/recorded.ts';
 import type { IsolationModel } from './isolation-models.ts';
 import type { JudgeOptions } from './search/judge.ts';
 import { splitIntoSnapshotsAndCommits, serialUnitsOf } from './search/reads-from.ts';
-import { SerialOrderSearch, stepBudgetFor } from './search/serial-order.ts';
+import { SerialOrderSearch, searchStepBudgetFor } from './search/serial-order.ts';
 import { CYCLE_SEARCHES, violatesLevel, weakerLevel } from './serial/anomalies.ts';
 import type { AnomalyName, OrderSuffix, IsolationLevel } from './serial/anomalies.ts';
 import { buildDependencyGraph } from './serial/judge.ts';
@@ -60,7 +60,7 @@ function orderedSnapshots({ model, init, events }: RecordedHistory, order: Order
   if (typeof units === 'string') return 'unknown';
   const parts = splitIntoSnapshotsAndCommits(units, true);
   const found = new SerialOrderSearch(parts, order === '-realtime').run(
-    stepBudgetFor(parts.length),
+    searchStepBudgetFor(parts.length),
   );
   return found === null ? 'unknown' : found ? 'ok' : 'violated';
 }
@@ -87,7 +87,7 @@ function verdictUnder(
   return order === '' ? 'ok' : orderedSnapshots(history, order);
 }
 
-export interface PromisedJudgement extends IsolationJudgement {
+export interface RequestedModelsJudgement extends IsolationJudgement {
   /**
    * The requested models that have the same verdict as the overall result. For example, after a
    * violation these are the violated models.
@@ -99,11 +99,11 @@ export interface PromisedJudgement extends IsolationJudgement {
  * Checks that every one of `models` holds. An anomaly is reported only if one of these models
  * forbids it.
  */
-export function judgePromisedModels(
+export function judgeRequestedModels(
   history: RecordedHistory,
   models: readonly IsolationModel[],
   options: JudgeOptions = {},
-): PromisedJudgement {
+): RequestedModelsJudgement {
   const found = judgeIsolation(history, options);
   const verdicts = models.map((model) => verdictUnder(model, history, found));
   const verdict =

@@ -37,14 +37,14 @@ import {
   BEFORE_FIRST_EVENT,
   AFTER_LAST_EVENT,
   singletonBlock,
-  doBlocksConflict,
-  joinBlocks,
+  areBlocksInConflict,
+  appendBlockInPlace,
   initialCluster,
   unobservedCluster,
   widenZone,
 } from './zones.ts';
 import type { ChainBlock, VersionCluster } from './zones.ts';
-import { horizonOf, retireCluster, retireOverwrittenVersions } from './retirement.ts';
+import { retirementHorizonOf, retireCluster, retireOverwrittenVersions } from './retirement.ts';
 import type { RegisterVersions } from './retirement.ts';
 
 export class RegisterChecker implements RegisterVersions {
@@ -173,7 +173,7 @@ export class RegisterChecker implements RegisterVersions {
     own.chainId = block.id;
     own.previous = front.version;
     front.nextInChain = own.version;
-    joinBlocks(block, singletonBlock(block.id, own));
+    appendBlockInPlace(block, singletonBlock(block.id, own));
     return this.findZoneConflict(event, front.version, own.invokeIndex, block);
   }
 
@@ -268,7 +268,7 @@ export class RegisterChecker implements RegisterVersions {
     for (let c: VersionCluster | undefined = behind; c; c = this.clusters.successorOf(c))
       c.chainId = u.id;
     this.blocks.delete(x.id);
-    joinBlocks(u, x);
+    appendBlockInPlace(u, x);
     return null;
   }
 
@@ -297,7 +297,7 @@ export class RegisterChecker implements RegisterVersions {
     block: ChainBlock,
   ): Violation | null {
     for (const other of this.blocks.values()) {
-      if (other !== block && doBlocksConflict(block, other)) {
+      if (other !== block && areBlocksInConflict(block, other)) {
         const links = [
           ...this.clusters.chainEdges(block, version),
           ...this.clusters.chainEdges(other, other.firstCompletedVersion),
@@ -406,7 +406,7 @@ export class RegisterChecker implements RegisterVersions {
   }
 
   private retireOldVersions(index: number): void {
-    const horizon = horizonOf(this.pendingReadIndexes, this.clusters, index);
+    const horizon = retirementHorizonOf(this.pendingReadIndexes, this.clusters, index);
     retireOverwrittenVersions(this, horizon);
     this.sweepThreshold = 2 * this.clusters.size + 4;
   }

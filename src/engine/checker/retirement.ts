@@ -23,7 +23,7 @@ export interface RegisterVersions {
  * at or after it. Both maps are in order of invocation, so only the first open operation of each
  * matters.
  */
-export function horizonOf(
+export function retirementHorizonOf(
   pendingReadIndexes: ReadonlyMap<OperationId, number>,
   clusters: VersionChains,
   index: number,

@@ -140,7 +140,7 @@ export class SessionState {
   /** The per-guarantee states in `guarantees` as an array, because every read iterates over them. */
   readonly guaranteeList: readonly GuaranteeState[];
 
-  constructor(guarantees = perGuarantee((guarantee) => new GuaranteeState(guarantee))) {
+  constructor(guarantees = mapSessionGuarantees((guarantee) => new GuaranteeState(guarantee))) {
     this.guarantees = guarantees;
     this.guaranteeList = SESSION_GUARANTEES.map((guarantee) => guarantees[guarantee]);
   }
@@ -159,14 +159,16 @@ export class SessionState {
   }
 
   clone(): SessionState {
-    const copy = new SessionState(perGuarantee((guarantee) => this.guarantees[guarantee].clone()));
+    const copy = new SessionState(
+      mapSessionGuarantees((guarantee) => this.guarantees[guarantee].clone()),
+    );
     copy.accesses = this.accesses.clone();
     copy.causalPast = this.causalPast.slice();
     return copy;
   }
 }
 
-export function perGuarantee<T>(
+export function mapSessionGuarantees<T>(
   make: (guarantee: SessionGuarantee) => T,
 ): Record<SessionGuarantee, T> {
   return {

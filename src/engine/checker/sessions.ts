@@ -24,7 +24,7 @@ import type { HistoryEvent, OperationRecord } from '../history/history.ts';
 import { INITIAL_VERSION_ID, clientOf } from '../model.ts';
 import type { ClientId, VersionId } from '../model.ts';
 import { VersionLineage } from './lineage.ts';
-import { SessionState, perGuarantee } from './session-state.ts';
+import { SessionState, mapSessionGuarantees } from './session-state.ts';
 import type { CompareVersions, GuaranteeState } from './session-state.ts';
 import type { SessionStatus, SessionViolation } from './verdict.ts';
 
@@ -106,7 +106,7 @@ export class SessionChecker {
 
   status(client: ClientId): SessionStatus {
     const session = this.at(client) ?? new SessionState();
-    return perGuarantee((guarantee) => session.status(guarantee));
+    return mapSessionGuarantees((guarantee) => session.status(guarantee));
   }
 
   /**

@@ -16,7 +16,7 @@ import type { Judgement, Witness } from './judgement.ts';
 import { judgeLinearizable } from './search/judge.ts';
 import type { JudgeOptions } from './search/judge.ts';
 import { operationsUntil } from './search/objects.ts';
-import { SerialOrderSearch, stepBudgetFor } from './search/serial-order.ts';
+import { SerialOrderSearch, searchStepBudgetFor } from './search/serial-order.ts';
 import {
   ISOLATION_LEVELS,
   violatesLevel,
@@ -168,7 +168,7 @@ function strongestSatisfied(
     if (units === 'impossible') continue;
     if (holds === 'serializable') for (const unit of units) unit.sessionPredecessor = null;
     const parts = holds === 'snapshot-isolation' ? splitIntoSnapshotsAndCommits(units) : units;
-    const found = new SerialOrderSearch(parts, false).run(stepBudgetFor(parts.length));
+    const found = new SerialOrderSearch(parts, false).run(searchStepBudgetFor(parts.length));
     if (found !== false) return found ? { holds } : { holds, isUnproven: true };
   }
   return { holds: null };

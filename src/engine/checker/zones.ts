@@ -108,7 +108,7 @@ export function unobservedCluster(
   };
 }
 
-export function doBlocksConflict(u: ChainBlock, v: ChainBlock): boolean {
+export function areBlocksInConflict(u: ChainBlock, v: ChainBlock): boolean {
   return u.firstCompletionIndex < v.lastInvokeIndex && v.firstCompletionIndex < u.lastInvokeIndex;
 }
 
@@ -141,7 +141,7 @@ export function singletonBlock(id: number, cluster: VersionCluster): ChainBlock 
   };
 }
 
-export function joinBlocks(front: ChainBlock, behind: ChainBlock): void {
+export function appendBlockInPlace(front: ChainBlock, behind: ChainBlock): void {
   if (behind.firstCompletionIndex < front.firstCompletionIndex) {
     front.firstCompletionIndex = behind.firstCompletionIndex;
     front.firstCompletedOp = behind.firstCompletedOp;

@@ -4,7 +4,7 @@
  */
 import type { Endpoint, Slot } from '../kernel/ports.ts';
 import type { ReplicaId } from '../model.ts';
-import { majorityOf } from '../quorum.ts';
+import { majorityThreshold } from '../quorum.ts';
 import type { DiagramTrace } from './trace.ts';
 import type { DiagramLane, ElectionStatus } from './types.ts';
 
@@ -140,7 +140,7 @@ export function electionStatusOf(
   if (!state || !isVoter(state)) return undefined;
   const { hosts } = last.scenario.services[query.service]!;
   const [voters = hosts] = last.deciders(query.service, query.key, [id]);
-  const majority = majorityOf(voters.length);
+  const majority = majorityThreshold(voters.length);
   const isLeader = state.role === 'leader';
   return {
     votedFor: state.votedFor === null ? null : hosts[state.votedFor]!,

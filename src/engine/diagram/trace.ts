@@ -3,7 +3,7 @@
  * one trace.
  */
 import type { Key, Micros } from '../model.ts';
-import { flowStateOf } from '../money/flow-state.ts';
+import { createFlowStateQueries } from '../money/flow-state.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { SpanRecording } from './recording.ts';
 import type { Replay, ReplicaChange, WatchedKeys } from './recording.ts';
@@ -58,7 +58,7 @@ export function recordTraceOfSubject(
 ): DiagramTrace {
   const { simulation, replay, cached = (_, compute) => compute() } = source;
   const { requests, stretches } = subject;
-  const flows = simulation.flows && flowStateOf(simulation);
+  const flows = simulation.flows && createFlowStateQueries(simulation);
   const calls = requests.flatMap((request) => flows?.callsOf(request) ?? []);
   const targets: readonly { readonly service: string; readonly key: Key }[] =
     requests.length > 0

@@ -6,6 +6,6 @@ import type { OperationRecord } from './history.ts';
  * the reply has no `age`. The age is counted back from the invocation, not from the reply's
  * arrival, so that network delay cannot make the data look fresher than it is.
  */
-export function dataFreshAt({ invokedAt, reply }: OperationRecord): Micros | undefined {
+export function freshnessTimeOf({ invokedAt, reply }: OperationRecord): Micros | undefined {
   return reply?.age === undefined ? undefined : invokedAt - reply.age;
 }

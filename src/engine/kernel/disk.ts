@@ -6,11 +6,11 @@
 import type { Micros } from '../model.ts';
 import { sampleDelay } from './delay.ts';
 import type { DelayDistribution } from './delay.ts';
-import { randomPurpose } from './random.ts';
+import { createRandomPurpose } from './random.ts';
 import type { KeyedRandom } from './random.ts';
 import type { Replica } from './replica.ts';
 
-const DISK = randomPurpose('disk');
+const DISK = createRandomPurpose('disk');
 
 export class Disk {
   private readonly host: number;

@@ -14,7 +14,10 @@ const SETTINGS: readonly SetIntervention['what'][] = ['loss', 'extra', 'disk', '
 const MILLION = 1_000_000;
 
 /** Adds a `set` intervention to the run's trace hash. */
-export function traceSetting(core: KernelCore, { what, index, value }: SetIntervention): void {
+export function traceSetIntervention(
+  core: KernelCore,
+  { what, index, value }: SetIntervention,
+): void {
   core.traced(TRACE_EVENT_CODES.set, index);
   core.trace.integer(SETTINGS.indexOf(what));
   // The trace hashes only integers, so scale up the value, which may be a fraction.

@@ -33,7 +33,7 @@ import { ReplicaRunner } from './replicas.ts';
 import { createRequestTransit } from './envelopes.ts';
 import type { ReplyMessage } from './envelopes.ts';
 import type { FibreCondition, KernelSpec, ResolvedIntervention } from './spec.ts';
-import { setPairFault, traceSetting } from './fault-settings.ts';
+import { setPairFault, traceSetIntervention } from './fault-settings.ts';
 import type { SetIntervention } from './fault-settings.ts';
 import { switchMode } from './switch-mode.ts';
 import type { RunningTimer } from './timers.ts';
@@ -439,7 +439,7 @@ export class Kernel implements ClientActions {
 
   private applySetting(intervention: SetIntervention): void {
     const { what, index, value } = intervention;
-    traceSetting(this.core, intervention);
+    traceSetIntervention(this.core, intervention);
     if (what === 'disk') this.replicaSet.slowDisk(index, value);
     else if (what === 'rate') this.clients.setAdmissionRate(this.core.now, value, this);
     else this.transport.set(index, what, value);

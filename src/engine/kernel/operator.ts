@@ -25,7 +25,7 @@ export const highestEpoch = (replicas: readonly ReplicaView[], service: number):
  * transfer) to an input for `replica`. Returns null if the request does not concern that replica.
  * `after` is the service's highest epoch so far.
  */
-export function operatorInput(
+export function toOperatorInput(
   request: OperatorRequest,
   replica: ReplicaId,
   times: { readonly now: Micros; readonly steady: Micros; readonly order: number },

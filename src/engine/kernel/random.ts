@@ -38,7 +38,7 @@ export function hashText(text: string): number {
   return h;
 }
 
-export function randomPurpose(name: string): RandomPurpose {
+export function createRandomPurpose(name: string): RandomPurpose {
   return { name, hash: hashText(name) };
 }
 
@@ -129,7 +129,7 @@ export class KeyedRandom {
   client(name: string, client: number, ordinal: number): number {
     let named = this.purposes.get(name);
     if (!named) {
-      named = randomPurpose(`client/${name}`);
+      named = createRandomPurpose(`client/${name}`);
       this.purposes.set(name, named);
     }
     return this.uniform(named, client, 0, 0, 0, ordinal, 0);

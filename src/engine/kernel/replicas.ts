@@ -24,7 +24,7 @@ import type { HostQueue } from './host-queue.ts';
 import { isRequestOrReply } from './envelopes.ts';
 import type { ReplyMessage } from './envelopes.ts';
 import type { Transport } from './transport.ts';
-import { highestEpoch, operatorInput } from './operator.ts';
+import { highestEpoch, toOperatorInput } from './operator.ts';
 import type { OperatorRequest } from './operator.ts';
 import { Outbox } from './outbox.ts';
 import { createReplicas } from './replica.ts';
@@ -271,7 +271,7 @@ export class ReplicaRunner implements HostPort {
         steady: this.clocks.monotonicClock(replica),
         order,
       };
-      const input = operatorInput(request, replica.id, times, epoch);
+      const input = toOperatorInput(request, replica.id, times, epoch);
       if (!input) continue;
       const cause = timerCauseId(replica.slot, hashText(input.kind), order);
       this.step(replica, input, { cause, depth: 0, index: 0 });

@@ -1,9 +1,9 @@
 /** Draws the random number that decides how long a randomised timer waits. */
-import { randomPurpose } from './random.ts';
+import { createRandomPurpose } from './random.ts';
 import type { CausalContext } from './transit.ts';
 import type { KeyedRandom } from './random.ts';
 
-const TIMEOUT = randomPurpose('timeout');
+const TIMEOUT = createRandomPurpose('timeout');
 
 /**
  * Returns a number in [0, 1). It depends on the replica, the timer's name and the event that set

@@ -12,7 +12,7 @@ import { kernelAssertions } from './assertions.ts';
 import { EVENT_KINDS } from './core.ts';
 import type { KernelCore } from './core.ts';
 import { sampleDelay } from './delay.ts';
-import { mixHash, randomPurpose } from './random.ts';
+import { mixHash, createRandomPurpose } from './random.ts';
 import { InFlightMessages } from './in-flight.ts';
 import type { Endpoint, Slot } from './ports.ts';
 import type { ClientAccessLinkSpec, Network } from './spec.ts';
@@ -21,7 +21,7 @@ import { TRACE_EVENT_CODES } from './trace.ts';
 import type { MessageLoss, TransitMessage } from './transit.ts';
 import { lossOnLeg, routeLegAt } from './transit.ts';
 
-const ACCESS = randomPurpose('access');
+const ACCESS = createRandomPurpose('access');
 /** Salt that gives a duplicate different random draws from the original. */
 const DUPLICATE_SALT = 0x2d;
 

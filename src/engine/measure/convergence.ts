@@ -291,7 +291,7 @@ function targetOf(replicas: readonly ReplicaView[]): ConvergenceTarget {
  * Returns true if, for every key, all live replicas that are responsible for the key hold the same
  * value.
  */
-export function doReplicasAgree(world: World, { replicas }: LiveRunState): boolean {
+export function haveReplicasConverged(world: World, { replicas }: LiveRunState): boolean {
   return world.services.every(({ slots, keys }) => {
     const live = slots.map((slot) => replicas[slot]!).filter(isLive);
     return keys.every((key) => {

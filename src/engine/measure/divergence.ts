@@ -123,7 +123,7 @@ export function countPendingHints(
  * Counts the replicas that are behind, and the keys on which they are behind. If there are several
  * services, it also gives the number of lagging replicas for each service.
  */
-export function divergenceSample({ services }: World, watched: LiveRunState) {
+export function countLaggingReplicas({ services }: World, watched: LiveRunState) {
   const parts = services.map((service) => {
     const { replicas, keys } = measureDivergence({ services: [service] }, watched);
     return { name: service.name, replicas, keys };

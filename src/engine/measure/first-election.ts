@@ -11,7 +11,7 @@ interface Noted {
   readonly note: { readonly kind: string; readonly [parameter: string]: unknown };
 }
 
-export function firstElection(notes: readonly Noted[]): FirstElection | null {
+export function firstElectionOf(notes: readonly Noted[]): FirstElection | null {
   const won = notes.find(({ note }) => note.kind === 'became-leader');
   if (won === undefined) return null;
   const stood = notes.find(({ note }) => note.kind === 'became-candidate');

@@ -5,7 +5,7 @@
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros, OperationId } from '../model.ts';
 import { isServed } from '../history/history.ts';
-import { doReplicasAgree } from './convergence.ts';
+import { haveReplicasConverged } from './convergence.ts';
 import { measureDivergence, countPendingHints } from './divergence.ts';
 import { MAX_LISTED_STALE_READS } from './traffic-meter.ts';
 import { FRESHNESS_WINDOW } from './freshness.ts';
@@ -106,7 +106,7 @@ export function measureKeySubset(measurer: Measurer, now: Micros, subset: KeySub
       watched,
       (service, key) => service === subset.service && subset.has(key),
     ),
-    agree: doReplicasAgree(world, watched),
+    agree: haveReplicasConverged(world, watched),
     lostWrites: all.lostWrites.filter(({ version }) => concerns(version)),
     ...measurer.merged((service, key) => service === subset.service && subset.has(key)),
     marks: Uint8Array.from(marks),

@@ -25,7 +25,7 @@ export function latencies(records: readonly OperationRecord[]): OperationLatenci
  * Returns the 1-based rank of the quantile `share` in a sorted list of the given length, by the
  * nearest-rank method.
  */
-export const nearestRank = (length: number, share: number): number =>
+export const quantileRankOf = (length: number, share: number): number =>
   Math.max(1, Math.ceil(share * length));
 
 /**
@@ -33,5 +33,5 @@ export const nearestRank = (length: number, share: number): number =>
  * equal to it. Returns null if there are no values.
  */
 export function nearestRankQuantile(ascending: ArrayLike<number>, share: number): number | null {
-  return ascending[nearestRank(ascending.length, share) - 1] ?? null;
+  return ascending[quantileRankOf(ascending.length, share) - 1] ?? null;
 }

@@ -9,7 +9,10 @@ const termOf = ({ protocol, state }: ReplicaView): number => protocol.facts(stat
  * leader comes first. Leaders are compared first by the forced failover that they belong to, and
  * then by term.
  */
-export const leadersAmong = (replicas: readonly ReplicaView[], service?: number): ReplicaView[] =>
+export const selfDeclaredLeaders = (
+  replicas: readonly ReplicaView[],
+  service?: number,
+): ReplicaView[] =>
   replicas
     .filter(
       (replica) =>

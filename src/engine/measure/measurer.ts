@@ -29,9 +29,9 @@ import type {
   VersionId,
 } from '../model.ts';
 import { AvailabilityMeter } from './availability.ts';
-import { doReplicasAgree, ConvergenceMeter } from './convergence.ts';
+import { haveReplicasConverged, ConvergenceMeter } from './convergence.ts';
 import { formsMajority } from './voters.ts';
-import { measureDivergence, divergenceSample, countPendingHints } from './divergence.ts';
+import { measureDivergence, countLaggingReplicas, countPendingHints } from './divergence.ts';
 import { TrafficMeter } from './traffic-meter.ts';
 import { FreshnessMeter } from './freshness.ts';
 import type { CrdtConsistencyMeter } from './crdt-consistency.ts';
@@ -39,7 +39,7 @@ import { OperationMarks } from './marks.ts';
 import { OPERATION_FLAG } from './measures.ts';
 import type {
   FoundViolation,
-  LackedWrites,
+  MissingWritesSummary,
   LostWrite,
   Measures,
   ViolationCause,
@@ -158,7 +158,7 @@ export class Measurer implements CloneableObserver {
    * Returns the confirmed updates that were missing from an operation's answer when it completed,
    * if there were any.
    */
-  lackedBy(answer: OperationId): LackedWrites | undefined {
+  lackedBy(answer: OperationId): MissingWritesSummary | undefined {
     return this.staleReads.lacked.get(answer);
   }
 
@@ -195,7 +195,7 @@ export class Measurer implements CloneableObserver {
       sent: messages.sent,
       serving: this.trafficMeter.traffic.serving,
       lost: messages.lost,
-      ...divergenceSample(this.world, this.attached()),
+      ...countLaggingReplicas(this.world, this.attached()),
     });
   }
 
@@ -239,7 +239,7 @@ export class Measurer implements CloneableObserver {
       lostWrites: this.lostWrites,
       marks: this.marks.flagsSnapshot,
       samples: this.sampler.samples,
-      agree: doReplicasAgree(this.world, watched),
+      agree: haveReplicasConverged(this.world, watched),
       convergedAt: this.convergence.convergedAt,
       stuckSince: this.convergence.stuckSince,
       ...this.missedWrites?.measures(),

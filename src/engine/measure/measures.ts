@@ -91,7 +91,7 @@ export interface LostWrite {
  * A summary of the updates that are missing from an answer, although they were confirmed before its
  * request began.
  */
-export interface LackedWrites {
+export interface MissingWritesSummary {
   /**
    * The number of missing updates that were not known to be lost when the request completed. These
    * are called the surviving updates.

@@ -27,8 +27,8 @@ import { ViolationCauseTracker } from './causes.ts';
 import type { LossList } from './lost-writes/loss-list.ts';
 import { LostWriteMeter } from './lost-writes/meter.ts';
 import { hasForked } from './lost-writes/rollbacks.ts';
-import type { LackedWrites, LostWrite, Measures, ViolationCause } from './measures.ts';
-import { LEADER_CHANGE_NOTE_KINDS, recordSplitBrains } from './split-brain.ts';
+import type { MissingWritesSummary, LostWrite, Measures, ViolationCause } from './measures.ts';
+import { LEADER_CHANGE_NOTE_KINDS, updateSplitBrainDurations } from './split-brain.ts';
 import type { SplitBrainDurations } from './split-brain.ts';
 import type { VersionTimestamps } from './stamps.ts';
 import type { LiveRunState, World } from './world.ts';
@@ -101,7 +101,7 @@ export class MissedWriteTracker {
     answer: OperationRecord,
     confirmed: ReadonlyChunkedList<OperationRecord>,
     { history }: LiveRunState,
-  ): LackedWrites | null {
+  ): MissingWritesSummary | null {
     return this.lostWrites.lackedBy(answer, confirmed, history);
   }
 
@@ -283,7 +283,7 @@ export class MissedWriteTracker {
   }
 
   private countPrimaries(now: Micros, watched: LiveRunState): void {
-    this.splitBrains &&= recordSplitBrains(this.splitBrains, now, this.world, watched);
+    this.splitBrains &&= updateSplitBrainDurations(this.splitBrains, now, this.world, watched);
   }
 
   private mayMiss(service: number): boolean {

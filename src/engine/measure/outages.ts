@@ -57,7 +57,7 @@ export const requestStreamKey = ({ place, service, replica, op }: Routed): strin
   `${place} ${service} ${replica} ${op.f === 'read'}`;
 
 /** Returns the longest outage in any stream. `requests` must be in order of invocation. */
-export function longestOutageAmong<R extends Timed>(
+export function longestOutageInAnyStream<R extends Timed>(
   requests: readonly R[],
   isFailed: IsFailed<R>,
 ): Outage<R> {
@@ -81,7 +81,7 @@ export const longestOutageOf = (
   isFailed: IsFailed<OperationRecord> = (request) =>
     !isServed(request) || request.finishedAt > request.deadline,
 ): Outage =>
-  longestOutageAmong(
+  longestOutageInAnyStream(
     requests.filter(({ outcome }) => outcome !== null),
     isFailed,
   );

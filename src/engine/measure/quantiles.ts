@@ -4,7 +4,7 @@
  */
 import { binarySearchFirst } from '../bisect.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
-import { nearestRank, nearestRankQuantile } from './latency.ts';
+import { quantileRankOf, nearestRankQuantile } from './latency.ts';
 
 export class ExactQuantiles {
   private numbers = new ChunkedList<number>();
@@ -31,7 +31,7 @@ export class ExactQuantiles {
     const own = this.ascending;
     const others = other.ascending;
     if (own.length + others.length === 0) return null;
-    const rank = nearestRank(own.length + others.length, share);
+    const rank = quantileRankOf(own.length + others.length, share);
     // Consider the `rank` smallest values of the two lists together. Find by binary search how many
     // of them come from `own`; the rest come from `others`.
     const least = Math.max(0, rank - others.length);

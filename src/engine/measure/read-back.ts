@@ -1,6 +1,6 @@
 import { StalenessMeter } from '../checker/staleness.ts';
 import type { Staleness } from '../checker/staleness.ts';
-import { dataFreshAt } from '../history/as-of.ts';
+import { freshnessTimeOf } from '../history/as-of.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { eventsOf } from '../history/recorder.ts';
 import type { ClientId, Micros, OperationId } from '../model.ts';
@@ -23,10 +23,10 @@ export function stalenessByRead(
  * Counts the reads that broke their stated staleness bound: the data was older than the reply
  * claimed.
  */
-export function countOlderThanStated(records: readonly OperationRecord[]): number {
+export function countStalenessBoundBreaches(records: readonly OperationRecord[]): number {
   const behind = stalenessByRead(records);
   return records.filter((record) => {
-    const freshAt = dataFreshAt(record);
+    const freshAt = freshnessTimeOf(record);
     const { k, t } = behind.get(record.id) ?? { k: 0, t: 0 };
     return freshAt !== undefined && k > 0 && t > record.invokedAt - freshAt;
   }).length;

@@ -25,7 +25,7 @@ const leads = ({ state, protocol }: ReplicaView): boolean =>
  * the log, returns those leaders. Otherwise returns an empty list. Two leaders on the same fork do
  * not count, because only one of them can commit.
  */
-export function rivalPrimaries(replicas: readonly ReplicaView[]): readonly ReplicaView[] {
+export function splitBrainLeadersOf(replicas: readonly ReplicaView[]): readonly ReplicaView[] {
   const leaders = replicas.filter((replica) => leads(replica) && !replica.paused);
   return new Set(leaders.map(branchRankOf)).size > 1 ? leaders : [];
 }

@@ -6,11 +6,11 @@ import type { Micros } from '../model.ts';
 import type { MeterSample, MeterSamples } from './measures.ts';
 
 /**
- * The initial interval between samples, in microseconds. At this rate, `SAMPLES_MAX` samples cover
+ * The initial interval between samples, in microseconds. At this rate, `MAX_METER_SAMPLES` samples cover
  * a minute.
  */
 const INITIAL_INTERVAL: Micros = 250_000;
-export const SAMPLES_MAX = 240;
+export const MAX_METER_SAMPLES = 240;
 
 export class Sampler {
   private interval: Micros = INITIAL_INTERVAL;
@@ -26,7 +26,7 @@ export class Sampler {
 
   takeSample(counters: Omit<MeterSample, 'at'>): void {
     this.list = [...this.list, { at: this.nextAt, ...counters }];
-    if (this.list.length <= SAMPLES_MAX) return;
+    if (this.list.length <= MAX_METER_SAMPLES) return;
     this.interval *= 2;
     this.list = this.list.filter(({ at }) => at % this.interval === 0);
   }

@@ -1,6 +1,6 @@
 /** Sums, for each service, the time spent in split brain (several primaries at once). */
 import type { Micros } from '../model.ts';
-import { rivalPrimaries } from './replication.ts';
+import { splitBrainLeadersOf } from './replication.ts';
 import type { LiveRunState, World } from './world.ts';
 
 /**
@@ -23,7 +23,7 @@ export const LEADER_CHANGE_NOTE_KINDS: ReadonlySet<string> = new Set([
  * Returns `known` updated to the current state of the replicas, starting or ending a split-brain
  * period for each service where necessary.
  */
-export function recordSplitBrains(
+export function updateSplitBrainDurations(
   known: SplitBrainDurations,
   now: Micros,
   { services }: World,
@@ -31,7 +31,7 @@ export function recordSplitBrains(
 ): SplitBrainDurations {
   return services.reduce((all, { name, slots }) => {
     const { past, since } = Object.hasOwn(all, name) ? all[name]! : { past: 0, since: null };
-    const isSplit = rivalPrimaries(slots.map((slot) => replicas[slot]!)).length > 0;
+    const isSplit = splitBrainLeadersOf(slots.map((slot) => replicas[slot]!)).length > 0;
     if (isSplit === (since !== null)) return all;
     return {
       ...all,

@@ -10,7 +10,7 @@ import { StalenessMeter } from '../checker/staleness.ts';
 import type { Staleness } from '../checker/staleness.ts';
 import { OperationMap } from '../history/by-operation.ts';
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
-import type { LackedWrites } from './measures.ts';
+import type { MissingWritesSummary } from './measures.ts';
 import type { MissedWriteTracker } from './missed-writes.ts';
 import type { LiveRunState } from './world.ts';
 
@@ -18,7 +18,7 @@ export class StaleReadTracker {
   staleness = new OperationMap<Staleness>();
   /** The stale reads that returned a value older than a confirmed write. */
   missedNewer = new OperationMap<true>();
-  lacked = new OperationMap<LackedWrites>();
+  lacked = new OperationMap<MissingWritesSummary>();
   private meter = new StalenessMeter();
 
   clone(): StaleReadTracker {

@@ -7,7 +7,7 @@ import { isMajority } from '../quorum.ts';
  * Returns the newest voter set known to any of these replicas. Ignores replicas that are down or missed a protocol
  * switch, and returns null if that leaves none.
  */
-export function votersAmong(replicas: readonly ReplicaView[], key: Key): VoterGroups | null {
+export function newestKnownVoters(replicas: readonly ReplicaView[], key: Key): VoterGroups | null {
   let newest: VoterGroups | null = null;
   for (const { state, protocol, outdated } of replicas) {
     if (!state || outdated) continue;
@@ -24,7 +24,7 @@ export function votersAmong(replicas: readonly ReplicaView[], key: Key): VoterGr
  * must include a majority of both voter sets.
  */
 export function formsMajority(replicas: readonly ReplicaView[], key: Key): boolean {
-  const voters = votersAmong(replicas, key);
+  const voters = newestKnownVoters(replicas, key);
   if (!voters) return false;
   for (const group of voters.groups) {
     let among = 0;

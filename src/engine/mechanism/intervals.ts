@@ -3,11 +3,11 @@
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
-import { requestResultsOf } from '../reading/results.ts';
+import { requestClassifierFor } from '../reading/results.ts';
 import type { ResultCounts } from '../reading/results.ts';
 import {
   answeringHostOf,
-  createMinoritySideTest,
+  createMinoritySidePredicate,
   contactedHostOf,
   isUnanswered,
 } from './source.ts';
@@ -36,8 +36,8 @@ export function laneIntervalsOf(
   requests: readonly OperationRecord[],
   since: Micros,
 ): LaneInterval[] {
-  const { count } = requestResultsOf(simulation);
-  const isCutOff = createMinoritySideTest(simulation);
+  const { count } = requestClassifierFor(simulation);
+  const isCutOff = createMinoritySidePredicate(simulation);
   const length = (simulation.now + 1 - since) / INTERVALS;
   const groups = Array.from({ length: INTERVALS }, (): OperationRecord[] => []);
   for (const request of requests)

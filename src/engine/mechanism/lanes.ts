@@ -2,14 +2,14 @@
  * Computes the data of the `lanes` view, in which each row (lane) summarises a group of requests.
  */
 import type { OperationRecord } from '../history/history.ts';
-import { requestResultsOf } from '../reading/results.ts';
+import { requestClassifierFor } from '../reading/results.ts';
 import type { ResultCounts } from '../reading/results.ts';
 import { latencyOf } from '../reading/select.ts';
 import { laneIntervalsOf } from './intervals.ts';
 import type { LaneInterval } from './intervals.ts';
 import { toShownValue } from '../diagram/values.ts';
 import {
-  createMinoritySideTest,
+  createMinoritySidePredicate,
   violatingOperationIds,
   contactedHostOf,
   regionOfHost,
@@ -93,8 +93,8 @@ function missedBy({ simulation }: MechanismSource, read?: OperationRecord): Requ
 export function lanesSnapshotOf(source: MechanismSource, mechanism: LanesMechanism): LanesSnapshot {
   const { simulation } = source;
   const blamed = violatingOperationIds(simulation);
-  const { count, resultOf } = requestResultsOf(simulation);
-  const isCutOff = createMinoritySideTest(simulation);
+  const { count, resultOf } = requestClassifierFor(simulation);
+  const isCutOff = createMinoritySidePredicate(simulation);
   const groups = groupsOf(source, mechanism).slice(0, MAX_VIEW_ROWS);
   const since = Math.min(...groups.map(([, [first]]) => first?.invokedAt ?? simulation.now));
   const lanes = groups.map(([name, requests]): RequestLane => {

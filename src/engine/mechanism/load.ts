@@ -5,12 +5,12 @@
 import type { OperationRecord } from '../history/history.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
-import { requestResultsOf } from '../reading/results.ts';
+import { requestClassifierFor } from '../reading/results.ts';
 import type { RequestResult } from '../reading/results.ts';
 import { matchesNamePattern, timeOfMoment } from '../reading/select.ts';
 import {
   contactedHostOf,
-  hostsBehindLatestAnswer,
+  hostsThatAnsweredLast,
   latestPartitionOf,
   regionOfHost,
   replicasByHost,
@@ -123,7 +123,7 @@ function machinesOf(
 
 function lanesOf(source: MechanismSource, mechanism: LoadMechanism, { from, step }: Axis) {
   const { flows, now } = source.simulation;
-  const { resultOf } = requestResultsOf(source.simulation);
+  const { resultOf } = requestClassifierFor(source.simulation);
   const statusOf = (request: OperationRecord): LoadResult => {
     const result = resultOf(request);
     if (result === 'declined' || result === 'atRisk' || result === 'lost') return 'ok';
@@ -157,7 +157,7 @@ function levelsOf(source: MechanismSource, mechanism: LoadMechanism): LoadSnapsh
     const own = requests.filter(
       (request) => regions.get(contactedHostOf(simulation, request)) === place,
     );
-    return { place, asked: hostsBehindLatestAnswer(simulation, own).length, of: hosts.length };
+    return { place, asked: hostsThatAnsweredLast(simulation, own).length, of: hosts.length };
   });
 }
 

@@ -3,14 +3,14 @@
  * them in order.
  */
 import { amountOf } from '../model.ts';
-import { roundTripsOf } from './round-trips.ts';
-import type { RoundTrips } from './round-trips.ts';
+import { coordinatorContactsOf } from './round-trips.ts';
+import type { CoordinatorContacts } from './round-trips.ts';
 import { regionOfHost, selectRequests, toShownRequest } from './source.ts';
 import type { MechanismSource, ShownRequest } from './source.ts';
 
-export interface OrderSnapshot {
+export interface WriteOrderSnapshot {
   readonly view: 'order';
-  readonly writers: readonly (RoundTrips & {
+  readonly writers: readonly (CoordinatorContacts & {
     readonly request: ShownRequest;
     readonly place: string;
     /** The amount that was confirmed to this writer as paid. */
@@ -29,7 +29,7 @@ export interface OrderSnapshot {
   readonly balance: number | null;
 }
 
-export function orderSnapshotOf(source: MechanismSource): OrderSnapshot {
+export function writeOrderSnapshotOf(source: MechanismSource): WriteOrderSnapshot {
   const { simulation, service, key } = source;
   const writes = selectRequests(source, { key, operation: 'write', manual: true })
     .slice(-2)
@@ -41,13 +41,13 @@ export function orderSnapshotOf(source: MechanismSource): OrderSnapshot {
     const request = toShownRequest(simulation, write);
     const paid = write.outcome === 'ok' ? (amounts[at] ?? 0) : 0;
     return {
-      ...roundTripsOf(source, write),
+      ...coordinatorContactsOf(source, write),
       request,
       paid,
       place: regionOfHost(simulation, request.host),
     };
   });
-  const orderedBy = (): OrderSnapshot['orderedBy'] => {
+  const orderedBy = (): WriteOrderSnapshot['orderedBy'] => {
     if (writers.every(({ hasAsked }) => !hasAsked)) return null;
     if (['cp', 'bft'].includes(simulation.mode(service))) return 'together';
     const [first, second = first] = writers

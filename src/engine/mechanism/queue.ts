@@ -7,7 +7,7 @@ import type { UnsentRequest } from '../history/request-log.ts';
 import { SECOND, amountOf } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { evaluateReading } from '../reading/evaluate.ts';
-import { requestResultsOf } from '../reading/results.ts';
+import { requestClassifierFor } from '../reading/results.ts';
 import { matchesNamePattern, timeOfMoment } from '../reading/select.ts';
 import { valueKindOfKey } from '../scenario/value-kind.ts';
 import { isUnanswered, selectRequests } from './source.ts';
@@ -114,7 +114,7 @@ export function queueSnapshotOf(source: MechanismSource, mechanism: QueueMechani
       .filter(({ client }) => retrying.has(client))
       .map((request) => [request.client, request]),
   );
-  const { resultOf } = requestResultsOf(simulation);
+  const { resultOf } = requestClassifierFor(simulation);
   const placeOf = (request: OperationRecord): QueueRequestState => {
     if (latest.get(request.client) === request && (!request.outcome || isUnanswered(request)))
       return 'retrying';

@@ -10,10 +10,10 @@ import { chainSnapshotOf } from './chain.ts';
 import type { ChainSnapshot } from './chain.ts';
 import { loadSnapshotOf } from './load.ts';
 import type { LoadSnapshot } from './load.ts';
-import { orderSnapshotOf } from './order.ts';
-import type { OrderSnapshot } from './order.ts';
-import { spreadSnapshotOf } from './spread.ts';
-import type { SpreadSnapshot } from './spread.ts';
+import { writeOrderSnapshotOf } from './order.ts';
+import type { WriteOrderSnapshot } from './order.ts';
+import { writeSpreadSnapshotOf } from './spread.ts';
+import type { WriteSpreadSnapshot } from './spread.ts';
 import { waitsSnapshotOf } from './waits.ts';
 import type { WaitsSnapshot } from './waits.ts';
 import { lanesSnapshotOf } from './lanes.ts';
@@ -38,8 +38,8 @@ import type { ValuesSnapshot } from './values.ts';
 export type MechanismSnapshot =
   | ChainSnapshot
   | LoadSnapshot
-  | OrderSnapshot
-  | SpreadSnapshot
+  | WriteOrderSnapshot
+  | WriteSpreadSnapshot
   | WaitsSnapshot
   | QueueSnapshot
   | WriteCountSnapshot
@@ -91,8 +91,8 @@ export class MechanismReader {
         writeCountSnapshotOf(source, mechanism)
       );
     if (mechanism.view === 'load') return loadSnapshotOf(source, mechanism);
-    if (mechanism.view === 'order') return orderSnapshotOf(source);
-    if (mechanism.view === 'spread') return spreadSnapshotOf(source, mechanism);
+    if (mechanism.view === 'order') return writeOrderSnapshotOf(source);
+    if (mechanism.view === 'spread') return writeSpreadSnapshotOf(source, mechanism);
     if (mechanism.view === 'waits') return waitsSnapshotOf(source, mechanism);
     if (mechanism.view === 'values') return valuesSnapshotOf(source, mechanism);
     if (mechanism.view === 'sequence') return sequenceSnapshotOf(source, mechanism);

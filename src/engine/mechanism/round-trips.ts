@@ -10,7 +10,7 @@ import type { Micros } from '../model.ts';
 import { replicasByHost, contactedHostOf } from './source.ts';
 import type { MechanismSource } from './source.ts';
 
-export interface RoundTrips {
+export interface CoordinatorContacts {
   /** True once the coordinator has sent a message to another replica. */
   readonly hasAsked: boolean;
   /** The number of replicas of the key. */
@@ -61,7 +61,10 @@ function messagesOf(
 
 const isForward = ({ kind }: Flight): boolean => kind === 'forward' || kind === 'pass-on';
 
-export function roundTripsOf(source: MechanismSource, record: OperationRecord): RoundTrips {
+export function coordinatorContactsOf(
+  source: MechanismSource,
+  record: OperationRecord,
+): CoordinatorContacts {
   const { simulation } = source;
   const { now } = simulation;
   const { service, outcome } = record;

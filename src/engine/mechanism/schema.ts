@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { checkFilterNames, filterFieldSchemas } from '../reading/schema.ts';
 import type { validIdsByFilterField } from '../reading/schema.ts';
-import { unknownReference } from '../validation/checks.ts';
+import { unknownReferenceFailure } from '../validation/checks.ts';
 import { validationFailure } from '../validation/problem.ts';
 import {
   strictObjectOf,
@@ -89,10 +89,10 @@ interface Bound {
 function* sequenceProblems({ rows, without }: SequenceMechanism, ids: Ids, path: string) {
   const clients = ids.get('client')!;
   if (without !== undefined && !clients.includes(without))
-    yield unknownReference('client', without, `${path}.without`);
+    yield unknownReferenceFailure('client', without, `${path}.without`);
   for (const [at, row] of rows.entries()) {
     if (![...clients, ...ids.get('host')!].includes(row))
-      yield unknownReference('host', row, `${path}.rows.${at}`);
+      yield unknownReferenceFailure('host', row, `${path}.rows.${at}`);
     if (rows.indexOf(row) < at)
       yield validationFailure('duplicate', `${path}.rows.${at}`, { id: row });
   }
@@ -105,7 +105,7 @@ function* problemsOf({ mechanism }: Bound, ids: Ids, path: string) {
   const { hosts: rows, lanes } = { hosts: [] as string[], lanes: [], ...mechanism };
   for (const [at, host] of rows.entries()) {
     if (!ids.get('host')!.includes(host))
-      yield unknownReference('host', host, `${path}.hosts.${at}`);
+      yield unknownReferenceFailure('host', host, `${path}.hosts.${at}`);
     if (rows.indexOf(host) < at)
       yield validationFailure('duplicate', `${path}.hosts.${at}`, { id: host });
   }

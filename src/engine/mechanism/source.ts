@@ -8,7 +8,7 @@ import type { ShownValue } from '../diagram/values.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
 import type { Key, Micros, Operation, OperationId, OutcomeReason } from '../model.ts';
-import { requestResultsOf } from '../reading/results.ts';
+import { requestClassifierFor } from '../reading/results.ts';
 import type { RequestResult } from '../reading/results.ts';
 import { selectOperations } from '../reading/select.ts';
 import { FaultTimeline } from '../analysis/fault-timeline.ts';
@@ -82,7 +82,7 @@ export function answeringHostOf(simulation: Simulation, record: OperationRecord)
 }
 
 /** Returns the hosts that took part in answering the latest successful request among `requests`. */
-export function hostsBehindLatestAnswer(
+export function hostsThatAnsweredLast(
   simulation: Simulation,
   requests: readonly OperationRecord[],
 ): string[] {
@@ -108,7 +108,7 @@ export function toShownRequest(simulation: Simulation, record: OperationRecord):
     host: contactedHostOf(simulation, record),
     answeredBy: answeringHostOf(simulation, record),
     op,
-    result: requestResultsOf(simulation).resultOf(record),
+    result: requestClassifierFor(simulation).resultOf(record),
     why,
     latency: (outcome ? finishedAt : simulation.now) - invokedAt,
     seen: seen ? toShownValue(simulation, service, op.key, seen) : null,
@@ -161,7 +161,7 @@ export function latestPartitionOf(simulation: Simulation, at = simulation.now) {
  * Creates a function that tests whether a host was on a minority side of a partition at a given
  * time. A minority side lacks a majority of the hosts in use.
  */
-export function createMinoritySideTest(
+export function createMinoritySidePredicate(
   simulation: Simulation,
 ): (host: string, time: Micros) => boolean {
   const faults = faultsOf(simulation);

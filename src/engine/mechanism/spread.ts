@@ -6,13 +6,13 @@ import { typicalLatencyOf } from '../analysis/typical.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
-import { requestResultsOf } from '../reading/results.ts';
+import { requestClassifierFor } from '../reading/results.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { toShownValue } from '../diagram/values.ts';
 import {
   contactedHostOf,
   hostsToShow,
-  hostsBehindLatestAnswer,
+  hostsThatAnsweredLast,
   replicasByHost,
   selectRequests,
   toShownRequest,
@@ -23,7 +23,7 @@ import type { SpreadMechanism } from './types.ts';
 import { medianWait } from './waits.ts';
 import type { WaitSummary } from './waits.ts';
 
-export interface SpreadSnapshot {
+export interface WriteSpreadSnapshot {
   readonly view: 'spread';
   readonly write: ShownRequest | null;
   readonly rows: readonly {
@@ -88,19 +88,19 @@ function writeToShow(
   );
 }
 
-export function spreadSnapshotOf(
+export function writeSpreadSnapshotOf(
   source: MechanismSource,
   mechanism: SpreadMechanism,
-): SpreadSnapshot {
+): WriteSpreadSnapshot {
   const { simulation, service, key, replay, cached } = source;
-  const { count, resultOf } = requestResultsOf(simulation);
+  const { count, resultOf } = requestClassifierFor(simulation);
   const replicas = replicasByHost(simulation, service);
   const hosts = hostsToShow(simulation, [...replicas.keys()], mechanism.hosts);
   const reads = selectRequests(source, { key, operation: 'read' });
   const places = hosts.map((host) => {
     const own = reads.filter((read) => contactedHostOf(simulation, read) === host);
     const stale = own.filter((read) => resultOf(read) === 'stale');
-    return { host, own, stale, asked: hostsBehindLatestAnswer(simulation, own) };
+    return { host, own, stale, asked: hostsThatAnsweredLast(simulation, own) };
   });
   // Explain the stale read that contacted the most replicas, since it is the most surprising.
   const [worst] = places

@@ -5,12 +5,12 @@
 import { calleeOf } from '../datatypes/flow/record.ts';
 import { DATA_KINDS } from '../datatypes/index.ts';
 import { createKindLookupFactory } from '../scenario/kinds.ts';
-import { flowStateOf, payeeOf } from '../money/flow-state.ts';
+import { createFlowStateQueries, payeeOf } from '../money/flow-state.ts';
 import { reconcile } from '../money/reconciliation.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { amountOf } from '../model.ts';
 import type { Micros, Value } from '../model.ts';
-import { requestResultsOf } from '../reading/results.ts';
+import { requestClassifierFor } from '../reading/results.ts';
 import type { ResultCounts } from '../reading/results.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { toShownValue } from '../diagram/values.ts';
@@ -162,7 +162,7 @@ function partitionOf(
   const during = requests.filter(
     ({ invokedAt }) => invokedAt >= since && invokedAt < (until ?? Infinity),
   );
-  const { count } = requestResultsOf(simulation);
+  const { count } = requestClassifierFor(simulation);
   const isThroughFlow = during.some((request) => request.byHand && request.service !== service);
   const declined = (isThroughFlow ? reconcile(simulation).conflicts : []).flatMap(
     ({ kind, payments }) => (kind === 'declined' ? payments : []),
@@ -211,7 +211,7 @@ function partitionOf(
  * makes.
  */
 function requestsOn({ simulation, service, key }: MechanismSource): OperationRecord[] {
-  const { tableOf } = flowStateOf(simulation);
+  const { tableOf } = createFlowStateQueries(simulation);
   return simulation.history.flatMap((record): OperationRecord | never[] => {
     const { op } = record;
     const table = tableOf(record.service, op.key);

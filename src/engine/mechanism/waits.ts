@@ -4,11 +4,11 @@
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
-import { requestResultsOf } from '../reading/results.ts';
+import { requestClassifierFor } from '../reading/results.ts';
 import type { ResultCounts } from '../reading/results.ts';
 import { latencyOf, timeOfMoment } from '../reading/select.ts';
 import {
-  createMinoritySideTest,
+  createMinoritySidePredicate,
   contactedHostOf,
   isUnanswered,
   latestPartitionOf,
@@ -61,8 +61,8 @@ export function waitsSnapshotOf(
 ): WaitsSnapshot {
   const { simulation } = source;
   const { scenario, now, cuts } = simulation;
-  const { count } = requestResultsOf(simulation);
-  const isCutOff = createMinoritySideTest(simulation);
+  const { count } = requestClassifierFor(simulation);
+  const isCutOff = createMinoritySidePredicate(simulation);
   const requests = selectRequests(source, filter);
   const regions = new Map(scenario.hosts.map(({ id }) => [id, regionOfHost(simulation, id)]));
   const placeOf = (request: OperationRecord) => regions.get(contactedHostOf(simulation, request))!;

@@ -13,7 +13,7 @@ import {
 } from './old-names.ts';
 import { applyRenames } from './rename.ts';
 import type { RenameTable, AppliedRename } from './rename.ts';
-import { lessonWithMergedShares, runWithMergedShares, scenarioWithMergedShares } from './shares.ts';
+import { migrateSharesInLesson, migrateSharesInRun, migrateSharesInScenario } from './shares.ts';
 
 export type { AppliedRename };
 export type Migration = <T>(written: T, report?: (renaming: AppliedRename) => void) => T;
@@ -23,9 +23,9 @@ const migration =
   (written, report) =>
     then(applyRenames(written, table, report));
 
-export const migrateScenario = migration(SCENARIO_RENAMES, scenarioWithMergedShares);
-export const migrateRun = migration(RUN_RENAMES, runWithMergedShares);
+export const migrateScenario = migration(SCENARIO_RENAMES, migrateSharesInScenario);
+export const migrateRun = migration(RUN_RENAMES, migrateSharesInRun);
 export const migrateSystem = migration(SYSTEM_RENAMES);
-export const migrateLesson = migration(LESSON_RENAMES, lessonWithMergedShares);
+export const migrateLesson = migration(LESSON_RENAMES, migrateSharesInLesson);
 export const migrateDemo = migration(DEMO_RENAMES);
 export const migrateDecision = migration(DECISION_RENAMES);

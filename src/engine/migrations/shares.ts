@@ -17,12 +17,12 @@ type Fields = UnknownFields;
 type Groups = ReadonlyMap<string, Fields>;
 
 /** Migrates a run from before revision 5. Returns the same object if nothing changes. */
-export function runWithMergedShares<Written>(written: Written): Written {
+export function migrateSharesInRun<Written>(written: Written): Written {
   const { engineRevision, scenario: given, settings } = asRecordObject(written);
   if (typeof engineRevision !== 'number' || engineRevision >= SHARES_MERGE_SINCE) return written;
   if (!Array.isArray(settings)) return written;
   const old = asRecordObject(typeof given === 'string' ? builtIn(given) : given);
-  const scenario = scenarioWithMergedShares(old);
+  const scenario = migrateSharesInScenario(old);
   const chosen = settings
     .map(asRecordObject)
     .findLast(({ path }) => path === STRATEGY_SETTING_PATH)?.['value'];
@@ -37,7 +37,7 @@ export function runWithMergedShares<Written>(written: Written): Written {
  * Migrates the runs of a lesson and of its steps. A lesson has no engine revision, so every run is
  * treated as old. A step's run inherits the lesson's scenario.
  */
-export function lessonWithMergedShares<Written>(written: Written): Written {
+export function migrateSharesInLesson<Written>(written: Written): Written {
   const { run, steps } = asRecordObject(written);
   if (!Array.isArray(steps)) return written;
   const migrate = (part: unknown): unknown => {
@@ -49,7 +49,7 @@ export function lessonWithMergedShares<Written>(written: Written): Written {
       ...own,
       engineRevision: 1,
     };
-    const { scenario, settings } = runWithMergedShares(old);
+    const { scenario, settings } = migrateSharesInRun(old);
     const changes = {
       ...('scenario' in own && scenario !== old.scenario && { scenario }),
       ...(settings !== old.settings && { settings }),
@@ -65,7 +65,7 @@ export function lessonWithMergedShares<Written>(written: Written): Written {
  * Migrates a scenario. A scenario has no engine revision, but the migration never changes a
  * scenario that is currently valid.
  */
-export function scenarioWithMergedShares<Written>(written: Written): Written {
+export function migrateSharesInScenario<Written>(written: Written): Written {
   const old = asRecordObject(written);
   const services = mapValues(old['services'], (service) => {
     const { keys } = asRecordObject(service);

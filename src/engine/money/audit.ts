@@ -5,7 +5,7 @@
 import type { RunObserver, ReplicaView, Slot } from '../kernel/ports.ts';
 import { branchRankOf } from '../measure/branches.ts';
 import type { Key, Micros } from '../model.ts';
-import { accountKeysOf, lastAppliedOf, moneyTotalsFromReplicas } from './money.ts';
+import { accountKeysOf, lastAppliedIndexOf, moneyTotalsFromReplicas } from './money.ts';
 import type { LedgerReplica, MoneyTotals } from './money.ts';
 import type { Scenario } from '../scenario/types.ts';
 
@@ -36,7 +36,7 @@ export class BalanceAudit implements RunObserver {
     const replica = this.replicas()[slot]!;
     const { service, protocol, state } = replica;
     if (!state) return;
-    const index = lastAppliedOf({ protocol, state });
+    const index = lastAppliedIndexOf({ protocol, state });
     const branch = branchRankOf(replica);
     const known = this.mostAdvancedReplicas[service];
     if (known && (branch - known.branch || index - known.index) <= 0) return;

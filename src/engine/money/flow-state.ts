@@ -62,7 +62,10 @@ function effectInAccount(content: Content, call: OperationId): CallEffect {
  * Returns functions that query the current state of the multi-step payments. Each replica and each
  * key is read lazily, and at most once.
  */
-export function flowStateOf({ scenario, replicas }: Pick<Simulation, 'scenario' | 'replicas'>) {
+export function createFlowStateQueries({
+  scenario,
+  replicas,
+}: Pick<Simulation, 'scenario' | 'replicas'>) {
   const ids = Object.keys(scenario.services);
   const kinds = new Map(ids.map((id) => [id, dataKindLookupFor(scenario.services[id]!)]));
   const bySlot = new Map<number, ReadonlyMap<Key, HeldVersion>>();
@@ -126,4 +129,4 @@ export function flowStateOf({ scenario, replicas }: Pick<Simulation, 'scenario' 
   return { callsOf, ids, heldAt, newest, tableOf, isMoney, stageOf, isOpen, effectOf };
 }
 
-export type FlowState = ReturnType<typeof flowStateOf>;
+export type FlowStateQueries = ReturnType<typeof createFlowStateQueries>;

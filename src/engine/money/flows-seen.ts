@@ -12,8 +12,8 @@ import type { ServiceCallHop } from '../measure/call-paths.ts';
 import { parentOperation, SECOND } from '../model.ts';
 import type { ClientId, Key, Micros } from '../model.ts';
 import type { PendingServiceCalls } from '../protocol/record.ts';
-import { flowStateOf, paymentStageIn } from './flow-state.ts';
-import type { CallEffect, FlowState } from './flow-state.ts';
+import { createFlowStateQueries, paymentStageIn } from './flow-state.ts';
+import type { CallEffect, FlowStateQueries } from './flow-state.ts';
 import type { ServiceCallQueries } from '../simulation/flows.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 
@@ -106,7 +106,7 @@ export interface FlowsSnapshot {
 
 function trailOf(
   flows: ServiceCallQueries,
-  read: FlowState,
+  read: FlowStateQueries,
   operation: OperationRecord,
 ): Omit<PaymentSnapshot, 'earlier'> {
   const { id, op, service, reply, finishedAt } = operation;
@@ -159,7 +159,7 @@ function trailOf(
 function linksOf(
   simulation: Simulation,
   flows: ServiceCallQueries,
-  read: FlowState,
+  read: FlowStateQueries,
   callers: readonly string[],
 ) {
   const { scenario, now } = simulation;
@@ -187,7 +187,7 @@ const NO_MONEY = { inFlight: null, onHold: 0 };
 
 function inFlightOf(
   { scenario }: Simulation,
-  read: FlowState,
+  read: FlowStateQueries,
   links: readonly Link[],
 ): Pick<FlowsSnapshot, 'inFlight' | 'onHold'> {
   let sum = 0;
@@ -213,7 +213,7 @@ export function flowsSnapshotOf(
   service: string,
 ): FlowsSnapshot {
   const { scenario, history, replicas, now } = simulation;
-  const read = flowStateOf(simulation);
+  const read = createFlowStateQueries(simulation);
   const tablesAt = (id: string): FlowTable[] =>
     Object.keys(scenario.services[id]!.initial).flatMap((key) => read.tableOf(id, key) ?? []);
   const all = linksOf(

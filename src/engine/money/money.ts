@@ -83,7 +83,7 @@ export interface MoneyTotals {
 
 export type LedgerReplica = Pick<ReplicaView, 'protocol' | 'state'>;
 
-export const lastAppliedOf = ({ protocol, state }: LedgerReplica): number =>
+export const lastAppliedIndexOf = ({ protocol, state }: LedgerReplica): number =>
   protocol.facts(state!).lastApplied;
 
 const running = (replicas: readonly ReplicaView[], service: number): readonly ReplicaView[] =>
@@ -99,7 +99,7 @@ function furthestReplica(
   replicas: readonly ReplicaView[],
   service: number,
 ): ReplicaView | undefined {
-  return greatest(running(replicas, service), lastAppliedOf);
+  return greatest(running(replicas, service), lastAppliedIndexOf);
 }
 
 /**
@@ -112,10 +112,11 @@ function upToDateLeader(
   service: number,
 ): ReplicaView | undefined {
   const source = furthestReplica(replicas, service);
-  const most = source ? Math.max(1, lastAppliedOf(source)) : Infinity;
+  const most = source ? Math.max(1, lastAppliedIndexOf(source)) : Infinity;
   return running(replicas, service).find(
     (replica) =>
-      replica.protocol.facts(replica.state!).role === 'leader' && lastAppliedOf(replica) >= most,
+      replica.protocol.facts(replica.state!).role === 'leader' &&
+      lastAppliedIndexOf(replica) >= most,
   );
 }
 

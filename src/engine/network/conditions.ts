@@ -6,11 +6,11 @@
  * A storm is a temporary fault with these effects on a link:
  * - The delay is multiplied by `STORM_DELAY_FACTOR`, and the capacity by `STORM_BANDWIDTH`.
  * - The loss rate rises by `STORM_EXTRA_LOSS_RATE`.
- * - The link flaps. Time is divided into slots of length `FLAP_WINDOW`, and in a random
+ * - The link flaps. Time is divided into slots of length `UNSTABLE_LINK_SLOT_MICROS`, and in a random
  *   `FLAP_SHARE` of the slots the link drops everything. Flaps are too short for routing tables to
  *   notice.
  */
-import { randomPurpose } from '../kernel/random.ts';
+import { createRandomPurpose } from '../kernel/random.ts';
 import type { KeyedRandom } from '../kernel/random.ts';
 import type { FibreCondition } from '../kernel/spec.ts';
 import type { Micros } from '../model.ts';
@@ -21,10 +21,10 @@ const STORM_BANDWIDTH = 0.6;
 /**
  * The length of the time slots in which a flapping link is up or down. Fixed slots give all protocols the same outages.
  */
-export const FLAP_WINDOW: Micros = 200_000;
+export const UNSTABLE_LINK_SLOT_MICROS: Micros = 200_000;
 const FLAP_SHARE = 0.1;
 
-const FLAP = randomPurpose('flap');
+const FLAP = createRandomPurpose('flap');
 
 interface FibreSetting {
   readonly since: Micros;
@@ -102,7 +102,7 @@ export class LinkConditions {
 
   flaps(fibre: number, enter: Micros, draws: KeyedRandom): boolean {
     if (!this.isStormy(fibre, enter)) return false;
-    const window = Math.floor(enter / FLAP_WINDOW);
+    const window = Math.floor(enter / UNSTABLE_LINK_SLOT_MICROS);
     return draws.uniform(FLAP, fibre, 0, 0, 0, window, 0) < FLAP_SHARE;
   }
 

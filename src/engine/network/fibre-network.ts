@@ -12,7 +12,7 @@
  * Retransmission, blocks, holds, duplicates and host queues are implemented in kernel/. As a
  * simplification, a link's capacity adds transmission time, but messages do not queue for the link.
  */
-import { randomPurpose } from '../kernel/random.ts';
+import { createRandomPurpose } from '../kernel/random.ts';
 import type { KeyedRandom } from '../kernel/random.ts';
 import type { RouteLeg } from '../kernel/ports.ts';
 import type { FibreCondition, Network } from '../kernel/spec.ts';
@@ -40,8 +40,8 @@ export interface NetworkSpec {
 /** The delay of a message between two replicas at the same site. */
 const SAME_SITE_DELAY: Micros = 50;
 const NOT_CUT = -1;
-const LOSS = randomPurpose('loss');
-const DUPLICATE = randomPurpose('duplicate');
+const LOSS = createRandomPurpose('loss');
+const DUPLICATE = createRandomPurpose('duplicate');
 
 const NOWHERE: readonly RouteLeg[] = [];
 

@@ -1,6 +1,6 @@
 import type { DelayDistribution } from '../kernel/delay.ts';
 import { expectedDelay, sampleDelay } from '../kernel/delay.ts';
-import { randomPurpose } from '../kernel/random.ts';
+import { createRandomPurpose } from '../kernel/random.ts';
 import type { KeyedRandom } from '../kernel/random.ts';
 import type { TransitMessage } from '../kernel/transit.ts';
 import type { MessageClass, Micros } from '../model.ts';
@@ -33,7 +33,7 @@ interface Path extends PathSpec {
   readonly randomKey: number;
 }
 
-const LATENCY = randomPurpose('latency');
+const LATENCY = createRandomPurpose('latency');
 /** Matches the kinds of reply messages, which by convention end in -reply or -ack. */
 const ANSWERS = /-(?:reply|ack)$/;
 const COPY_ANSWERS: ReadonlySet<string> = new Set([

@@ -5,7 +5,9 @@
  */
 import type { StepEffects, ProtocolTypes } from '../model.ts';
 
-export const delegateEffects = <T extends ProtocolTypes>(out: StepEffects<T>): StepEffects<T> => ({
+export const createDelegatingEffects = <T extends ProtocolTypes>(
+  out: StepEffects<T>,
+): StepEffects<T> => ({
   send: (to, message) => out.send(to, message),
   respond: (id, reply) => out.respond(id, reply),
   setTimer: (timer, min, max, mean) => out.setTimer(timer, min, max, mean),

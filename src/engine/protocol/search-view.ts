@@ -60,5 +60,7 @@ export const ignoreFields = (...names: readonly string[]): SearchView['fields'] 
  * Returns a collection's items as sorted text, so that their order does not matter when states are
  * compared.
  */
-export const ignoreOrder = (items: Iterable<unknown>, { text }: SearchViewContext): string[] =>
-  Array.from(items, text).sort();
+export const toSortedItemTexts = (
+  items: Iterable<unknown>,
+  { text }: SearchViewContext,
+): string[] => Array.from(items, text).sort();

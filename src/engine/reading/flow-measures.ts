@@ -6,11 +6,11 @@ import { sum } from 'd3-array';
 import type { OperationRecord } from '../history/history.ts';
 import { isServed } from '../history/history.ts';
 import type { Micros } from '../model.ts';
-import { flowStateOf } from '../money/flow-state.ts';
+import { createFlowStateQueries } from '../money/flow-state.ts';
 import { moneyTotalsOf } from '../money/money.ts';
 import { matchesNamePattern, selectOperations } from './select.ts';
 import {
-  countResultOf,
+  toCountResult,
   selectFinishedOperations,
   longestTimeResult,
   msSince,
@@ -20,10 +20,10 @@ import type { MeasureFunctions } from './measure-helpers.ts';
 
 export const FLOW_MEASURES = {
   inProgress: (run, filter) =>
-    countResultOf(selectOperations(run, filter).filter(flowStateOf(run).isOpen)),
+    toCountResult(selectOperations(run, filter).filter(createFlowStateQueries(run).isOpen)),
   pending(run, filter) {
     const { flows } = run;
-    return countResultOf(
+    return toCountResult(
       selectFinishedOperations(run, filter).filter(
         ({ id }) => flows?.inquiry(id)?.outcome === null,
       ),
@@ -53,7 +53,7 @@ export const FLOW_MEASURES = {
   },
   completionTime(run, filter) {
     const { flows } = run;
-    const { isOpen } = flowStateOf(run);
+    const { isOpen } = createFlowStateQueries(run);
     const endOf = (record: OperationRecord): Micros => {
       if (!flows) return isServed(record) ? record.finishedAt : 0;
       return Math.max(0, ...flows.way(record.id).map(({ answer }) => answer?.at ?? 0));

@@ -30,7 +30,7 @@ export const toReadingResult = (
   operations: operations.map(({ id }) => id),
 });
 /** Creates a measure's result whose value is the number of `operations`. */
-export const countResultOf = (operations: Operations): ReadingResult =>
+export const toCountResult = (operations: Operations): ReadingResult =>
   toReadingResult(operations.length, operations);
 
 /**

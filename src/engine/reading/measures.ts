@@ -7,7 +7,7 @@
 
 import { sum } from 'd3-array';
 import { DATA_KINDS } from '../datatypes/index.ts';
-import { dataFreshAt } from '../history/as-of.ts';
+import { freshnessTimeOf } from '../history/as-of.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { isServed } from '../history/history.ts';
 import { replicasOnSurvivingBranch } from '../measure/branches.ts';
@@ -24,7 +24,7 @@ import type { Simulation } from '../simulation/simulation.ts';
 import { countBlocks } from './blocks.ts';
 import { amountDebitedByClient } from './debits.ts';
 import { FAILOVER_MEASURES } from './failover.ts';
-import { partitionTime } from './minority.ts';
+import { totalPartitionedTime } from './minority.ts';
 import {
   policyChangesByReplica,
   countOscillations,
@@ -33,7 +33,7 @@ import {
 } from './policy-verdicts.ts';
 import { displayedValueAt, runningReplicas, partitionSidesOfSimulation } from './replica-view.ts';
 import { READ_VALUE_MEASURES } from './read-values.ts';
-import { requestResultsOf } from './results.ts';
+import { requestClassifierFor } from './results.ts';
 import type { RequestResult } from './results.ts';
 import {
   selectKeysWithReplicas,
@@ -46,7 +46,7 @@ import type { MeasureParameters, ReplicaFilter, ReadingResult } from './types.ts
 import { FLOW_MEASURES } from './flow-measures.ts';
 import {
   selectOperationsWithIds,
-  countResultOf,
+  toCountResult,
   selectFinishedOperations,
   longestTimeResult,
   msSince,
@@ -81,7 +81,7 @@ const ifChecked =
     return isChecked || all.length === 0 ? measure(run, filter) : toReadingResult(null);
   };
 
-const ageOf = (read: OperationRecord): Micros => read.invokedAt - (dataFreshAt(read) ?? NaN);
+const ageOf = (read: OperationRecord): Micros => read.invokedAt - (freshnessTimeOf(read) ?? NaN);
 
 function lostWrites(run: Simulation, filter: MeasureParameters['lostWrites']): Operations {
   const lost = run.requests.lostWrites.filter(({ cause }) =>
@@ -95,7 +95,7 @@ function lostWrites(run: Simulation, filter: MeasureParameters['lostWrites']): O
 }
 
 function withResult(run: Simulation, all: Operations, wanted: RequestResult): Operations {
-  const { resultOf } = requestResultsOf(run);
+  const { resultOf } = requestClassifierFor(run);
   return all.filter((record) => resultOf(record) === wanted);
 }
 
@@ -186,11 +186,11 @@ export const MEASURES_NEEDING_OBSERVERS: readonly MeasureName[] = [
 /** The function that computes each measure. */
 export const MEASURES: MeasureFunctions = {
   ...FAILOVER_MEASURES,
-  requests: (run, filter) => countResultOf(selectFinishedOperations(run, filter)),
+  requests: (run, filter) => toCountResult(selectFinishedOperations(run, filter)),
   ok: (run, filter) =>
-    countResultOf(selectFinishedOperations(run, filter).filter(({ outcome }) => outcome === 'ok')),
+    toCountResult(selectFinishedOperations(run, filter).filter(({ outcome }) => outcome === 'ok')),
   unanswered: (run, filter) =>
-    countResultOf(selectFinishedOperations(run, filter).filter((record) => !isServed(record))),
+    toCountResult(selectFinishedOperations(run, filter).filter((record) => !isServed(record))),
   availability(run, filter) {
     const all = selectFinishedOperations(run, filter);
     const yes = all.filter(isServed);
@@ -219,11 +219,13 @@ export const MEASURES: MeasureFunctions = {
   },
   age: (run, filter) =>
     longestTimeResult(
-      selectFinishedOperations(run, filter).filter((record) => dataFreshAt(record) !== undefined),
+      selectFinishedOperations(run, filter).filter(
+        (record) => freshnessTimeOf(record) !== undefined,
+      ),
       ageOf,
     ),
 
-  staleReads: ifChecked((run, filter) => countResultOf(stale(run, filter).reads)),
+  staleReads: ifChecked((run, filter) => toCountResult(stale(run, filter).reads)),
   staleness: ifChecked((run, filter) => {
     const { reads, by } = stale(run, filter);
     return reads.length === 0 ? toReadingResult(0) : longestTimeResult(reads, by);
@@ -238,7 +240,7 @@ export const MEASURES: MeasureFunctions = {
       const isChecked = isRegisterKey(run.scenario.services[read.service]!, read.op.key);
       return isChecked && k > 0 && t > ageOf(read);
     };
-    return countResultOf(selectOperations(run, filter).filter(isOlder));
+    return toCountResult(selectOperations(run, filter).filter(isOlder));
   },
   violations: ifChecked((run, filter) => {
     const selected = new Set(selectOperations(run, filter).map(({ id }) => id));
@@ -257,25 +259,25 @@ export const MEASURES: MeasureFunctions = {
         return seen.data < before;
       },
     );
-    return countResultOf(lower);
+    return toCountResult(lower);
   },
   ...READ_VALUE_MEASURES,
-  lostWrites: (run, filter) => countResultOf(lostWrites(run, filter)),
+  lostWrites: (run, filter) => toCountResult(lostWrites(run, filter)),
   atRisk: (run, filter) =>
-    countResultOf(withResult(run, selectFinishedOperations(run, filter), 'atRisk')),
-  erased: (run, filter) => countResultOf(withResult(run, lostWrites(run, filter), 'lost')),
+    toCountResult(withResult(run, selectFinishedOperations(run, filter), 'atRisk')),
+  erased: (run, filter) => toCountResult(withResult(run, lostWrites(run, filter), 'lost')),
   violatingAnswers(run, filter) {
     const { violations } = run.measures();
     const ids = violations.flatMap((violation) =>
       violation.kind === 'fork' ? violation.versions : [violation.blame],
     );
-    return countResultOf(selectOperationsWithIds(run, filter, ids));
+    return toCountResult(selectOperationsWithIds(run, filter, ids));
   },
   lostMerges: (run, { service }) =>
     toReadingResult(run.measures({ service, has: () => true }).lost ?? 0),
 
   open: (run, filter) =>
-    countResultOf(selectOperations(run, filter).filter(({ outcome }) => !outcome)),
+    toCountResult(selectOperations(run, filter).filter(({ outcome }) => !outcome)),
   sites(run, filter) {
     const all = selectOperations(run, filter);
     return toReadingResult(new Set(all.map(({ place }) => place)).size, all);
@@ -294,7 +296,7 @@ export const MEASURES: MeasureFunctions = {
     const shown = displayedValueAt(run, { service, key }, host);
     const writes = selectOperations(run, { service, key, operation: 'write' });
     if (!shown) return toReadingResult(null);
-    return countResultOf(writes.slice(writes.findIndex(({ id }) => id === shown.id) + 1));
+    return toCountResult(writes.slice(writes.findIndex(({ id }) => id === shown.id) + 1));
   },
   debited: (run, account) => toReadingResult(amountDebitedByClient(run, account)),
   readable(run, { service, key }) {
@@ -332,14 +334,14 @@ export const MEASURES: MeasureFunctions = {
     return toReadingResult(alike.length);
   },
 
-  posted: (run, filter) => countResultOf(posted(run, filter)),
+  posted: (run, filter) => toCountResult(posted(run, filter)),
   repeatedDebits(run, filter) {
     const debitedOnce = new Set<number>();
     const repeated = posted(run, filter).filter(({ id }) => {
       const request = run.firstTry(id) ?? id;
       return debitedOnce.has(request) || !debitedOnce.add(request);
     });
-    return countResultOf(repeated);
+    return toCountResult(repeated);
   },
   waiting(run, { service }) {
     if (service === undefined) return toReadingResult(run.congestion.waiting);
@@ -395,6 +397,6 @@ export const MEASURES: MeasureFunctions = {
 
   convergenceTime: (run, { since }) =>
     toReadingResult(msSince(run, since, run.measures().convergedAt)),
-  partitionTime: (run) => toReadingResult(partitionTime(run) / 1000),
+  partitionTime: (run) => toReadingResult(totalPartitionedTime(run) / 1000),
   elapsed: (run, { since }) => toReadingResult(msSince(run, since, run.now)),
 };

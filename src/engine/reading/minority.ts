@@ -29,7 +29,7 @@ function spansOf({ played: run, scenario, now }: Simulation): readonly MinorityP
 }
 
 /** Returns a test of whether an operation's host was on a minority side when the operation was invoked. */
-export function createMinorityRequestTest(
+export function createMinorityOriginPredicate(
   simulation: Simulation,
 ): (operation: OperationRecord) => boolean {
   const spans = spansOf(simulation);
@@ -43,7 +43,7 @@ export function createMinorityRequestTest(
  * Returns the total time so far during which at least one host was on the minority side of a
  * partition.
  */
-export const partitionTime = (simulation: Simulation): Micros =>
+export const totalPartitionedTime = (simulation: Simulation): Micros =>
   spansOf(simulation).reduce(
     (sum, { from, hosts }, i, spans) =>
       sum + (hosts.size > 0 ? (spans[i + 1]?.from ?? simulation.now) - from : 0),

@@ -44,7 +44,7 @@ const cachedResults = new WeakMap<
  * Returns functions that classify and count requests by result. They are valid until the simulation
  * advances.
  */
-export function requestResultsOf(simulation: Simulation) {
+export function requestClassifierFor(simulation: Simulation) {
   const moment = `${simulation.now} ${simulation.events}`;
   if (cachedResults.get(simulation)?.moment !== moment)
     cachedResults.set(simulation, { moment, results: resultsNow(simulation) });
@@ -119,7 +119,7 @@ function partOf(reading: ReadingOperand, result: Counted): ReadingOperand {
  * Returns `readings` plus a breakdown of each metric that counts several kinds of result. Each kind
  * of result gets its own metric, with a name such as `NAME:refused` or `NAME:atRisk`.
  */
-export const withResultParts = (readings: Readings): Readings =>
+export const withResultBreakdowns = (readings: Readings): Readings =>
   Object.fromEntries(
     Object.entries(readings).flatMap(([name, reading]) => {
       const results = resultsCountedBy(reading);

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { unknownReference } from '../validation/checks.ts';
+import { unknownReferenceFailure } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 import {
   idSchema,
@@ -214,7 +214,7 @@ export function checkFilterNames(
     const known = ids.get(field);
     for (const [index, item] of [value as string].flat().entries()) {
       if (known && !known.some((id) => matchesNamePattern(item, id)))
-        return unknownReference(field, item, `${path}.${field}`);
+        return unknownReferenceFailure(field, item, `${path}.${field}`);
       const inner =
         field === 'of' && checkFilterNames(item as unknown as Reading, ids, `${path}.of.${index}`);
       if (inner) return inner;

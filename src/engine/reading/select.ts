@@ -2,9 +2,9 @@ import { max, min } from 'd3-array';
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
 import { paymentAmountOf, wasApprovedOffline } from '../money/reconciliation.ts';
-import { flowStateOf, payeeOf } from '../money/flow-state.ts';
+import { createFlowStateQueries, payeeOf } from '../money/flow-state.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import { createMinorityRequestTest } from './minority.ts';
+import { createMinorityOriginPredicate } from './minority.ts';
 import type { OperationFilter, Moment, NamePatterns, ReplicaFilter } from './types.ts';
 import { playedInterventions } from '../scenario/layout/absent.ts';
 
@@ -49,7 +49,7 @@ function flowTest(
 ): (record: OperationRecord) => boolean {
   const { stage, applied = [], notApplied = [], duplicated } = filter;
   if (!(stage ?? filter.applied ?? filter.notApplied ?? duplicated)) return () => true;
-  const { stageOf, effectOf } = flowStateOf(simulation);
+  const { stageOf, effectOf } = createFlowStateQueries(simulation);
   return (record) =>
     matchesNamePattern(stage, stageOf(record) ?? undefined) &&
     applied.every((call) => effectOf(record, call)?.effect === 'done') &&
@@ -97,7 +97,7 @@ export function selectOperations(
   const fitsFlow = flowTest(simulation, filter);
   const succeeded = ({ id }: OperationRecord, call: string): boolean =>
     flows?.way(id).some(({ act, answer }) => act === call && answer?.yes) ?? false;
-  const isCutOff = minority === undefined ? null : createMinorityRequestTest(simulation);
+  const isCutOff = minority === undefined ? null : createMinorityOriginPredicate(simulation);
   return simulation.history.filter(
     (record) =>
       record.invokedAt >= from &&

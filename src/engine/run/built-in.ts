@@ -37,7 +37,7 @@ export function registerSystems(systems: readonly SystemRecord[]): readonly Scen
  * empty list of systems. A program that has systems must therefore register them before it calls
  * this function.
  */
-export const completeRegistration = (): readonly Scenario[] =>
+export const ensureScenariosRegistered = (): readonly Scenario[] =>
   registered?.scenarios ?? registerSystems([]);
 
 /**

@@ -3,7 +3,7 @@ import { DATA_KINDS } from '../datatypes/index.ts';
 import { countInvariantBreaches } from '../measure/invariants.ts';
 import type { InvariantName } from '../measure/invariants.ts';
 import type { Measures } from '../measure/measures.ts';
-import { countOlderThanStated } from '../measure/read-back.ts';
+import { countStalenessBoundBreaches } from '../measure/read-back.ts';
 import type { BalanceAudit } from '../money/audit.ts';
 import { convergenceStatusOf } from '../analysis/run-report.ts';
 import { countMissingCrdtUpdates } from '../money/missing.ts';
@@ -51,7 +51,7 @@ export function evaluateInvariants(
       { ...measures, belowZero },
       due,
       () => countMissingCrdtUpdates(simulation),
-      () => countOlderThanStated(simulation.history),
+      () => countStalenessBoundBreaches(simulation.history),
       () => audit?.money()?.made ?? 0,
     );
   const own = listed.map((invariant) => ({

@@ -7,7 +7,7 @@ import type { ProtocolSettings } from '../protocol/index.ts';
 import { withUpstreamDefaults, overriddenUpstreamDefaults } from '../scenario/as-shipped.ts';
 import type { OverriddenUpstreamDefault } from '../scenario/as-shipped.ts';
 import { assignAtPath, valueAtPath } from '../scenario/assign.ts';
-import { crowdService, expandCrowd } from '../scenario/crowd.ts';
+import { crowdServiceIdOf, expandCrowd } from '../scenario/crowd.ts';
 import { expandPayees } from '../scenario/payees.ts';
 import { builtIn } from './built-in.ts';
 import { applyMode, deepCopy, withMode } from '../simulation/plain.ts';
@@ -160,7 +160,7 @@ function applyTraffic(draft: Scenario, run: Run): ReturnType<typeof validationFa
   }
   if (!draft.crowd) return validationFailure('missing', 'crowd');
   const crowd: Crowd = { ...draft.crowd, ...(deepCopy(TRAFFIC_CROWDS[level]) as Partial<Crowd>) };
-  const service = crowdService(draft, crowd);
+  const service = crowdServiceIdOf(draft, crowd);
   const key = draft.clients.find(
     (client) => client.service === service && client.key !== undefined,
   )?.key;

@@ -16,7 +16,7 @@ import { LEADERSHIP_TRANSFER_MICROS } from '../scenario/meaning.ts';
 import { Replayer } from '../what-if/replay.ts';
 import { significantHarmsOf } from './harm.ts';
 import type { SafeguardOutcomePair, SafeguardHarm } from './harm.ts';
-import type { SafeguardOutcome, Suspendable } from './outcome.ts';
+import type { SafeguardOutcome, SuspendableComputation } from './outcome.ts';
 import { safeguardsOfRun, withSafeguards } from './switch.ts';
 import { playedInterventions } from '../scenario/layout/absent.ts';
 
@@ -71,7 +71,7 @@ function interventionsOf(run: Run): Intervention[] {
  * A fault needs no transfer if its target is "whichever host is the leader" (see `meant`). The
  * faults in a scenario's timeline always name a fixed target.
  */
-export function transfersToKeepLeaders(
+export function leaderPreservingTransfers(
   run: Run,
   service: string,
   { elections }: SafeguardOutcome,
@@ -110,7 +110,7 @@ export const withSeedOffset = (
 const keyOf = (run: Run): string =>
   JSON.stringify({ ...run, settings: run.settings.toSorted((a, b) => (a.path < b.path ? -1 : 1)) });
 
-type Measure = (run: Run, end: Micros) => Suspendable<SafeguardOutcome>;
+type Measure = (run: Run, end: Micros) => SuspendableComputation<SafeguardOutcome>;
 
 /**
  * Creates the background task of the Safeguards tab. While a run plays, each call of the task
@@ -151,16 +151,19 @@ function* measureRows(
   const seedCount =
     OTHER_SEEDS[interventionsOf(run).some(isRandomLoss) ? 'withRandomLoss' : 'usual'];
   const soon = Math.min(until, lastAt + AFTERMATH);
-  const transfers = transfersToKeepLeaders(run, scope.service, now);
+  const transfers = leaderPreservingTransfers(run, scope.service, now);
 
-  function* rowOf(id: SafeguardId, alsoOff: readonly SafeguardId[]): Suspendable<SafeguardRow> {
+  function* rowOf(
+    id: SafeguardId,
+    alsoOff: readonly SafeguardId[],
+  ): SuspendableComputation<SafeguardRow> {
     const base = withSafeguards(run, scope, alsoOff, false);
     const on = withSafeguards(base, scope, [id], true);
     const off = withSafeguards(base, scope, [id], false);
     function* pairAt(
       end: Micros,
       vary = (unchanged: Run) => unchanged,
-    ): Suspendable<SafeguardOutcomePair> {
+    ): SuspendableComputation<SafeguardOutcomePair> {
       return { on: yield* measure(vary(on), end), off: yield* measure(vary(off), end) };
     }
     const pair = yield* pairAt(until);

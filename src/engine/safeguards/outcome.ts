@@ -13,7 +13,7 @@ import { REPLAY_STEP_MICROS, runWithProgress } from '../what-if/replay.ts';
 import type { ReplayWatch, Replayer } from '../what-if/replay.ts';
 
 /** A computation that yields wherever it can be suspended. */
-export type Suspendable<Result> = Generator<undefined, Result, undefined>;
+export type SuspendableComputation<Result> = Generator<undefined, Result, undefined>;
 
 export interface SafeguardOutcome extends Readonly<
   Record<(typeof ANOMALY_OUTCOMES)[number], number>
@@ -59,7 +59,7 @@ export function* measureSafeguardOutcome(
   replayer: Replayer,
   { run, until, service }: { readonly run: Run; readonly until: Micros; readonly service: string },
   isRetained: boolean,
-): Suspendable<SafeguardOutcome> {
+): SuspendableComputation<SafeguardOutcome> {
   const replay = replayer.replay(run, until, WATCH, isRetained);
   const { simulation, seen } = yield* runWithProgress(replay, () => undefined);
   const { scenario, played } = simulation;

@@ -37,7 +37,7 @@ export function zipfWeights(count: number, skew: number): number[] {
   );
 }
 
-export const crowdService = ({ services }: Pick<Scenario, 'services'>, crowd: Crowd): string =>
+export const crowdServiceIdOf = ({ services }: Pick<Scenario, 'services'>, crowd: Crowd): string =>
   crowd.service ?? Object.keys(services)[0]!;
 
 /**
@@ -47,7 +47,7 @@ export const crowdService = ({ services }: Pick<Scenario, 'services'>, crowd: Cr
 function crowdPlaces(scenario: Scenario, crowd: Crowd): ClientPlace[] {
   if (crowd.at !== undefined) return crowd.at;
   const siteOf = new Map(scenario.hosts.map(({ id, site }) => [id, site]));
-  const hosts = scenario.services[crowdService(scenario, crowd)]?.hosts ?? [];
+  const hosts = scenario.services[crowdServiceIdOf(scenario, crowd)]?.hosts ?? [];
   return hosts.map((host) => ({ site: siteOf.get(host) ?? host, host }));
 }
 
@@ -58,7 +58,7 @@ function crowdPlaces(scenario: Scenario, crowd: Crowd): ClientPlace[] {
 export function expandCrowd(scenario: Scenario): Scenario {
   const { crowd } = scenario;
   if (crowd === undefined || crowd.size === 0) return scenario;
-  const used = crowdService(scenario, crowd);
+  const used = crowdServiceIdOf(scenario, crowd);
   const service = scenario.services[used]!;
   const keys = crowdWallets(crowd);
   const absent = keys.filter((key) => !Object.hasOwn(service.initial, key));
@@ -79,7 +79,7 @@ export function expandCrowd(scenario: Scenario): Scenario {
 
 function customers(scenario: Scenario, crowd: Crowd, keys: Key[]): ClientSettings[] {
   const places = crowdPlaces(scenario, crowd);
-  const service = crowdService(scenario, crowd);
+  const service = crowdServiceIdOf(scenario, crowd);
   const { access, deadline, gapMin, gapMax, start, end } = crowd;
   // All background clients share one workload object, to save memory.
   const workload = {

@@ -42,7 +42,7 @@ const leaves = ({ sites }: FailureDomain, { a, b }: Fibre): boolean =>
   sites.includes(a) !== sites.includes(b);
 
 /** Returns the interventions that cut `places` off from all other sites for the given time span. */
-export function isolateDataCentres(
+export function isolationInterventions(
   { fibres: all }: Scenario,
   places: readonly FailureDomain[],
   { from, to }: FailureSpan,
@@ -60,7 +60,7 @@ export function isolateDataCentres(
  * Returns the interventions that block all traffic between two data centres. Unlike a cut link, a
  * block cannot be routed around.
  */
-export function blockBetweenDataCentres(
+export function dataCentreBlockInterventions(
   source: FailureDomain,
   other: FailureDomain,
   { from, to }: FailureSpan,
@@ -86,7 +86,7 @@ export function interDataCentreLinkIds(scenario: Scenario): string[] {
  * Returns the intervention that puts a storm (extra delay and loss) on every link between data
  * centres.
  */
-export function stormOnInterDataCentreLinks(
+export function dataCentreStormInterventions(
   scenario: Scenario,
   { from, to }: FailureSpan,
 ): Intervention[] {

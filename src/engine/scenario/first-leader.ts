@@ -2,7 +2,7 @@
  * Applies the run setting `leader`, which makes one host's election timer fire first, so that this
  * host wins the first election.
  */
-import { unknownReference } from '../validation/checks.ts';
+import { unknownReferenceFailure } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 import { LIMITS } from '../validation/limits.ts';
 import { idsAbsentFromLayout } from './layout/absent.ts';
@@ -14,7 +14,8 @@ export function applyFirstLeader(draft: Scenario, run: Run): ValidationFailure |
   const host = String(value);
   if (value === undefined || idsAbsentFromLayout(draft, run).includes(host)) return null;
   const services = Object.values(draft.services).filter(({ hosts }) => hosts.includes(host));
-  if (services.length === 0) return unknownReference('host', host, FIRST_LEADER_SETTING_PATH);
+  if (services.length === 0)
+    return unknownReferenceFailure('host', host, FIRST_LEADER_SETTING_PATH);
   for (const service of services) {
     const start = { ...service.raft?.start };
     start[host] = { ...start[host], elapsed: LIMITS.timer };

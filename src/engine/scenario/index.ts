@@ -17,13 +17,13 @@ export {
 } from './key-operations.ts';
 export { idsAbsentFromLayout, playedInterventions, withoutAbsentTargets } from './layout/absent.ts';
 export {
-  growingLayouts,
+  layoutsOfIncreasingSize,
   isAllowedLayout,
   isDefaultLayout,
   layoutName,
   layoutSettingValue,
   replicaLayoutOf,
-  replicaTotal,
+  totalReplicaCount,
   type ReplicaLayout,
 } from './layout/counts.ts';
 export {
@@ -41,12 +41,12 @@ export {
   interventionAsPlayed,
   latestMissedIntervention,
   applyResolutionToRun,
-  simulationsIdenticalUntil,
+  lastTimeSimulationsMatch,
   withoutPaymentTrigger,
   type MissedIntervention,
   type InterventionResolution,
 } from './meaning.ts';
-export { oneWayCutBlock } from './one-way.ts';
+export { oneWayBlockIntervention } from './one-way.ts';
 export {
   AS_SHIPPED_SETTING_PATH,
   HEDGED_REQUESTS_SETTING_PATH,
@@ -68,11 +68,11 @@ export {
   isSameExceptInterventions,
   isSameRun,
   isSameRunPart,
-  interventionsAgreeUntil,
+  lastTimeInterventionsMatch,
 } from './same.ts';
 export {
   CONSISTENCY_LEVEL_NAMES,
-  nameProblem,
+  findNameProblem,
   parseRun,
   parseRunWithValidScenario,
   parseScenario,
@@ -80,12 +80,12 @@ export {
   scenarioSchema,
   parseDraftScenario,
 } from './schema.ts';
-export { allowsSerial, serialLevelIn } from './serial.ts';
+export { supportsSerialLevels, serialLevelIn } from './serial.ts';
 export {
   LOSS_PROBABILITY_SCALE,
   parseSetPath,
   formatSetPath,
-  type SetTarget,
+  type SetInterventionTarget,
   type SettableProperty,
 } from './set-path.ts';
 export {

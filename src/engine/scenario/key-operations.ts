@@ -1,5 +1,5 @@
 import type { ActionField, ActionSpec } from '../datatypes/record.ts';
-import { unknownReference } from '../validation/checks.ts';
+import { unknownReferenceFailure } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 import { validationFailure } from '../validation/problem.ts';
 import type { Change, Content, ChangeFields, Key, OverwriteRequest } from '../model.ts';
@@ -136,7 +136,7 @@ function checkFields(
     const received = fields[field.name]!;
     if (field.is === 'key' && typeof received === 'string') {
       if (keys.includes(received)) continue;
-      return unknownReference('key', received, at);
+      return unknownReferenceFailure('key', received, at);
     }
     const expected = unmetExpectation(field, received);
     if (expected === null) continue;

@@ -140,7 +140,7 @@ export function earliestEffectTimeFrom(
  * Returns the latest time up to which two lists of interventions give identical simulations.
  * Returns Infinity if the lists are equal.
  */
-export function simulationsIdenticalUntil(
+export function lastTimeSimulationsMatch(
   a: readonly Intervention[],
   b: readonly Intervention[],
 ): Micros {

@@ -1,7 +1,7 @@
 import type { NamedCut, Scenario } from './types.ts';
 
 /** Builds the intervention for a one-way partition. It blocks messages from the first side's hosts to all others. */
-export function oneWayCutBlock({ hosts }: Pick<Scenario, 'hosts'>, { groups }: NamedCut) {
+export function oneWayBlockIntervention({ hosts }: Pick<Scenario, 'hosts'>, { groups }: NamedCut) {
   const unheard = groups[0]?.hosts ?? [];
   const pairs = unheard.flatMap((from) =>
     hosts.flatMap(({ id }): [string, string][] => (unheard.includes(id) ? [] : [[from, id]])),

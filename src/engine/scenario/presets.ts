@@ -5,7 +5,7 @@
 import type { Micros } from '../model.ts';
 import { MODE_PRESETS, ALL_MODES } from '../protocol/modes.ts';
 import type { ConsistencySettings, ModePreset } from '../protocol/record.ts';
-import { isSerial } from '../validation/level.ts';
+import { isSerialLevel } from '../validation/level.ts';
 import type { Intervention, Mode, Run, Scenario, ServiceSettings } from './types.ts';
 
 export interface ResolvedService extends ConsistencySettings {
@@ -57,7 +57,7 @@ export function resolveService(
     initial,
     read: settings.read ?? preset.read,
     write: settings.write ?? preset.write,
-    quorum: settings.quorum ?? (isSerial(settings.write) ? 'strict' : preset.quorum),
+    quorum: settings.quorum ?? (isSerialLevel(settings.write) ? 'strict' : preset.quorum),
     readRepair: settings.readRepair ?? preset.readRepair,
     settings,
   };

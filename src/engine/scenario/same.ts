@@ -39,7 +39,7 @@ export const isSameRun = (a: Run, b: Run): boolean =>
  * Returns the latest time up to which two sorted lists of interventions agree, or Infinity if they
  * are equal.
  */
-export function interventionsAgreeUntil(
+export function lastTimeInterventionsMatch(
   a: readonly Intervention[],
   b: readonly Intervention[],
 ): Micros {

@@ -290,7 +290,7 @@ true satisfies AreTypesIdentical<v.InferOutput<typeof scenarioSchema>, Scenario>
 true satisfies AreTypesIdentical<v.InferOutput<typeof runSchema>, Run>;
 
 /** Returns the reason why `text` is not a valid id, service name or key, or null if it is valid. */
-export function nameProblem(text: string, of: 'id' | 'word' | 'key'): Problem | null {
+export function findNameProblem(text: string, of: 'id' | 'word' | 'key'): Problem | null {
   const named = parseShape({ id: idSchema, word: identifierSchema, key: keySchema }[of], text);
   return named.ok ? null : named.problem;
 }

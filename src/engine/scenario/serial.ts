@@ -1,4 +1,4 @@
-import { isSerial } from '../validation/level.ts';
+import { isSerialLevel } from '../validation/level.ts';
 import type { SerialLevel } from '../validation/level.ts';
 import { hasCrdtKeys } from './kinds.ts';
 import { modePreset, resolveServiceInMode } from './presets.ts';
@@ -13,14 +13,14 @@ export function serialLevelIn(
   mode: Mode = service.mode,
 ): SerialLevel | null {
   const { write } = resolveServiceInMode('', service, mode);
-  return modePreset(mode).agreesBy === 'versions' && isSerial(write) ? write : null;
+  return modePreset(mode).agreesBy === 'versions' && isSerialLevel(write) ? write : null;
 }
 
 /**
  * Returns true if the service can use Paxos (the SERIAL levels), which requires that it has neither
  * CRDTs nor staleness bounds.
  */
-export const allowsSerial = (service: ServiceSettings): boolean =>
+export const supportsSerialLevels = (service: ServiceSettings): boolean =>
   !hasCrdtKeys(service) &&
   service.dynamo?.reportsStaleness !== true &&
   service.dynamo?.maxAge === undefined;

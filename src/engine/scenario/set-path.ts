@@ -3,7 +3,7 @@
  * or the waiting room's `rate` (requests/s).
  */
 export type SettableProperty = 'loss' | 'extra' | 'disk' | 'rate';
-export interface SetTarget {
+export interface SetInterventionTarget {
   readonly what: SettableProperty;
   /**
    * The id of the link to change, or of the host if `what` is `disk`. It is empty if `what` is
@@ -19,7 +19,7 @@ export const LOSS_PROBABILITY_SCALE = 1_000_000;
 
 const RATE = 'waitingRoom.rate';
 
-export function parseSetPath(path: string): SetTarget | null {
+export function parseSetPath(path: string): SetInterventionTarget | null {
   if (path === RATE) return { what: 'rate', id: '' };
   const [, fibre, what, host] =
     /^(?:fibres\.([^.]+)\.(loss|extra)|hosts\.([^.]+)\.disk)$/.exec(path) ?? [];
@@ -27,7 +27,7 @@ export function parseSetPath(path: string): SetTarget | null {
   return host === undefined ? null : { what: 'disk', id: host };
 }
 
-export function formatSetPath({ what, id }: SetTarget): string {
+export function formatSetPath({ what, id }: SetInterventionTarget): string {
   if (what === 'rate') return RATE;
   return what === 'disk' ? `hosts.${id}.disk` : `fibres.${id}.${what}`;
 }

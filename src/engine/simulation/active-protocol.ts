@@ -2,7 +2,7 @@
  * Looks up the protocol that a service is running now, which depends on the service's mode and
  * policy, and the hosts that make its decisions.
  */
-import { votersAmong } from '../measure/voters.ts';
+import { newestKnownVoters } from '../measure/voters.ts';
 import type { Key } from '../model.ts';
 import { hostIdsOf } from '../protocol/record.ts';
 import type { ProtocolSetup, BasicProtocolRecord } from '../protocol/record.ts';
@@ -42,7 +42,7 @@ export function activeProtocolOf(
  * Returns the groups of hosts that decide on `key`. If the replicas on the hosts in `among` know
  * who the voters are, their view is used. Otherwise the protocol's setup gives the answer.
  */
-export function decidersOf(
+export function voterHostGroupsOf(
   simulation: Simulation,
   parts: EngineParts,
   id: string,
@@ -55,7 +55,7 @@ export function decidersOf(
     (replica) => replica.service === service && among.includes(machines[replica.host]!.id),
   );
   const { record, ground: setup } = activeProtocolOf(simulation, parts, id);
-  const voters = votersAmong(asked, key);
+  const voters = newestKnownVoters(asked, key);
   return voters
     ? voters.groups.map((group) => hostIdsOf(setup, group))
     : [hostIdsOf(setup, record.deciders(setup, key))];

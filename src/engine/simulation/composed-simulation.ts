@@ -3,7 +3,7 @@
  * creates. Most methods look up an observer or a replica and return its data.
  *
  * Some interventions name their target by role, such as "crash the current leader". `runUntil`
- * pauses the kernel wherever `MeaningResolver` must choose the host or the time for such an
+ * pauses the kernel wherever `IntentResolver` must choose the host or the time for such an
  * intervention. It also pauses to take metric samples. Neither kind of pause changes the order of
  * events.
  */
@@ -50,10 +50,10 @@ import type { Intervention, Mode, Run, Scenario } from '../scenario/types.ts';
 import { idsAbsentFromLayout, withoutAbsentTargets } from '../scenario/layout/absent.ts';
 import { EMPTY_RESOLUTION, applyResolutionToRun } from '../scenario/meaning.ts';
 import type { InterventionResolution } from '../scenario/meaning.ts';
-import { MeaningResolver } from './meaning-resolver.ts';
-import type { ResolverPort } from './meaning-resolver.ts';
+import { IntentResolver } from './meaning-resolver.ts';
+import type { IntentResolverPort } from './meaning-resolver.ts';
 import { PaymentTracker } from './payment-watch.ts';
-import { activeProtocolOf, decidersOf } from './active-protocol.ts';
+import { activeProtocolOf, voterHostGroupsOf } from './active-protocol.ts';
 import { refusalOf } from './intervention-refusal.ts';
 
 export class ComposedSimulation implements Simulation {
@@ -65,7 +65,7 @@ export class ComposedSimulation implements Simulation {
    * Chooses the host and time for interventions that name their target by role, such as "the
    * leader". It is undefined until the run has such an intervention.
    */
-  private resolver: MeaningResolver | undefined;
+  private resolver: IntentResolver | undefined;
   private knownPlayed: Run | undefined;
 
   constructor(run: Run, scenario: Scenario, kernel: Kernel, parts: EngineParts) {
@@ -275,7 +275,7 @@ export class ComposedSimulation implements Simulation {
   }
 
   deciders(id: string, key: Key, among: readonly string[]): readonly (readonly string[])[] {
-    return decidersOf(this, this.parts, id, key, among);
+    return voterHostGroupsOf(this, this.parts, id, key, among);
   }
 
   initialContent(id: string, key: Key): Content {
@@ -335,11 +335,11 @@ export class ComposedSimulation implements Simulation {
       this.kernel.intervene(resolveInterventionOrThrow(this.scenario, played, this.modeSwitching));
   }
 
-  private get meaningResolver(): MeaningResolver {
-    return (this.resolver ??= new MeaningResolver(this.run.interventions));
+  private get meaningResolver(): IntentResolver {
+    return (this.resolver ??= new IntentResolver(this.run.interventions));
   }
 
-  private get resolverPort(): ResolverPort {
+  private get resolverPort(): IntentResolverPort {
     return {
       scenario: this.scenario,
       kernel: this.kernel,

@@ -69,7 +69,7 @@ export function createServiceCallClients(
   return { clients: new PollingClients(configs, own), observers: [new ServiceCallTracker()] };
 }
 
-export const callPathsOf = ({ observers }: Kernel): ServiceCallTracker | undefined =>
+export const serviceCallTrackerOf = ({ observers }: Kernel): ServiceCallTracker | undefined =>
   observers.find((observer) => observer instanceof ServiceCallTracker);
 
 export function serviceCallQueriesOf(
@@ -77,7 +77,7 @@ export function serviceCallQueriesOf(
   kernel: Kernel,
 ): ServiceCallQueries | null {
   const { clients, replicas } = kernel;
-  const callPaths = callPathsOf(kernel);
+  const callPaths = serviceCallTrackerOf(kernel);
   if (!callPaths || !(clients instanceof PollingClients)) return null;
   const flows: ServiceCallQueries = {
     way: (operation) => callPaths.of(operation),

@@ -1,4 +1,4 @@
-import { leadersAmong } from '../measure/leader.ts';
+import { selfDeclaredLeaders } from '../measure/leader.ts';
 import type { Simulation } from './simulation.ts';
 
 type Running = Pick<Simulation, 'scenario' | 'replicas'>;
@@ -9,7 +9,7 @@ type Running = Pick<Simulation, 'scenario' | 'replicas'>;
  */
 export function leadersOf({ scenario, replicas }: Running, service?: string): string[] {
   const index = service === undefined ? undefined : Object.keys(scenario.services).indexOf(service);
-  return leadersAmong(replicas, index).map(({ host }) => scenario.hosts[host]!.id);
+  return selfDeclaredLeaders(replicas, index).map(({ host }) => scenario.hosts[host]!.id);
 }
 
 export const leaderOf = (simulation: Running, service: string): string | null =>

@@ -32,7 +32,7 @@ import type { SimulatedClients } from '../workload/clients.ts';
 import { leaderOf } from './leader.ts';
 import { PaymentTracker } from './payment-watch.ts';
 
-export interface ResolverPort {
+export interface IntentResolverPort {
   readonly scenario: Scenario;
   readonly kernel: Kernel;
   schedule(intervention: PlainIntervention): void;
@@ -68,7 +68,7 @@ const LOOK_AHEAD_STEP: Micros = 10_000;
  */
 const LONGEST_WAIT: Micros = 60_000_000;
 
-export class MeaningResolver {
+export class IntentResolver {
   resolution: InterventionResolution = EMPTY_RESOLUTION;
   /** The host that each fault aimed at the leader actually hit, in the order of the faults. */
   private leadersHit: readonly string[] = [];
@@ -94,15 +94,15 @@ export class MeaningResolver {
     this.timings = earlier.map(({ at }) => ({ at, isAtStop: false }));
   }
 
-  clone(): MeaningResolver {
-    return Object.assign(new MeaningResolver([]), this);
+  clone(): IntentResolver {
+    return Object.assign(new IntentResolver([]), this);
   }
 
   get scheduledCount(): number {
     return this.timings.length;
   }
 
-  add(intervention: Intervention, port: ResolverPort): void {
+  add(intervention: Intervention, port: IntentResolverPort): void {
     this.listed = [...this.listed, intervention];
     this.schedulePlain(port);
   }
@@ -123,7 +123,7 @@ export class MeaningResolver {
   }
 
   /** Completes one phase of the first waiting intervention. */
-  decide(port: ResolverPort): void {
+  decide(port: IntentResolverPort): void {
     const next = this.next!;
     if (this.phase === 'leader') {
       this.arrangeLeader(next, next.meant!.ledBy!, port);
@@ -139,7 +139,7 @@ export class MeaningResolver {
    * Returns the host that the intervention's meaning selects now. Returns undefined if the meaning
    * selects no host, in which case the recorded host applies.
    */
-  hostFor({ meant }: Intervention, { scenario, kernel }: ResolverPort): string | undefined {
+  hostFor({ meant }: Intervention, { scenario, kernel }: IntentResolverPort): string | undefined {
     if (meant?.follows !== undefined) return this.leadersHit[meant.follows];
     if (meant?.leaderOf === undefined) return undefined;
     return leaderOf({ scenario, replicas: kernel.replicas }, meant.leaderOf) ?? undefined;
@@ -168,12 +168,12 @@ export class MeaningResolver {
     return this.listed[length - 1]?.at === this.next?.at ? this.timings.at(-1) : undefined;
   }
 
-  private schedulePlain(port: ResolverPort): void {
+  private schedulePlain(port: IntentResolverPort): void {
     for (let { next } = this; next && !next.meant; { next } = this)
       this.schedule(next, this.timingOf(next, port), port);
   }
 
-  private timingOf({ at, meant }: Intervention, port: ResolverPort): Timing {
+  private timingOf({ at, meant }: Intervention, port: IntentResolverPort): Timing {
     const { sharedTiming, lastAt } = this;
     const soonest = port.kernel.now + 1;
     if (sharedTiming && sharedTiming.at >= soonest) return sharedTiming;
@@ -197,7 +197,7 @@ export class MeaningResolver {
    */
   private timeOfStop(
     { client, paidAt, name }: NonNullable<InterventionIntent['stop']>,
-    { scenario, kernel }: ResolverPort,
+    { scenario, kernel }: IntentResolverPort,
   ): Micros | undefined {
     const sentAt = this.timings[this.listed.findIndex(({ at }) => at === paidAt)]?.at ?? paidAt;
     const watch = kernel.observers.find((observer) => observer instanceof PaymentTracker)!.clone();
@@ -226,7 +226,7 @@ export class MeaningResolver {
   private arrangeLeader(
     { at }: Intervention,
     ledBy: NonNullable<InterventionIntent['ledBy']>,
-    port: ResolverPort,
+    port: IntentResolverPort,
   ): void {
     const { service, host } = ledBy;
     const { scenario, kernel } = port;
@@ -253,7 +253,7 @@ export class MeaningResolver {
     this.resolution = { ...this.resolution, transfers: [...this.resolution.transfers, transfer] };
   }
 
-  private schedule(next: Intervention, timing: Timing, port: ResolverPort): void {
+  private schedule(next: Intervention, timing: Timing, port: IntentResolverPort): void {
     const { meant = {} } = next;
     const { at } = timing;
     const listedHost = 'host' in next ? next.host : undefined;
@@ -300,14 +300,14 @@ const isUnused = (
  */
 function otherLeader(
   { service, host }: NonNullable<InterventionIntent['ledBy']>,
-  port: ResolverPort,
+  port: IntentResolverPort,
 ): { leader?: string } | undefined {
   const leader = leaderOf({ scenario: port.scenario, replicas: port.kernel.replicas }, service);
   if (leader !== null) return leader === host ? undefined : { leader };
   return hasLeaders(service, port) ? {} : undefined;
 }
 
-function hasLeaders(service: string, { scenario, kernel }: ResolverPort): boolean {
+function hasLeaders(service: string, { scenario, kernel }: IntentResolverPort): boolean {
   const index = Object.keys(scenario.services).indexOf(service);
   return kernel.replicas.some(
     (replica) => replica.service === index && replica.protocol.agreesBy === 'log',

@@ -28,7 +28,7 @@ export const messagesInFlight = (running: Running): readonly InFlightMessage[] =
     });
 
 /** Describes a message so that an intervention can target it. Several messages may fit one description. */
-export function describeMessageTarget(
+export function toMessageSelector(
   { services, clients }: Pick<Scenario, 'services' | 'clients'>,
   { from, to, messageClass, relayed, serves }: Omit<InFlightMessage, 'id'>,
 ): MessageSelector {
@@ -46,17 +46,17 @@ export function describeMessageTarget(
  * Builds an identifier by which an intervention can target a message. If earlier messages in `all`
  * have the same description, the identifier includes an index (`nth`) to tell them apart.
  */
-export function identifyMessage(
+export function toUniqueMessageSelector(
   scenario: Pick<Scenario, 'services' | 'clients'>,
   message: InFlightMessage,
   all: readonly InFlightMessage[],
 ): MessageSelector {
-  const name = describeMessageTarget(scenario, message);
+  const name = toMessageSelector(scenario, message);
   const written = JSON.stringify(name);
   const isAlike = (other: InFlightMessage): boolean =>
     other.serves === message.serves &&
     other.messageClass === message.messageClass &&
-    JSON.stringify(describeMessageTarget(scenario, other)) === written;
+    JSON.stringify(toMessageSelector(scenario, other)) === written;
   const nth = all.filter((other) => other.id < message.id && isAlike(other)).length;
   return nth > 0 ? { ...name, nth } : name;
 }
@@ -71,7 +71,10 @@ export function messageFaults(scenario: Scenario, kernel: Kernel): Pick<Faults, 
   const { inVain } = touched;
   const flights = messagesInFlight(kernel);
   const held = flights.filter((flight) => touched.holds(flight));
-  const named = held.map((flight) => [flight.id, identifyMessage(scenario, flight, flights)]);
+  const named = held.map((flight) => [
+    flight.id,
+    toUniqueMessageSelector(scenario, flight, flights),
+  ]);
   if (held.length + inVain.length === 0) return {};
   return { messages: { held: Object.fromEntries(named), inVain } };
 }

@@ -9,7 +9,7 @@ import { LeadershipMeter } from '../measure/leadership.ts';
 import { InterventionMonitor } from './intervention-monitor.ts';
 import { findUnsupportedTarget } from '../scenario/key-operations.ts';
 import { createCallRouter } from './calls-on.ts';
-import { callPathsOf, createServiceCallClients, serviceCallQueriesOf } from './flows.ts';
+import { serviceCallTrackerOf, createServiceCallClients, serviceCallQueriesOf } from './flows.ts';
 import { createReadStatusPredictor } from './read-availability.ts';
 import { messageFaults } from './message-name.ts';
 import { measuresOfSubset } from '../money/missing.ts';
@@ -28,7 +28,11 @@ export const fullEngineParts: FullEngineParts = {
   streams: (core, port) => new TcpStreams(core, port),
   interception: (port, { scenario }) => new MessageInterceptor(port, scenario?.manualFrom),
   calls: createCallRouter,
-  flows: { flowing: createServiceCallClients, of: serviceCallQueriesOf, calls: callPathsOf },
+  flows: {
+    flowing: createServiceCallClients,
+    of: serviceCallQueriesOf,
+    calls: serviceCallTrackerOf,
+  },
   messageFaults,
   succession: createModeTransition,
   policies: policySupport,

@@ -17,7 +17,11 @@ import type { ProtocolRecord, BasicProtocolRecord } from '../protocol/record.ts'
 import type { LeadershipMeter } from '../measure/leadership.ts';
 import type { InterventionMonitor } from './intervention-monitor.ts';
 import type { findUnsupportedTarget } from '../scenario/key-operations.ts';
-import type { callPathsOf, createServiceCallClients, serviceCallQueriesOf } from './flows.ts';
+import type {
+  serviceCallTrackerOf,
+  createServiceCallClients,
+  serviceCallQueriesOf,
+} from './flows.ts';
 import type { createReadStatusPredictor } from './read-availability.ts';
 import type { measuresOfSubset } from '../money/missing.ts';
 import type { policySupport } from './policies.ts';
@@ -47,7 +51,7 @@ export interface FullEngineParts extends PartsOf<ProtocolRecord> {
   readonly flows: {
     readonly flowing: typeof createServiceCallClients;
     readonly of: typeof serviceCallQueriesOf;
-    readonly calls: typeof callPathsOf;
+    readonly calls: typeof serviceCallTrackerOf;
   };
   readonly messageFaults: (scenario: Scenario, kernel: Kernel) => Pick<Faults, 'messages'>;
   readonly succession: ModeTransitionFactory;

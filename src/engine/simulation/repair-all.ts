@@ -10,7 +10,7 @@ import type { Simulation } from './simulation.ts';
 export type WithoutTime<T> = T extends Intervention ? Omit<T, 'at'> : never;
 type UntimedIntervention = WithoutTime<Intervention>;
 
-export function hostsDown(
+export function crashedHostIds(
   { services }: Scenario,
   replicas: readonly { readonly up: boolean }[],
 ): string[] {
@@ -31,7 +31,7 @@ export function repairsForActiveFaults(
   const cut = scenario.fibres.filter((_, i) => simulation.cuts[i]! >= 0).map(({ id }) => id);
   const repairs: UntimedIntervention[] = [];
   if (cut.length > 0) repairs.push({ kind: 'heal', fibres: cut });
-  for (const host of hostsDown(scenario, simulation.replicas))
+  for (const host of crashedHostIds(scenario, simulation.replicas))
     repairs.push({ kind: 'restart', host });
   const pairs = (from: typeof faults.blocked): [string, string][] => from.map(([a, b]) => [a, b]);
   const { blocked, held } = faults;

@@ -1,6 +1,6 @@
 /** Resolves a validated scenario's ids to indexes, for the kernel, clients and metrics. */
 import type { DataKind } from '../datatypes/record.ts';
-import { KeyedRandom, randomPurpose } from '../kernel/random.ts';
+import { KeyedRandom, createRandomPurpose } from '../kernel/random.ts';
 import { isRequestOrReply } from '../kernel/envelopes.ts';
 import type { ClientAccessLinkSpec, HostSpec, ReplicaSpec, ServiceSpec } from '../kernel/spec.ts';
 import type { TransitMessage } from '../kernel/transit.ts';
@@ -64,7 +64,7 @@ function mergingIn(
 /** Returns a function that maps a label (`what`) to a random number, fixed for this seed and service. */
 export const createServiceRandomSource = (seed: number, service: number): ProtocolSetup['draw'] => {
   const draws = new KeyedRandom(seed);
-  return (what) => draws.uniform(randomPurpose(what), service, 0, 0, 0, 0, 0);
+  return (what) => draws.uniform(createRandomPurpose(what), service, 0, 0, 0, 0, 0);
 };
 
 function serviceSpec(

@@ -6,7 +6,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
 import type { ResolvedIntervention } from '../kernel/spec.ts';
 import { ReplicaReachability } from '../measure/reachability.ts';
-import { votersAmong } from '../measure/voters.ts';
+import { newestKnownVoters } from '../measure/voters.ts';
 import type { World } from '../measure/world.ts';
 import type { VoterGroups } from '../model.ts';
 import { isMajority } from '../quorum.ts';
@@ -22,7 +22,7 @@ export const replicasOfService = ({ replicas }: Kernel, service: number): readon
   replicas.filter((replica) => replica.service === service);
 
 export const votersOf = (replicas: readonly ReplicaView[]): Groups =>
-  votersAmong(replicas, '')?.groups ?? [];
+  newestKnownVoters(replicas, '')?.groups ?? [];
 
 export const isLeader = ({ state, paused, protocol }: ReplicaView): boolean =>
   state !== undefined && !paused && protocol.facts(state).role === 'leader';

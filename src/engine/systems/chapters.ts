@@ -99,7 +99,7 @@ export const readingsOfColumns = (columns: readonly ScoreboardRow[]): string[] =
  * Returns which of a column's conditions fails, if any. A metric that has no value fails no
  * condition.
  */
-export function unmetCondition(
+export function unmetConditionKindOf(
   column: ScoreboardRow,
   values: ReadingValues,
 ): 'must' | 'goal' | undefined {
@@ -124,7 +124,7 @@ export const allScoreboardColumns = ({
  * All tables are searched, because an invariant applies to the whole run even if only one table
  * states it.
  */
-export const invariantRowsOf = (system: SystemRecord): ScoreboardRow[] => [
+export const invariantColumnsOf = (system: SystemRecord): ScoreboardRow[] => [
   ...new Map(
     allScoreboardColumns(system)
       .filter(({ must }) => must)

@@ -13,7 +13,7 @@ import {
   evaluateReadings,
 } from '../reading/evaluate.ts';
 import { pickReadings } from '../reading/definitions.ts';
-import { withResultParts } from '../reading/results.ts';
+import { withResultBreakdowns } from '../reading/results.ts';
 import type { Run } from '../scenario/types.ts';
 import { repairsForActiveFaults } from '../simulation/repair-all.ts';
 import type { Simulation } from '../simulation/simulation.ts';
@@ -231,7 +231,7 @@ class DemoPlanner {
 
   private moment(textKeys: readonly string[], quoted: readonly string[]): DemoMoment {
     const readings = pickReadings(this.input.system.readings, [...quoted, ...this.columns]);
-    const values = evaluateReadings(withResultParts(readings), this.simulation);
+    const values = evaluateReadings(withResultBreakdowns(readings), this.simulation);
     return { at: this.now, run: this.setup, textKeys, values, speed: this.playedSpeed };
   }
 

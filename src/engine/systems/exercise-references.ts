@@ -1,6 +1,6 @@
 import { checkRunReferences } from '../scenario/references/check.ts';
-import { fieldConflict } from '../validation/checks.ts';
-import { checkIdAmong, failureAtPath, idsOf, checkUniqueIds } from './reference-checks.ts';
+import { fieldConflictFailure } from '../validation/checks.ts';
+import { checkIdIsKnown, failureAtPath, idsOf, checkUniqueIds } from './reference-checks.ts';
 import type { CheckResults } from './reference-checks.ts';
 import { runOfSystem } from './runs.ts';
 import type { SetupResolver } from './setup-resolver.ts';
@@ -19,19 +19,19 @@ export function* exerciseProblems(
   if (!exercise) return;
   const { options, price, timeline = [] } = exercise;
   const strategies = Object.keys(system.scenario.strategies ?? {});
-  yield demos.length === 0 && fieldConflict('exercise', 'together', 'demos');
-  yield checkIdAmong('reading', price, Object.keys(readings), 'exercise.price');
+  yield demos.length === 0 && fieldConflictFailure('exercise', 'together', 'demos');
+  yield checkIdIsKnown('reading', price, Object.keys(readings), 'exercise.price');
   yield* checkUniqueIds(idsOf(options), (i) => `exercise.options.${i}.id`);
   for (const [i, intervention] of timeline.entries())
     yield (
       intervention.at > exercise.at &&
-      fieldConflict(`exercise.timeline.${i}.at`, 'above', 'exercise.at')
+      fieldConflictFailure(`exercise.timeline.${i}.at`, 'above', 'exercise.at')
     );
   for (const [i, option] of options.entries()) {
     const path = `exercise.options.${i}`;
     const unknown =
-      checkIdAmong('variant', option.variant, variants, `${path}.variant`) ||
-      checkIdAmong('strategy', option.strategy, strategies, `${path}.strategy`);
+      checkIdIsKnown('variant', option.variant, variants, `${path}.variant`) ||
+      checkIdIsKnown('strategy', option.strategy, strategies, `${path}.strategy`);
     yield unknown;
     if (unknown) continue;
     const run = runOfSystem(system, option, 1);
@@ -41,7 +41,7 @@ export function* exerciseProblems(
     if (!scenario.ok) continue;
     yield (
       exercise.at > scenario.value.duration &&
-      fieldConflict('exercise.at', 'above', 'scenario.duration')
+      fieldConflictFailure('exercise.at', 'above', 'scenario.duration')
     );
     const found = checkRunReferences({ ...run, interventions: [...timeline] }, scenario.value);
     yield (

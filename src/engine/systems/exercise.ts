@@ -9,7 +9,7 @@ import type { Micros } from '../model.ts';
 import { isConditionMet, readingNamesIn } from '../reading/conditions.ts';
 import { evaluateReadings } from '../reading/evaluate.ts';
 import { pickReadings } from '../reading/definitions.ts';
-import { withResultParts } from '../reading/results.ts';
+import { withResultBreakdowns } from '../reading/results.ts';
 import { createSimulation } from '../run/create.ts';
 import type { Run, Scenario, ScenarioFocus } from '../scenario/types.ts';
 import type { DemoInput } from './demo-plan.ts';
@@ -66,7 +66,7 @@ export function runExerciseTrial({
     .filter(([key]) => /^(exercise|mechanism)\./.test(key))
     .flatMap(([, template]) => readingsInTemplate(template));
   const readings = pickReadings(system.readings, [...readingNamesIn([goal]), price, ...quoted]);
-  const values = evaluateReadings(withResultParts(readings), simulation);
+  const values = evaluateReadings(withResultBreakdowns(readings), simulation);
   const reader = new MechanismReader({
     simulationAt,
     advance: (past, time) => past.runUntil(time),

@@ -3,7 +3,7 @@
  * scripted faults and requests.
  */
 import { scenarioAsSaved } from '../run/resolve.ts';
-import { oneWayCutBlock } from '../scenario/one-way.ts';
+import { oneWayBlockIntervention } from '../scenario/one-way.ts';
 import type { Intervention, Run, Scenario } from '../scenario/types.ts';
 import type { WithoutTime } from '../simulation/repair-all.ts';
 import { playableRun, applyDemoActionToRun } from './playable-run.ts';
@@ -59,7 +59,10 @@ function faultOf({ steps }: Demo, scenario: Scenario): FreePlayRun['fault'] {
     return first.kind === 'cut' ? { kind: 'cut', fibres } : untimed;
   }
   const [cut] = scenario.cuts;
-  return cut && (cut.oneWay ? oneWayCutBlock(scenario, cut) : { kind: 'cut', fibres: cut.fibres });
+  return (
+    cut &&
+    (cut.oneWay ? oneWayBlockIntervention(scenario, cut) : { kind: 'cut', fibres: cut.fibres })
+  );
 }
 
 export function freePlayRunOf(

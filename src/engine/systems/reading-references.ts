@@ -2,7 +2,7 @@
  * Checks a system's metrics (`readings`), and the conditions and scoreboard columns that refer to
  * them.
  */
-import { fieldConflict } from '../validation/checks.ts';
+import { fieldConflictFailure } from '../validation/checks.ts';
 import { validationFailure } from '../validation/problem.ts';
 import { OUTCOMES } from '../reading/conditions.ts';
 import type { ReadingCondition } from '../reading/conditions.ts';
@@ -11,12 +11,12 @@ import { MAX_MEASUREMENTS_PER_READING, checkFilterNames } from '../reading/schem
 import type { Scenario } from '../scenario/types.ts';
 import type { ScoreboardRow } from './controls.ts';
 import { knownIdsByKind } from './known-ids.ts';
-import { checkIdAmong } from './reference-checks.ts';
+import { checkIdIsKnown } from './reference-checks.ts';
 import type { CheckResults } from './reference-checks.ts';
 import type { PolledCondition, SystemRecord } from './system.ts';
 
 export function checkReading(system: SystemRecord, name: string, path: string) {
-  return checkIdAmong('reading', name, Object.keys(system.readings), path);
+  return checkIdIsKnown('reading', name, Object.keys(system.readings), path);
 }
 
 export function checkCondition(system: SystemRecord, [name, , to]: ReadingCondition, path: string) {
@@ -51,12 +51,16 @@ export function* checkColumns(
  * Checks a condition that is polled until it holds. Its metric may not come from another mode or
  * strategy, because each poll would then have to simulate a second run.
  */
-export function checkPoll(system: SystemRecord, { reading }: PolledCondition, path: string) {
+export function checkPolledCondition(
+  system: SystemRecord,
+  { reading }: PolledCondition,
+  path: string,
+) {
   const problem = checkReading(system, reading, `${path}.reading`);
   if (problem) return problem;
   const other = measurementsIn(system.readings[reading]!).find(needsRerun);
   const field = other?.strategy === undefined ? 'mode' : 'strategy';
-  return other && fieldConflict(path, 'either', `readings.${reading}.${field}`);
+  return other && fieldConflictFailure(path, 'either', `readings.${reading}.${field}`);
 }
 
 export function* checkReadings(system: SystemRecord, scenarios: Scenario[]): CheckResults {

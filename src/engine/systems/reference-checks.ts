@@ -15,7 +15,7 @@ const MOST_CHOICES = 40;
 export const formatChoices = (ids: readonly string[]): string =>
   [...ids.slice(0, MOST_CHOICES), ...(ids.length > MOST_CHOICES ? ['…'] : [])].join(', ');
 
-export const checkIdAmong = (
+export const checkIdIsKnown = (
   what: string,
   id: string | undefined,
   ids: readonly string[],

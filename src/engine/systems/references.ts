@@ -1,5 +1,5 @@
 /** Checks that everything a system refers to exists, and that every run it can request has a valid scenario. */
-import { fieldConflict, unknownReference } from '../validation/checks.ts';
+import { fieldConflictFailure, unknownReferenceFailure } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 import { validationFailure } from '../validation/problem.ts';
 import type { Parsed, Problem } from '../validation/problem.ts';
@@ -18,7 +18,7 @@ import { exerciseProblems } from './exercise-references.ts';
 import { builtInSystems } from '../run/built-in.ts';
 import { knownIdsByKind } from './known-ids.ts';
 import {
-  checkIdAmong,
+  checkIdIsKnown,
   failureAtPath,
   withPathPrefix,
   idsOf,
@@ -29,14 +29,14 @@ import type { CheckResults } from './reference-checks.ts';
 import { runOfSystem } from './runs.ts';
 import { MAX_SETUPS, TooManySetupsError } from './setup-resolver.ts';
 import type { SetupResolver } from './setup-resolver.ts';
-import type { DemoAction, Ending, Demo } from './story.ts';
+import type { DemoAction, EndingSentence, Demo } from './story.ts';
 import type { SystemSetup, SystemRecord, SystemVariant } from './system.ts';
 import { readingsInTemplate } from './text.ts';
 import { trackProblems } from './track-references.ts';
 import {
   checkColumns,
   checkCondition,
-  checkPoll,
+  checkPolledCondition,
   checkReading,
   checkReadings,
 } from './reading-references.ts';
@@ -87,7 +87,7 @@ class ReferenceChecker {
     yield exercise && checkCondition(this.system, exercise.goal, 'exercise.goal');
     if (this.unsound.size === 0)
       yield* exerciseProblems(this.system, this.resolver, this.playableVariants);
-    yield checkIdAmong('system', this.system.nextSystem, builtInNames(), 'nextSystem');
+    yield checkIdIsKnown('system', this.system.nextSystem, builtInNames(), 'nextSystem');
     yield* checkReadings(this.system, this.scenarios);
     yield* this.checkGrid();
     yield* this.checkMap(this.system, '');
@@ -119,8 +119,8 @@ class ReferenceChecker {
   private checkSetup(setup: SystemSetup, path: string) {
     const { variant, strategy } = setup;
     const problem =
-      checkIdAmong('variant', variant, Object.keys(this.system.variants), `${path}.variant`) ||
-      checkIdAmong('strategy', strategy, this.strategies, `${path}.strategy`);
+      checkIdIsKnown('variant', variant, Object.keys(this.system.variants), `${path}.variant`) ||
+      checkIdIsKnown('strategy', strategy, this.strategies, `${path}.strategy`);
     if (problem || this.unsound.has(variant)) return problem;
     const run = this.resolve(setup);
     return !run.ok && withPathPrefix(path, run);
@@ -129,8 +129,8 @@ class ReferenceChecker {
   private checkView({ service, key }: ScenarioFocus, path: string) {
     const { services } = this.scenarios[0]!;
     return (
-      checkIdAmong('service', service, Object.keys(services), `${path}.service`) ||
-      checkIdAmong('key', key, Object.keys(services[service]!.initial), `${path}.key`)
+      checkIdIsKnown('service', service, Object.keys(services), `${path}.service`) ||
+      checkIdIsKnown('key', key, Object.keys(services[service]!.initial), `${path}.key`)
     );
   }
 
@@ -138,7 +138,7 @@ class ReferenceChecker {
     const keys = Object.values(this.system.text ?? {}).flatMap((text) => Object.keys(text));
     if (key === undefined || keys.includes(key)) return null;
     const alike = keys.filter((candidate) => candidate.split('.')[0] === key.split('.')[0]);
-    return checkIdAmong(
+    return checkIdIsKnown(
       'text',
       key,
       [...new Set(alike.length > 0 ? alike : keys)],
@@ -151,7 +151,7 @@ class ReferenceChecker {
     const offered = [...this.strategies, ...MODES, DEFAULT_CHOICE];
     yield* checkUniqueIds(choices, (i) => `${path}choices.${i}`);
     for (const [i, choice] of choices.entries())
-      yield checkIdAmong('strategy', choice, offered, `${path}choices.${i}`);
+      yield checkIdIsKnown('strategy', choice, offered, `${path}choices.${i}`);
     yield* checkColumns(this.system, scoreboard, `${path}scoreboard`);
     for (const [i, view] of views.entries()) {
       yield this.checkView(view, `views.${i}`);
@@ -167,7 +167,10 @@ class ReferenceChecker {
     }
   }
 
-  private *checkEndings(endings: readonly Ending[] | undefined, path: string): CheckResults {
+  private *checkEndings(
+    endings: readonly EndingSentence[] | undefined,
+    path: string,
+  ): CheckResults {
     for (const [i, ending] of (endings ?? []).entries()) {
       for (const [j, condition] of (ending.if ?? []).entries())
         yield checkCondition(this.system, condition, `${path}.${i}.if.${j}`);
@@ -178,9 +181,9 @@ class ReferenceChecker {
   private *checkFurther(): CheckResults {
     const { further, chapters = [], demos = [] } = this.system;
     for (const [i, id] of (further?.chapters ?? []).entries())
-      yield checkIdAmong('chapter', id, idsOf(chapters), `further.chapters.${i}`);
+      yield checkIdIsKnown('chapter', id, idsOf(chapters), `further.chapters.${i}`);
     for (const [i, id] of (further?.demos ?? []).entries())
-      yield checkIdAmong('demo', id, idsOf(demos), `further.demos.${i}`);
+      yield checkIdIsKnown('demo', id, idsOf(demos), `further.demos.${i}`);
   }
 
   private *checkPrediction(): CheckResults {
@@ -190,13 +193,13 @@ class ReferenceChecker {
       (i) => `predictions.${i}.demo`,
     );
     for (const [i, { demo, options }] of predictions.entries()) {
-      yield checkIdAmong('demo', demo, idsOf(demos), `predictions.${i}.demo`);
+      yield checkIdIsKnown('demo', demo, idsOf(demos), `predictions.${i}.demo`);
       yield* this.checkEndings(options, `predictions.${i}.options`);
     }
     if (!prediction) return;
     yield demos.length === 0
-      ? fieldConflict('prediction', 'together', 'demos')
-      : checkIdAmong('demo', prediction.demo, idsOf(demos), 'prediction.demo');
+      ? fieldConflictFailure('prediction', 'together', 'demos')
+      : checkIdIsKnown('demo', prediction.demo, idsOf(demos), 'prediction.demo');
     yield* this.checkEndings(prediction.options, 'prediction.options');
   }
 
@@ -209,11 +212,11 @@ class ReferenceChecker {
     for (const [i, demo] of demos.entries()) {
       const { view, host, chapter, variant, endings } = demo;
       yield view && this.checkView(view, `demos.${i}.view`);
-      yield checkIdAmong('host', host, idsOf(this.scenarios[0]!.hosts), `demos.${i}.host`);
+      yield checkIdIsKnown('host', host, idsOf(this.scenarios[0]!.hosts), `demos.${i}.host`);
       yield* this.checkMap(demo, `demos.${i}.`);
-      yield checkIdAmong('chapter', chapter, idsOf(chapters), `demos.${i}.chapter`);
+      yield checkIdIsKnown('chapter', chapter, idsOf(chapters), `demos.${i}.chapter`);
       const problem =
-        checkIdAmong('variant', variant, this.playableVariants, `demos.${i}.variant`) ||
+        checkIdIsKnown('variant', variant, this.playableVariants, `demos.${i}.variant`) ||
         this.checkSetup(demo, `demos.${i}`);
       yield problem;
       if (!problem && !this.unsound.has(variant)) yield* this.checkSteps(demo, `demos.${i}.steps`);
@@ -229,7 +232,7 @@ class ReferenceChecker {
     for (const [i, { after = Infinity, when = [], action, caption }] of steps.entries()) {
       const step = `${path}.${i}`;
       if (after < (steps[i - 1]?.after ?? 0))
-        yield fieldConflict(`${step}.after`, 'below', `${path}.${i - 1}.after`);
+        yield fieldConflictFailure(`${step}.after`, 'below', `${path}.${i - 1}.after`);
       for (const [j, condition] of when.entries())
         yield checkCondition(this.system, condition, `${step}.when.${j}`);
       yield action && this.checkAction(action, state, `${step}.action`);
@@ -264,7 +267,7 @@ class ReferenceChecker {
       change({ settings: [...state.run.settings, ...settings] }, field);
     if (action.kind === 'repair' || action.kind === 'speed') return null;
     if (action.kind === 'compare')
-      return checkIdAmong('strategy', action.strategy, this.strategies, `${path}.strategy`);
+      return checkIdIsKnown('strategy', action.strategy, this.strategies, `${path}.strategy`);
     if (action.kind === 'mode') return change({ mode: action.mode }, 'mode');
     if (action.kind === 'strategy') return set([{ path: 'strategy', value: action.name }], 'name');
     if (action.kind === 'settings') return set(action.settings, 'settings');
@@ -284,12 +287,13 @@ class ReferenceChecker {
     if (!changed.ok) return withPathPrefix(`${path}.settings`, changed);
     const problem =
       checkFilterNames(only, validIdsByFilterField([this.system.scenario]), `${path}.only`) ||
-      (crashLeader && checkPoll(this.system, crashLeader.when, `${path}.crashLeader.when`));
+      (crashLeader &&
+        checkPolledCondition(this.system, crashLeader.when, `${path}.crashLeader.when`));
     if (problem) return problem;
     const run = this.resolve({ variant: name });
     if (!run.ok) return withPathPrefix(path, run);
     if (crashLeader && !Object.hasOwn(run.value.services, crashLeader.service))
-      return unknownReference('service', crashLeader.service, `${path}.crashLeader.service`);
+      return unknownReferenceFailure('service', crashLeader.service, `${path}.crashLeader.service`);
     this.scenarios.push(run.value);
     return null;
   }
@@ -297,14 +301,14 @@ class ReferenceChecker {
   private *checkMap({ boards = [], omit = [] }: Pick<Demo, 'boards' | 'omit'>, prefix: string) {
     const { hosts, sites, fibres } = this.scenarios[0]!;
     for (const [i, id] of boards.entries())
-      yield checkIdAmong(
+      yield checkIdIsKnown(
         'host',
         id,
         [...new Set(idsOf([...hosts, ...sites]))],
         `${prefix}boards.${i}`,
       );
     for (const [i, id] of omit.entries())
-      yield checkIdAmong('site', id, idsOf([...sites, ...fibres]), `${prefix}omit.${i}`);
+      yield checkIdIsKnown('site', id, idsOf([...sites, ...fibres]), `${prefix}omit.${i}`);
   }
 
   private *checkGrid(): CheckResults {
@@ -312,8 +316,10 @@ class ReferenceChecker {
     if (!grid) return;
     const columns = this.playableVariants;
     const wrong = [
-      ...grid.rows.map((id, i) => checkIdAmong('strategy', id, this.strategies, `grid.rows.${i}`)),
-      ...grid.columns.map((id, i) => checkIdAmong('variant', id, columns, `grid.columns.${i}`)),
+      ...grid.rows.map((id, i) =>
+        checkIdIsKnown('strategy', id, this.strategies, `grid.rows.${i}`),
+      ),
+      ...grid.columns.map((id, i) => checkIdIsKnown('variant', id, columns, `grid.columns.${i}`)),
       ...grid.cell.map((id, i) => checkReading(this.system, id, `grid.cell.${i}`)),
     ];
     yield* wrong;
@@ -324,7 +330,7 @@ class ReferenceChecker {
         if (grid.at === undefined || this.unsound.has(variant)) continue;
         const run = this.resolve({ strategy, variant });
         if (run.ok && grid.at > run.value.duration)
-          yield fieldConflict('grid.at', 'above', 'scenario.duration');
+          yield fieldConflictFailure('grid.at', 'above', 'scenario.duration');
       }
   }
 
@@ -339,8 +345,10 @@ class ReferenceChecker {
       const problem =
         checkReading(this.system, claim.reading, `${path}.reading`) ||
         this.checkSetup(claim, path) ||
-        (typeof claim.at === 'object' && checkPoll(this.system, claim.at, `${path}.at`)) ||
-        (reversed && fieldConflict(`${path}.${reversed}.0`, 'above', `${path}.${reversed}.1`));
+        (typeof claim.at === 'object' &&
+          checkPolledCondition(this.system, claim.at, `${path}.at`)) ||
+        (reversed &&
+          fieldConflictFailure(`${path}.${reversed}.0`, 'above', `${path}.${reversed}.1`));
       yield problem;
       if (problem || this.unsound.has(claim.variant)) continue;
       const others = measurementsIn(readings[claim.reading]!)
@@ -350,7 +358,7 @@ class ReferenceChecker {
         const run = this.resolve(setup);
         if (!run.ok) yield withPathPrefix(path, run);
         else if (typeof claim.at === 'number' && claim.at > run.value.duration)
-          yield fieldConflict(`${path}.at`, 'above', 'scenario.duration');
+          yield fieldConflictFailure(`${path}.at`, 'above', 'scenario.duration');
       }
     }
   }

@@ -37,7 +37,7 @@ import { SetupResolver } from './setup-resolver.ts';
 import type {
   DemoAction,
   Chapter,
-  Ending,
+  EndingSentence,
   Exercise,
   ExerciseOption,
   Demo,
@@ -154,7 +154,7 @@ const sentences = optional(
 
 const endings = optional(
   listSchema(
-    strictObjectOf<Ending>({
+    strictObjectOf<EndingSentence>({
       if: optional(listSchema(condition, MAX.conditions)),
       caption: textKey,
       continues: yes,

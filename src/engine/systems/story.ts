@@ -55,10 +55,10 @@ export interface DemoStep {
 }
 
 /** A sentence of a run's closing summary, shown if all the conditions hold. `caption` is its text key. */
-export interface Ending {
+export interface EndingSentence {
   readonly if?: readonly ReadingCondition[];
   readonly caption: string;
-  /** If set, the summary continues after this sentence with the next `Ending` whose conditions hold. */
+  /** If set, the summary continues after this sentence with the next `EndingSentence` whose conditions hold. */
   readonly continues?: true;
 }
 
@@ -88,7 +88,7 @@ export interface Demo {
   readonly omit?: readonly string[];
   readonly steps: readonly DemoStep[];
   /** The demo's closing sentences. If none matches the run, the system's `endings` are used. */
-  readonly endings?: readonly Ending[];
+  readonly endings?: readonly EndingSentence[];
 }
 
 /**
@@ -178,7 +178,7 @@ export interface SystemStory {
   /**
    * The closing sentences. The first sentence whose conditions hold is shown as the run's summary.
    */
-  readonly endings?: readonly Ending[];
+  readonly endings?: readonly EndingSentence[];
 }
 
 /** Creates a demo step that shows a caption once all the conditions hold. */

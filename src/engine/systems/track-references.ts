@@ -1,7 +1,7 @@
 /** Checks that the clients and sites of a system's track (the route of a moving client) exist. */
 import type { Scenario } from '../scenario/types.ts';
-import { fieldConflict } from '../validation/checks.ts';
-import { checkIdAmong, idsOf, checkUniqueIds } from './reference-checks.ts';
+import { fieldConflictFailure } from '../validation/checks.ts';
+import { checkIdIsKnown, idsOf, checkUniqueIds } from './reference-checks.ts';
 import type { CheckResults } from './reference-checks.ts';
 import type { TrackSettings } from './track.ts';
 
@@ -12,14 +12,14 @@ export function* trackProblems(track: TrackSettings, { sites, clients }: Scenari
     (client) => client !== rider && (!rider || client.service === rider.service),
   );
   if (clients.some(({ id }) => id === track.client) && !rider)
-    yield fieldConflict(
+    yield fieldConflictFailure(
       'track.client',
       'together',
       `scenario.clients.${track.client}.workload.writesTime`,
     );
-  else yield checkIdAmong('client', track.client, idsOf(writers), 'track.client');
-  yield checkIdAmong('client', track.watcher, idsOf(readers), 'track.watcher');
+  else yield checkIdIsKnown('client', track.client, idsOf(writers), 'track.client');
+  yield checkIdIsKnown('client', track.watcher, idsOf(readers), 'track.watcher');
   for (const end of ['fromSite', 'toSite'] as const)
-    yield checkIdAmong('site', track[end], idsOf(sites), `track.${end}`);
+    yield checkIdIsKnown('site', track[end], idsOf(sites), `track.${end}`);
   yield* checkUniqueIds([track.fromSite, track.toSite], () => 'track.toSite');
 }

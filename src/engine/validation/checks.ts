@@ -3,7 +3,7 @@ import type { FieldConflictKind } from './problem.ts';
 
 export type ValidationFailure = ReturnType<typeof validationFailure>;
 
-export function unknownReference(what: string, id: string, path: string): ValidationFailure {
+export function unknownReferenceFailure(what: string, id: string, path: string): ValidationFailure {
   return validationFailure('unknown-reference', path, { what, id });
 }
 
@@ -15,14 +15,14 @@ export function checkIds(
 ): ValidationFailure | null {
   const seen = new Set<string>();
   for (const [index, id] of ids.entries()) {
-    if (!known.has(id)) return unknownReference(what, id, `${path}.${index}`);
+    if (!known.has(id)) return unknownReferenceFailure(what, id, `${path}.${index}`);
     if (seen.has(id)) return validationFailure('duplicate', `${path}.${index}`, { id });
     seen.add(id);
   }
   return null;
 }
 
-export function fieldConflict(
+export function fieldConflictFailure(
   path: string,
   how: FieldConflictKind,
   other: string,
@@ -37,5 +37,5 @@ export function checkMinNotAboveMax(
   names: [string, string],
 ): ValidationFailure | null {
   if (min === undefined || max === undefined || min <= max) return null;
-  return fieldConflict(`${path}.${names[0]}`, 'above', `${path}.${names[1]}`);
+  return fieldConflictFailure(`${path}.${names[0]}`, 'above', `${path}.${names[1]}`);
 }

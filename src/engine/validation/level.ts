@@ -12,5 +12,6 @@ export type ConsistencyLevelName =
 /** The consistency levels that use Paxos: SERIAL among all of a key's replicas, LOCAL_SERIAL within a region. */
 export type SerialLevel = 'SERIAL' | 'LOCAL_SERIAL';
 
-export const isSerial = (level: ConsistencyLevelName | number | undefined): level is SerialLevel =>
-  level === 'SERIAL' || level === 'LOCAL_SERIAL';
+export const isSerialLevel = (
+  level: ConsistencyLevelName | number | undefined,
+): level is SerialLevel => level === 'SERIAL' || level === 'LOCAL_SERIAL';

@@ -14,7 +14,7 @@ import type { Simulation } from '../simulation/simulation.ts';
  * fault hit. `adds` means that the fault lists pairs of machines, and the layout has an extra
  * machine that those pairs do not cover.
  */
-export interface EscapedFault {
+export interface FaultLayoutMismatch {
   readonly why: 'lacks' | 'adds';
   readonly host: string;
 }
@@ -24,11 +24,11 @@ export interface EscapedFault {
  * that were active at some time after `since` are considered. `seenHosts` lists the hosts of the
  * layout that is on screen.
  */
-export function findEscapedFault(
+export function findFaultLayoutMismatch(
   { scenario, played: run, now }: Pick<Simulation, 'scenario' | 'played' | 'now'>,
   since: Micros,
   seenHosts: readonly string[],
-): EscapedFault | null {
+): FaultLayoutMismatch | null {
   const absent = idsAbsentFromLayout(scenario, run);
   const absentIn = (ids: readonly string[]) =>
     absent.find((host) => ids.includes(host) || ids.includes(rackLinkOf(host)));

@@ -5,7 +5,7 @@ import type { Simulation } from '../simulation/simulation.ts';
 import { runWithProgress } from './replay.ts';
 import type { WatchedReplay, ReplayUpdate, ReplayWatch, Replayer } from './replay.ts';
 
-export function* replayRows<Seen, Row>(
+export function* replayRunsIntoRows<Seen, Row>(
   replayer: Replayer,
   { runs, until }: { readonly runs: readonly Run[]; readonly until: Micros },
   watch: ReplayWatch<Seen>,
@@ -23,7 +23,7 @@ export function* replayRows<Seen, Row>(
  * Creates a replay watcher that calls `observe` just before each fault and repair. The results are
  * keyed by the time of the fault or repair.
  */
-export const watchBeforeFaults = <Seen>(
+export const createPreFaultWatch = <Seen>(
   observe: (simulation: Simulation) => Seen,
   countSoFar: (simulation: Simulation) => unknown,
 ): ReplayWatch<{ readonly before: ReadonlyMap<Micros, Seen> }> => ({

@@ -31,7 +31,7 @@ import type { ClientConfig } from './client-config.ts';
  * The schedule on which a client polls for a pending payment's outcome. The scenario type
  * `StatusPollSchedule` documents the fields.
  */
-export interface CheckSchedule {
+export interface PollSchedule {
   readonly first: Micros;
   readonly pause: Micros;
   readonly growth: number;
@@ -43,7 +43,7 @@ export interface PollingPolicy {
    * When clients poll for the outcome of a write. If undefined, they poll only when the user asks
    * them to.
    */
-  readonly schedule: CheckSchedule | undefined;
+  readonly schedule: PollSchedule | undefined;
   /**
    * Returns true if the key's value records the id of each write, so that clients can poll for a
    * write's outcome.
@@ -226,7 +226,7 @@ export class PollingClients extends SimulatedClients {
   private resumePolling(
     now: Micros,
     client: ClientId,
-    { pause, maxChecks }: CheckSchedule,
+    { pause, maxChecks }: PollSchedule,
     out: ClientActions,
   ): void {
     const pending = this.unknownWritesByClient[client]!.filter(

@@ -10,11 +10,11 @@ import { RequestLog } from '../history/request-log.ts';
 import type { UnsentRequest } from '../history/request-log.ts';
 import type { ClientConfig } from './client-config.ts';
 import {
-  advanceSession,
+  advanceSessionLogPosition,
   prepareReadRequest,
   initialClientState,
   alarmTokenOf,
-  unsentOperation,
+  createUnsentOperation,
 } from './client-state.ts';
 import type { ClientState, OpenOperation } from './client-state.ts';
 import { structuredContentInReply, toSentOperation } from './operations.ts';
@@ -76,7 +76,7 @@ export abstract class ClientOperations {
       byHand: isManual,
       replica: state.replica,
     });
-    return (state.pendingOperation = unsentOperation(state, id, op, now));
+    return (state.pendingOperation = createUnsentOperation(state, id, op, now));
   }
 
   protected startAttempt(
@@ -111,7 +111,7 @@ export abstract class ClientOperations {
     state.pendingOperation = null;
     const shown = structuredContentInReply(reply);
     if (shown) state.lastSeenContent = { ...state.lastSeenContent, [open.op.key]: shown };
-    advanceSession(state, reply);
+    advanceSessionLogPosition(state, reply);
     if (reply.outcome === 'unknown') state.process += this.configs.length;
     this.history.complete(open.id, now, reply);
   }

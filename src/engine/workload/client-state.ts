@@ -81,7 +81,10 @@ export const alarmTokenOf = (alarm: Alarm, ordinal: number): number =>
  */
 export const ADMISSION_ALARM_TOKEN = alarmTokenOf('arrival', 2 ** 24);
 
-export function advanceSession(state: ClientState, reply: Reply | null | undefined): void {
+export function advanceSessionLogPosition(
+  state: ClientState,
+  reply: Reply | null | undefined,
+): void {
   if (!reply?.position) return;
   if (!state.highestLogPosition || isLogPositionBefore(state.highestLogPosition, reply.position))
     state.highestLogPosition = reply.position;
@@ -100,7 +103,7 @@ export function prepareReadRequest(
   return highestLogPosition ? { ...request, after: highestLogPosition } : request;
 }
 
-export function unsentOperation(
+export function createUnsentOperation(
   state: ClientState,
   id: OperationId,
   op: Operation,

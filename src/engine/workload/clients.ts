@@ -15,11 +15,11 @@ import type { ClientConfig } from './client-config.ts';
 import {
   ADMISSION_ALARM_TOKEN,
   CLIENT_ALARM_KINDS,
-  advanceSession,
+  advanceSessionLogPosition,
   alarmTokenOf,
 } from './client-state.ts';
 import type { OpenOperation, QueuedRequest } from './client-state.ts';
-import { manualOperation } from './operations.ts';
+import { operationOfManualRequest } from './operations.ts';
 import type { ManualRequest } from './operations.ts';
 import { resendDelay, withJitter } from './retry.ts';
 import { drawOperation, firstArrival, nextArrival } from './schedule.ts';
@@ -206,7 +206,8 @@ export class SimulatedClients extends ClientOperations implements ClientPort {
     const { key } = op;
     // Copy the writer's session state to this client before it reads, because the two clients stand
     // for one user at different sites.
-    if (service === this.config(client).service) advanceSession(this.state(client), reply);
+    if (service === this.config(client).service)
+      advanceSessionLogPosition(this.state(client), reply);
     this.request(now, client, { f: 'read', key }, out);
   }
 
@@ -217,10 +218,17 @@ export class SimulatedClients extends ClientOperations implements ClientPort {
   act(now: Micros, client: ClientId, act: unknown, out: ClientActions): void {
     if (!this.acceptsRequest(client)) {
       this.state(client).nextOrdinal++;
-      this.log.skipped.push(this.unsent(now, client, manualOperation(act as ManualRequest)));
+      this.log.skipped.push(
+        this.unsent(now, client, operationOfManualRequest(act as ManualRequest)),
+      );
       return;
     }
-    const open = this.recordInvocation(now, client, manualOperation(act as ManualRequest), true);
+    const open = this.recordInvocation(
+      now,
+      client,
+      operationOfManualRequest(act as ManualRequest),
+      true,
+    );
     if (!this.waitingRoom.isInUse) return this.startAttempt(now, client, open, out);
     this.waitingRoom.enter(client, open.id);
     this.admit(now, out);

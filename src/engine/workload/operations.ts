@@ -8,7 +8,7 @@ export type ManualRequest =
   | { readonly kind: 'check'; readonly key: Key }
   | { readonly kind: 'change'; readonly key: Key; readonly change: Change | OverwriteRequest };
 
-export function manualOperation(manual: ManualRequest): Operation {
+export function operationOfManualRequest(manual: ManualRequest): Operation {
   const { key } = manual;
   if (manual.kind === 'check') return { f: 'read', key };
   const { change } = manual;

@@ -4,7 +4,7 @@
  * operation would have to come both after and before another. If no order of the operations could
  * make a read valid, the explanation names a `flaw` instead.
  */
-import { contradictionOf, reindexCycle } from '../../engine/internal.ts';
+import { findContradictionInEdges, reindexCycle } from '../../engine/internal.ts';
 import type {
   AnomalyName,
   OrderingEdge,
@@ -17,7 +17,7 @@ import type {
   Witness,
 } from '../../engine/internal.ts';
 
-export interface ExplainedRecordOperation {
+export interface ExplainedOperation {
   readonly process: number | string;
   readonly f: string;
   readonly key: string | null;
@@ -42,7 +42,7 @@ export interface Explanation {
   /**
    * The operations involved. If `contradiction` is set, the first would have to come both before and after the second.
    */
-  readonly operations: readonly ExplainedRecordOperation[];
+  readonly operations: readonly ExplainedOperation[];
   readonly contradiction: OrderCycle | null;
   /**
    * Why no order of the operations can explain a read. The value is one of the kinds of invalid
@@ -107,7 +107,7 @@ export function explainHistory(
   const isRefused =
     members.length === 2 && edges.length === 0 && isFailedWriteOf(second!, first!.answered);
   const flaw = isRefused ? 'refused' : null;
-  return buildExplanation(members, edges, blame, fine, flaw, operationDescriber(operations));
+  return buildExplanation(members, edges, blame, fine, flaw, createOperationDescriber(operations));
 }
 
 function isFailedWriteOf({ type, f, asked }: RecordedOperation, value: unknown): boolean {
@@ -119,12 +119,12 @@ function isFailedWriteOf({ type, f, asked }: RecordedOperation, value: unknown):
  * Explains a violation for which no proof was found. It names only the operation that ends at the
  * event `firstBad`.
  */
-export function explainUnproven(
+export function explainUnprovenViolation(
   firstBad: number,
   operations: readonly RecordedOperation[],
 ): Explanation {
   const last = operations.findIndex(({ end }) => end === firstBad);
-  return buildExplanation([last], [], last, [], 'unproven', operationDescriber(operations));
+  return buildExplanation([last], [], last, [], 'unproven', createOperationDescriber(operations));
 }
 
 export function explainDivergence(
@@ -134,7 +134,7 @@ export function explainDivergence(
   const ofCounter = value === null ? 'no-subset-sum' : (`${kind}-sum` as const);
   const flaw = Array.isArray(operations[read]!.answered) ? (`${kind}-element` as const) : ofCounter;
   const members = source === null ? [read] : [read, source];
-  const proof = buildExplanation(members, [], read, [], flaw, operationDescriber(operations));
+  const proof = buildExplanation(members, [], read, [], flaw, createOperationDescriber(operations));
   return { ...proof, value, ...(flaw.endsWith('element') && { elements: [value] }) };
 }
 
@@ -170,10 +170,10 @@ export function divergenceKindOf(
 }
 
 /** Explains a causal-consistency violation in a history of single operations rather than transactions. */
-export const explainCausal = (
+export const explainCausalViolation = (
   proof: ModelProof,
   operations: readonly RecordedOperation[],
-): Explanation => explainProof(proof, operationDescriber(operations));
+): Explanation => explainProof(proof, createOperationDescriber(operations));
 
 function explainProof(
   { operations, cycle, support, blame, kind }: ModelProof,
@@ -183,9 +183,9 @@ function explainProof(
   return buildExplanation(operations, asReaderCycle(cycle, support), blame, [], flaw, describe);
 }
 
-type Describer = (at: number) => ExplainedRecordOperation;
+type Describer = (at: number) => ExplainedOperation;
 
-export const operationDescriber =
+export const createOperationDescriber =
   (operations: readonly RecordedOperation[]): Describer =>
   (at) => {
     const {
@@ -247,7 +247,7 @@ function buildExplanation(
   flaw: Explanation['flaw'],
   describe: Describer,
 ): Explanation {
-  const contradiction = contradictionOf(edges, blame);
+  const contradiction = findContradictionInEdges(edges, blame);
   const closing = contradiction?.after[0];
   const first = closing ? [closing.to, closing.from] : [blame];
   const order = [...new Set([...first, ...members])];

@@ -16,7 +16,7 @@ import type {
   ServiceSettings,
   Simulation,
 } from '../../engine/internal.ts';
-import { writeHistories } from './write.ts';
+import { serializeHistories } from './write.ts';
 import type { TimedHistory, HistoryFileFormat } from './write.ts';
 
 interface TimedEvent {
@@ -33,8 +33,8 @@ export function serializeRunHistories(
   format: HistoryFileFormat,
   updates = false,
 ): string {
-  const histories = runHistories(seen);
-  return writeHistories(
+  const histories = historiesOfRun(seen);
+  return serializeHistories(
     format === 'edn' && !updates ? histories.map(forJepsen) : histories,
     format,
   );
@@ -69,7 +69,7 @@ export type ObservedRun = Pick<Simulation, 'scenario' | 'run' | 'history'>;
  * Returns the histories of the run's services, omitting empty histories. If all are empty, the
  * first is kept, so that the exported file can still be read.
  */
-export function runHistories(seen: ObservedRun): TimedHistory[] {
+export function historiesOfRun(seen: ObservedRun): TimedHistory[] {
   const all = Object.entries(seen.scenario.services).flatMap(([service, settings]) =>
     historiesOf(seen, service, settings),
   );

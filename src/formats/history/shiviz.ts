@@ -21,7 +21,7 @@ interface LoggedEvent {
 }
 
 /** Formats the whole log. Vector clocks start at zero at the start of the log. */
-export function shivizLog(log: RunLog, { scenario, replicas }: Simulation): string {
+export function formatShivizLog(log: RunLog, { scenario, replicas }: Simulation): string {
   const names = namesOf(scenario);
   const nameOf = (line: number): string =>
     line >= 0

@@ -8,7 +8,7 @@ export interface TimedHistory extends RecordedHistory {
 
 export type HistoryFileFormat = 'jsonl' | 'edn';
 
-export function writeHistories(
+export function serializeHistories(
   histories: readonly TimedHistory[],
   format: HistoryFileFormat,
 ): string {

@@ -46,7 +46,12 @@ import type {
   Scenario,
 } from '../../engine/internal.ts';
 import { PackedNumberReader } from './number-reader.ts';
-import { LINK_MODES, MESSAGE_ACTIONS, MESSAGE_CLASSES, SET_KINDS } from './tables.ts';
+import {
+  LINK_MODES,
+  MESSAGE_ACTIONS,
+  MESSAGE_CLASSES,
+  LINK_SETTABLE_PROPERTIES,
+} from './tables.ts';
 
 /**
  * Encodes interventions as numbers for a share link. `scenario` must be resolved, so that their ids can be looked up.
@@ -140,10 +145,10 @@ function packSet(
   const target = parseSetPath(path);
   if (!target) throw new Error(`${path} cannot be set`);
   const { what, id } = target;
-  if (what === 'rate') return [15, SET_KINDS.indexOf(what), value];
+  if (what === 'rate') return [15, LINK_SETTABLE_PROPERTIES.indexOf(what), value];
   const index = what === 'disk' ? hostAt(id) : fibreAt(id);
   const whole = what === 'loss' ? Math.round(value * LOSS_PROBABILITY_SCALE) : value;
-  return [15, SET_KINDS.indexOf(what), index, whole];
+  return [15, LINK_SETTABLE_PROPERTIES.indexOf(what), index, whole];
 }
 
 function packMessage(
@@ -260,7 +265,7 @@ function unpack(
     case 14:
       return { kind: 'skew', at, host: reader.idOf(hosts), offset: reader.next() };
     case 15: {
-      const what = SET_KINDS[reader.next()];
+      const what = LINK_SETTABLE_PROPERTIES[reader.next()];
       if (what === undefined) return null;
       const id = what === 'rate' ? '' : reader.idOf(what === 'disk' ? hosts : fibres);
       const value = what === 'loss' ? reader.next() / LOSS_PROBABILITY_SCALE : reader.next();

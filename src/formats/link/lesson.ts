@@ -14,10 +14,10 @@ const MOST = 1000;
 const isCount = (value: unknown): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= MOST;
 
-export const packLesson = (place: LessonPosition | null): unknown =>
+export const packLessonPosition = (place: LessonPosition | null): unknown =>
   place === null ? 0 : [place.source, place.step, place.talkMinutes];
 
-export function readLesson(packed: unknown): LinkResult<LessonPosition | null> {
+export function readLessonPosition(packed: unknown): LinkResult<LessonPosition | null> {
   if (packed === 0) return { ok: true, value: null };
   const [source, step, talkMinutes]: readonly unknown[] = Array.isArray(packed) ? packed : [];
   const isLesson = typeof source === 'string' || (typeof source === 'object' && source !== null);

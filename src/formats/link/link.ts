@@ -14,10 +14,10 @@ import type { Micros, Run, Scenario, Language } from '../../engine/internal.ts';
 import { fragmentIn } from './address.ts';
 import { compress, decompress, fromBase64Url, toBase64Url } from './bytes.ts';
 import { DICTIONARY_1 } from './dictionary.ts';
-import { packLesson, readLesson } from './lesson.ts';
+import { packLessonPosition, readLessonPosition } from './lesson.ts';
 import type { LessonPosition } from './lesson.ts';
 import {
-  BRANCHES_MAX,
+  MAX_LINK_BRANCHES,
   packBranches,
   packComparedRuns,
   readBranches,
@@ -108,7 +108,7 @@ export interface LinkLimits {
 const URL_LINK_LIMITS: LinkLimits = {
   length: LINK_LENGTH_MAX,
   inflated: 256_000,
-  branches: BRANCHES_MAX,
+  branches: MAX_LINK_BRANCHES,
 };
 /**
  * The limits for a run that is saved in browser storage. Such a run is encoded like a link, but
@@ -173,7 +173,7 @@ export function encodeLink(
   if (!compare.ok) return compare;
   const title = readText('title', link.title ?? 0);
   if (!title.ok) return title;
-  const lesson = readLesson(packLesson(link.lesson));
+  const lesson = readLessonPosition(packLessonPosition(link.lesson));
   if (!lesson.ok) return lesson;
 
   const fields: Record<keyof typeof AT, unknown> = {
@@ -189,7 +189,7 @@ export function encodeLink(
     shown:
       1 + focusableKeys(link.run).findIndex((candidate) => isSameRunPart(candidate, link.shown)),
     language: link.language === null ? 0 : LINK_LANGUAGES.indexOf(link.language) + 1,
-    lesson: packLesson(link.lesson),
+    lesson: packLessonPosition(link.lesson),
     lock: LOCKS.indexOf(link.lock),
     title: title.value ?? 0,
     playing: link.playing ? 1 : 0,
@@ -266,7 +266,7 @@ function fromTuple(
   const keys = focusableKeys(run.value);
   const shown = readNumber('shown', field('shown'), keys.length);
   if (!shown.ok) return shown;
-  const lesson = readLesson(field('lesson'));
+  const lesson = readLessonPosition(field('lesson'));
   if (!lesson.ok) return lesson;
   const savedTunableSettings = readSavedSettings(field('savedTunableSettings'), run.value);
   if (!savedTunableSettings.ok) return savedTunableSettings;

@@ -8,7 +8,7 @@
  */
 import { isSameRunPart } from '../../engine/internal.ts';
 import type { Micros, Run } from '../../engine/internal.ts';
-import { linkFailure, prefixField } from './problem.ts';
+import { linkFailure, withFieldPrefix } from './problem.ts';
 import type { LinkResult } from './problem.ts';
 import { packRun, readRun } from './runs.ts';
 import type { PackedRun, RunDecodeContext } from './runs.ts';
@@ -36,7 +36,7 @@ interface DecodedBaseRun extends BaseRun {
 }
 
 export const MAX_COMPARED_RUNS = 2;
-export const BRANCHES_MAX = 16;
+export const MAX_LINK_BRANCHES = 16;
 
 const trimmed = (fields: readonly unknown[]): readonly unknown[] =>
   fields.slice(0, fields.findLastIndex((field) => field !== 0) + 1);
@@ -154,7 +154,7 @@ function packAll<T>(
   const packed: unknown[] = [];
   for (const [i, item] of items.entries()) {
     const result = pack(item);
-    if (!result.ok) return prefixField(`${part}.${i}`, result);
+    if (!result.ok) return withFieldPrefix(`${part}.${i}`, result);
     packed.push(trimmed(result.value));
   }
   return { ok: true, value: packed.length > 0 ? packed : 0 };
@@ -174,7 +174,7 @@ function readAll<T>(
     const result: LinkResult<T> = Array.isArray(fields)
       ? read(fields)
       : linkFailure('wrong-type', '', { expected: 'Array' });
-    if (!result.ok) return prefixField(`${part}.${i}`, result);
+    if (!result.ok) return withFieldPrefix(`${part}.${i}`, result);
     items.push(result.value);
   }
   return { ok: true, value: items };

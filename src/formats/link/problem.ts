@@ -30,7 +30,7 @@ export function invalidRunFailure({ kind, path, parameters }: Problem): LinkFail
   return linkFailure(kind, path, parameters);
 }
 
-export function prefixField(part: string, { problem }: LinkFailure): LinkFailure {
+export function withFieldPrefix(part: string, { problem }: LinkFailure): LinkFailure {
   const field = problem.field === '' ? part : `${part}.${problem.field}`;
   return { ok: false, problem: { ...problem, field } };
 }

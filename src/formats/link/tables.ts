@@ -25,7 +25,12 @@ export const LINK_MODES: readonly Mode[] = table<SwitchableMode>({ cp: 0, ap: 1,
 
 export const LINK_LANGUAGES = table<Language>({ en: 0, 'hi-Latn': 1, hi: 2 });
 
-export const SET_KINDS = table<SettableProperty>({ loss: 0, extra: 1, disk: 2, rate: 3 });
+export const LINK_SETTABLE_PROPERTIES = table<SettableProperty>({
+  loss: 0,
+  extra: 1,
+  disk: 2,
+  rate: 3,
+});
 
 export const MESSAGE_ACTIONS = table<MessageAction>({ drop: 0, double: 1, hold: 2, release: 3 });
 

@@ -15,7 +15,7 @@ export interface CsvRow {
  * Parses CSV text whose lines end in `\n`, and converts each row. Rows for which `convert` returns
  * null are left out.
  */
-export function csvRows<Row>(
+export function parseCsvRows<Row>(
   text: string,
   delimiter: string,
   convert: (row: CsvRow) => Row | null,

@@ -1,9 +1,12 @@
 import type { Run } from '../../engine/internal.ts';
 import { divergenceTime } from '../../app/run/branch-tree.ts';
 import type { State } from '../../app/state/state.ts';
-import type { ComparedDifferences, CompareMessages } from '../../ui/compare/text/en.ts';
+import type { DifferingAspects, CompareMessages } from '../../ui/compare/text/en.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
-import { loadTimelineCatalogues, useCreateTimelineText } from '../../ui/wording/time-kit.ts';
+import {
+  loadTimelineCatalogues,
+  useTimelineTextFromCatalogues,
+} from '../../ui/wording/time-kit.ts';
 import type { TimelineCatalogues } from '../../ui/wording/time-kit.ts';
 import { branchDisplayName } from '../../ui/wording/time-phrases.ts';
 
@@ -11,7 +14,7 @@ import { branchDisplayName } from '../../ui/wording/time-phrases.ts';
  * Returns which aspects differ between the compared runs: the mode or its settings, the
  * interventions, and the seed.
  */
-export function runDifferences(runs: readonly Run[]): ComparedDifferences {
+export function differingAspectsOf(runs: readonly Run[]): DifferingAspects {
   const differsIn = (part: (run: Run) => unknown): boolean =>
     new Set(runs.map((run) => JSON.stringify(part(run)))).size > 1;
   return {
@@ -51,7 +54,7 @@ function NameByInterventions(
   props: Pick<BranchNameProps, 'run' | 'onScreen'> & { readonly catalogues: TimelineCatalogues },
 ) {
   const { run, onScreen, catalogues } = props;
-  const context = useCreateTimelineText(catalogues);
+  const context = useTimelineTextFromCatalogues(catalogues);
   const { interventions } = run;
   // Describe only the branch's interventions. The run's mode or preset is already shown next to
   // this name.

@@ -34,7 +34,7 @@ import { ComparisonResult } from './result.tsx';
 import { ComparisonModeSelect } from './mode-select.tsx';
 import { ComparedModeName, modeDetail } from './mode-name.tsx';
 import { isQuorumGridAvailable, settingsTabFor } from '../../ui/mode/mode.tsx';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 
 interface ColumnProps {
   readonly text: CompareMessages;
@@ -213,7 +213,11 @@ function PhoneLine({ phone }: { readonly phone: PhoneState }) {
             </b>
           )}
       {!isFlow && ticket && (
-        <output {...ANNOUNCED} data-result={loss ? 'lost' : ticket.mark} data-tone={judged?.tone}>
+        <output
+          {...ANNOUNCED_PROPS}
+          data-result={loss ? 'lost' : ticket.mark}
+          data-tone={judged?.tone}
+        >
           <span className="sr-only">{`${run}, ${name}: `}</span>
           {!isDoubtful &&
             (showsBalance ? (

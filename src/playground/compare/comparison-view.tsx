@@ -14,7 +14,7 @@ import { useAcrossRuns } from '../../ui/compare/compared-apps.ts';
 import { useControlShortcuts, useComparedChoices } from '../../ui/choices/controls.ts';
 import { ComparisonResult } from './result.tsx';
 import { ComparisonHeader } from './head.tsx';
-import { BranchName, runDifferences } from './branches.tsx';
+import { BranchName, differingAspectsOf } from './branches.tsx';
 import { ComparisonColumn } from './column.tsx';
 import { SystemTabs } from './system-tabs.tsx';
 import { useBackClosesComparison } from './use-comparison-back.ts';
@@ -41,7 +41,7 @@ export function ComparisonView({ text }: { readonly text: CompareMessages }) {
     useShallow((state) => [state.run, state.comparedRuns, state.branches]),
   );
   const runs = [run, ...comparedRuns];
-  const differ = runDifferences(runs);
+  const differ = differingAspectsOf(runs);
   const apps: readonly App[] = [app, ...app.comparedApps()];
   const { turn, hasArrived } = useStaggeredMount(apps.length);
   const hasPanel = useAcrossRuns((all) =>

@@ -7,7 +7,7 @@ import { displayedDataOf } from '../../app/run/focus.ts';
 import { userOperations } from '../../app/run/recounts.ts';
 import type { State } from '../../app/state/state.ts';
 import { UNANSWERED_RESULTS } from '../../ui/text/scoreboard.ts';
-import type { NamedResult } from '../../ui/text/scoreboard.ts';
+import type { ProblemResult } from '../../ui/text/scoreboard.ts';
 import { MIN_REQUESTS_FOR_OUTAGE } from '../../ui/wording/caption-facts.ts';
 import { hasPlainWallets } from '../../ui/wording/plain-wallets.ts';
 import { sideOfSite } from '../../ui/wording/client-location.ts';
@@ -133,7 +133,7 @@ const isPaid = ({ outcome }: OperationRecord): boolean => outcome === 'ok';
  */
 export interface RequestsResult {
   /** The ways in which requests went unanswered, such as being refused or timing out. */
-  readonly unserved: readonly (Unserved & NamedResult)[];
+  readonly unserved: readonly (Unserved & ProblemResult)[];
   /**
    * The side of the partition on which requests went unanswered, if that happened on only one side.
    */

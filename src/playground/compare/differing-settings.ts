@@ -20,7 +20,7 @@ function settingsOf(state: State): Readonly<Record<string, string>> {
  * Compares the run `own` with the other runs that have the same mode. Returns the settings that
  * differ, as a text such as ", heartbeat 50 ms".
  */
-export const differingSettings = (own: State, all: readonly State[]): string =>
+export const differingSettingsText = (own: State, all: readonly State[]): string =>
   Object.entries(settingsOf(own))
     .filter(([name, value]) => all.some((other) => (settingsOf(other)[name] ?? value) !== value))
     .map(([name, value]) => `, ${name} ${value}`)

@@ -3,15 +3,15 @@ import type { ReactNode } from 'react';
 import { memoizedSelector } from '../../ui/kit/recomputed-on.ts';
 import { selectedOption } from '../../app/run/choices.ts';
 import type { App } from '../../app/state/app.ts';
-import type { ComparedDifferences, CompareMessages } from '../../ui/compare/text/en.ts';
+import type { DifferingAspects, CompareMessages } from '../../ui/compare/text/en.ts';
 import { useActions, useApp, useScreen, useShell } from '../../ui/kit/context.ts';
 import { runWithOption } from '../../ui/compare/compare-modes.ts';
 import { comparedRunNames, useComparedChoices } from '../../ui/choices/controls.ts';
 import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
 import { useAcrossRuns } from '../../ui/compare/compared-apps.ts';
 import { comparisonHeadline, headlineInputs } from './headline.ts';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
-import { FOCUS_RESULT } from '../../ui/kit/focus.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
+import { RESULT_FOCUS_TARGET_PROPS } from '../../ui/kit/focus.ts';
 
 /** Maximum number of side-by-side runs, including the main one. */
 const MAX_SYSTEMS = 3;
@@ -20,7 +20,7 @@ const statesOf = (apps: readonly App[]) => apps.map(({ store }) => store.getStat
 
 export function ComparisonHeader(props: {
   readonly text: CompareMessages;
-  readonly differences: ComparedDifferences;
+  readonly differences: DifferingAspects;
   readonly children: ReactNode;
 }) {
   const { text, differences, children } = props;
@@ -61,8 +61,8 @@ export function ComparisonHeader(props: {
       <h1 id="lanes-title">{text.title}</h1>
       <p
         className="lanes-lead"
-        {...ANNOUNCED}
-        {...FOCUS_RESULT}
+        {...ANNOUNCED_PROPS}
+        {...RESULT_FOCUS_TARGET_PROPS}
         data-headline={isHeadline ? '' : undefined}
       >
         {caption ?? headline ?? text.means(differences)}

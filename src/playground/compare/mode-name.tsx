@@ -6,7 +6,7 @@ import type { Messages } from '../../ui/text/en.ts';
 import { useApp, useShell } from '../../ui/kit/context.ts';
 import { useRunName } from '../../ui/choices/controls.ts';
 import { useAcrossRuns } from '../../ui/compare/compared-apps.ts';
-import { differingSettings } from './differing-settings.ts';
+import { differingSettingsText } from './differing-settings.ts';
 import { safeguardsSwitchedOff } from '../../ui/wording/safeguards.ts';
 
 /** Returns the text shown beside a mode's name: its protocol ("Raft"), quorum sizes or consistency levels. */
@@ -21,7 +21,7 @@ export function modeDetail(words: Messages, scenario: Scenario, mode: Mode): str
 export function ComparedModeName() {
   const { app, words } = useShell();
   const settings = useAcrossRuns((apps) =>
-    differingSettings(
+    differingSettingsText(
       app.store.getState(),
       apps.map(({ store }) => store.getState()),
     ),

@@ -4,12 +4,12 @@ import { placeName } from '../../ui/text/names.ts';
 import { LinkButton } from '../../ui/kit/buttons.tsx';
 import { Select } from '../../ui/kit/inputs.tsx';
 import { useEditor } from './context.ts';
-import { knownPlaces } from './draft/draft.ts';
-import { newCustomSite, suggestedPlace, withPlace } from './draft/places.ts';
+import { knownSites } from './draft/draft.ts';
+import { newCustomSite, suggestedSiteId, withConnectedSite } from './draft/places.ts';
 import { areConfusableIds } from './draft/same-name.ts';
 import { useEntityOptions } from './fields.tsx';
 import { AddButton } from './folds.tsx';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 
 const CUSTOM_PLACE = '';
 
@@ -17,7 +17,7 @@ const CUSTOM_PLACE = '';
  * Shows a select and a button for adding a site to the draft. The focus stays on the button, so
  * that each further site can be added with one press.
  */
-export function AddPlace() {
+export function AddSiteControl() {
   const words = useMessages();
   const { editor, draft, text } = useEditor();
   const options = useEntityOptions();
@@ -25,11 +25,11 @@ export function AddPlace() {
   const [added, setAdded] = useState('');
   const isHere = (id: string) =>
     draft.sites.some((site) => areConfusableIds(site.id, id, words.places));
-  const known = useMemo(() => knownPlaces(), []).filter(({ id }) => !isHere(id));
-  const chosen = picked ?? suggestedPlace(draft) ?? CUSTOM_PLACE;
+  const known = useMemo(() => knownSites(), []).filter(({ id }) => !isHere(id));
+  const chosen = picked ?? suggestedSiteId(draft) ?? CUSTOM_PLACE;
   const add = () => {
     const site = known.find(({ id }) => id === chosen) ?? newCustomSite(draft);
-    editor.edit(null, (now) => withPlace(now, site));
+    editor.edit(null, (now) => withConnectedSite(now, site));
     if (editor.store.getState().refusedEdit) return;
     setAdded(text.map.added({ place: placeName(words, site.id) }));
     setPicked(null);
@@ -57,7 +57,7 @@ export function AddPlace() {
           {text.skipDetails}
         </LinkButton>
       )}
-      <span className="sr-only" {...ANNOUNCED}>
+      <span className="sr-only" {...ANNOUNCED_PROPS}>
         {added}
       </span>
     </div>

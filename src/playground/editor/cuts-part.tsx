@@ -1,5 +1,5 @@
 import type { NamedCut } from '../../engine/internal.ts';
-import { cutSides, newCut, withSideName } from './draft/cuts.ts';
+import { sidesOfNamedCut, newCut, withSideName } from './draft/cuts.ts';
 import type { CutSide } from './draft/cuts.ts';
 import { withValue, removeEntity } from './draft/edits.ts';
 import { list } from '../../ui/text/format.ts';
@@ -80,7 +80,7 @@ export function CablesField(props: {
 
 function Cut({ index, cut }: { readonly index: number; readonly cut: NamedCut }) {
   const { draft, text } = useEditor();
-  const sides = cutSides(draft, cut);
+  const sides = sidesOfNamedCut(draft, cut);
   return (
     <>
       <NameField entity={{ kind: 'cut', id: cut.id }} />

@@ -8,7 +8,7 @@ import { QuietButton } from '../../ui/kit/buttons.tsx';
 import { FileButton } from '../../ui/kit/inputs.tsx';
 import { scenarioToWorkContent } from '../../app/my-work/scenario-content.ts';
 import { useShell } from '../../ui/kit/context.ts';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 
 const fileName = (name: unknown): string =>
   `${typeof name === 'string' && /^[\p{L}\p{N}][\p{L}\p{M}\p{N} _-]*$/u.test(name) ? name : 'scenario'}.json`;
@@ -37,7 +37,7 @@ export function DraftFileControls() {
   return (
     <div className="edit-documents">
       {reduced.length > 0 && (
-        <output {...ANNOUNCED}>{text.reduced({ affectedFields: reduced.join(', ') })}</output>
+        <output {...ANNOUNCED_PROPS}>{text.reduced({ affectedFields: reduced.join(', ') })}</output>
       )}
       <div className="panel-buttons">
         <QuietButton onClick={save}>{text.save}</QuietButton>

@@ -20,23 +20,23 @@ import type { ProblemMessages } from '../../ui/text/problems/en.ts';
 import { Panel } from '../../ui/kit/panel/panel.tsx';
 import { useActions, useShell, useMessages } from '../../ui/kit/context.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
-import { AddPlace } from './add-place.tsx';
+import { AddSiteControl } from './add-place.tsx';
 import { SiteMap } from './site-map.tsx';
-import { DraftTemplatePicker, StartButtons } from './template-picker.tsx';
+import { DraftTemplatePicker, ReplaceDraftButtons } from './template-picker.tsx';
 import { NamedCutsSection } from './cuts-part.tsx';
 import { EditorContext, useEditor, useEditorState } from './context.ts';
 import type { EditorContextValue } from './context.ts';
 import { DraftFileControls } from './documents.tsx';
 import { EditorNumberField, EditorTextField, fieldId } from './fields.tsx';
 import { CollapsibleSection } from './folds.tsx';
-import { OtherValuesSection } from './other-values.tsx';
+import { ReadOnlyValuesSection } from './other-values.tsx';
 import { ClientsSection } from './phones-part.tsx';
 import { scenarioWarningText, draftProblemText } from '../../ui/wording/problem-text.ts';
 import { Button, LinkButton, QuietButton } from '../../ui/kit/buttons.tsx';
 import { ServicesSection } from './service-part.tsx';
 import { FibresSection, HostsSection, SitesSection } from './topology-sections.tsx';
 import { TimelineSection } from './timeline-part.tsx';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 import './editor.css';
 
 const MAX_LISTED_PROBLEMS = 8;
@@ -83,8 +83,8 @@ function LoadedEditor({
         <div className="edit-body">
           <SiteMap />
           <div className="edit-form">
-            <StartButtons />
-            <AddPlace />
+            <ReplaceDraftButtons />
+            <AddSiteControl />
             <SitesSection />
             <FibresSection />
             <HostsSection />
@@ -93,7 +93,7 @@ function LoadedEditor({
             <TimelineSection />
             <NamedCutsSection />
             <GeneralSection />
-            <OtherValuesSection />
+            <ReadOnlyValuesSection />
             <DraftTemplatePicker />
             <DraftFileControls />
             <p className="second">{text.lead}</p>
@@ -171,7 +171,7 @@ function Footer({ openError }: { readonly openError: string | null }) {
           {refusal}
         </p>
       )}
-      <p className="edit-state" {...ANNOUNCED}>
+      <p className="edit-state" {...ANNOUNCED_PROPS}>
         {isEmpty ? strings.lacks.place : state}
         {alsoRemoved.length > 0 &&
           ` ${strings.wentToo({ alsoRemoved: list(alsoRemoved, words.and) })}`}

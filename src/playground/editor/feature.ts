@@ -13,7 +13,7 @@ export const feature: Feature = {
         hi: 'आपकी अपनी जगहें, केबल और मशीनें',
       },
       load: async () => (await import('./editor-panel.tsx')).EditorPanel,
-      loadShareContent: async () => (await import('./share-content.ts')).shareContent,
+      loadShareContent: async () => (await import('./share-content.ts')).shareableEditorContent,
     },
   ],
   shortcuts: [
@@ -23,5 +23,5 @@ export const feature: Feature = {
       description: { en: 'build a topology', 'hi-Latn': 'topology banaiye', hi: 'Topology बनाइए' },
     },
   ],
-  loadWorkForm: async () => (await import('./work-form.ts')).workForm,
+  loadWorkForm: async () => (await import('./work-form.ts')).editorItemOpener,
 };

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { ComponentProps, ReactNode } from 'react';
 import { withValue } from './draft/edits.ts';
-import { namePath, isSameEntity } from './state/names.ts';
+import { nameFieldPath, isSameEntity } from './state/names.ts';
 import type { DraftEntity } from './state/names.ts';
 import { placeName } from '../../ui/text/names.ts';
 import { useMessages, useShell } from '../../ui/kit/context.ts';
@@ -182,7 +182,7 @@ export function NameField({
     service: {},
     wallet: {},
   }[entity.kind];
-  const path = namePath(draft, entity);
+  const path = nameFieldPath(draft, entity);
   const stray = useEditorState(({ invalidNames }) =>
     invalidNames.find((name) => isSameEntity(name.entity, entity)),
   );
@@ -212,7 +212,7 @@ export function NameField({
 }
 
 /** Returns select options whose labels are the same as their values. */
-export const plainOptions = (names: readonly string[]): SelectOption[] =>
+export const optionsFromNames = (names: readonly string[]): SelectOption[] =>
   names.map((name) => [name, name]);
 
 /** Returns a function that turns sites, hosts, links or clients into select options with display names. */

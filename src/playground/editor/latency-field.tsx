@@ -112,7 +112,7 @@ function LatencySummary({
   return <p className="second">{text.comesTo({ p50, p99 })}</p>;
 }
 
-export function OptionalLatency(props: {
+export function OptionalLatencyField(props: {
   readonly path: string;
   readonly label: string;
   /** The label of the checkbox that turns this latency on. */

@@ -59,7 +59,7 @@ function Values() {
   );
 }
 
-export const OtherValuesSection = () => (
+export const ReadOnlyValuesSection = () => (
   <CollapsibleSection name="others">
     <Values />
   </CollapsibleSection>

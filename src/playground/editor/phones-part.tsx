@@ -10,7 +10,7 @@ import {
   NameField,
   EditorNumberField,
   MultiChoiceField,
-  plainOptions,
+  optionsFromNames,
   useEntityOptions,
   useSetDraftValue,
 } from './fields.tsx';
@@ -94,7 +94,7 @@ function Client({ index, client }: { readonly index: number; readonly client: Cl
         <ChoiceField
           path={`${path}.service`}
           label={text.fields.service}
-          options={plainOptions(services)}
+          options={optionsFromNames(services)}
           onChoose={(next) => editor.edit(null, (now) => withClientService(now, client.id, next))}
         />
       )}
@@ -108,7 +108,7 @@ function Client({ index, client }: { readonly index: number; readonly client: Cl
         <ChoiceField
           path={`${path}.key`}
           label={text.fields.key}
-          options={[['', text.noKey], ...plainOptions(keys)]}
+          options={[['', text.noKey], ...optionsFromNames(keys)]}
         />
       )}
       <LatencyField path={`${path}.access`} label={text.fields.access} />
@@ -173,7 +173,7 @@ function WorkloadFields(props: {
           <MultiChoiceField
             path={`${path}.keys`}
             label={text.fields.key}
-            options={plainOptions(keys)}
+            options={optionsFromNames(keys)}
             chosen={workload.keys}
             onChoose={choose}
           />

@@ -4,7 +4,7 @@ import { MUMBAI_ATLAS } from '../../ui/map/atlas/mumbai.ts';
 import type { LonLat } from '../../ui/map/atlas/mumbai.ts';
 import type { Scenario } from '../../engine/internal.ts';
 import { withValue } from './draft/edits.ts';
-import { newCustomSite, withPlace } from './draft/places.ts';
+import { newCustomSite, withConnectedSite } from './draft/places.ts';
 import { placeName } from '../../ui/text/names.ts';
 import { isAcrossIndia } from '../../ui/wording/map-choice.ts';
 import { BUTTON_ROLE_PROPS } from '../../ui/map/components/roles.ts';
@@ -21,7 +21,7 @@ import {
   isWithinBounds,
 } from './map-frame.ts';
 import type { GeoBounds } from './map-frame.ts';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 
 /** How far an arrow key moves a site, in SVG units. */
 const STEP = 4;
@@ -124,7 +124,9 @@ export function SiteMap() {
   };
   const addPlace = (event: MouseEvent) => {
     const { x, y } = pointerIn(svg.current, event);
-    editor.edit(null, (now) => withPlace(now, newCustomSite(now, coordinatesAt(frame, x, y))));
+    editor.edit(null, (now) =>
+      withConnectedSite(now, newCustomSite(now, coordinatesAt(frame, x, y))),
+    );
   };
   return (
     <div className="edit-map">
@@ -169,7 +171,7 @@ export function SiteMap() {
         })}
       </svg>
       <div className="edit-map-foot">
-        <output {...ANNOUNCED} className="second">
+        <output {...ANNOUNCED_PROPS} className="second">
           {announcement || text.map.hint}
         </output>
         <LinkButton onClick={showAll}>{text.map.whole}</LinkButton>

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { withTraffic } from './draft/defaults.ts';
-import { builtInDraft, citiesDraft, emptyDraft, smallDraft } from './draft/draft.ts';
+import { builtInDraft, threeCityDraft, emptyDraft, twoSiteDraft } from './draft/draft.ts';
 import { BUILT_IN_NAMES } from '../../app/run/systems.ts';
 import { useShell } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
@@ -14,7 +14,7 @@ import { draftOfRun } from './draft/of-run.ts';
 /**
  * Shows the buttons that replace the draft with the scenario on screen, or with an empty scenario.
  */
-export function StartButtons() {
+export function ReplaceDraftButtons() {
   const { store } = useShell().app;
   const { editor, text } = useEditor();
   const beginWithRun = () => {
@@ -38,7 +38,7 @@ export function DraftTemplatePicker() {
     ...BUILT_IN_NAMES.map((name): SelectOption => [name, texts?.[name]?.['name'] ?? name]),
   ];
   const begin = () => {
-    const made = { small: smallDraft, cities: citiesDraft }[chosen];
+    const made = { small: twoSiteDraft, cities: threeCityDraft }[chosen];
     const draft = made ? withTraffic(made()) : builtInDraft(chosen);
     if (draft) editor.replace(draft);
   };

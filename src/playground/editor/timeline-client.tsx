@@ -16,7 +16,7 @@ import {
   ChoiceField,
   EditorTextField,
   EditorNumberField,
-  plainOptions,
+  optionsFromNames,
   useEntityOptions,
   useSetDraftValue,
 } from './fields.tsx';
@@ -91,7 +91,7 @@ function RequestFields(props: {
   const { key } = intervention.request;
   const change = intervention.request.kind === 'change' ? intervention.request.change : null;
   const amounts = change !== null && change.kind !== 'act';
-  const keys = plainOptions(Object.keys(service.initial));
+  const keys = optionsFromNames(Object.keys(service.initial));
   const forms = datatypeActions(service, key);
   const own = change?.kind === 'act' ? change.name : null;
   const requestKinds = [

@@ -15,7 +15,7 @@ import {
   ChoiceField,
   EditorNumberField,
   MultiChoiceField,
-  plainOptions,
+  optionsFromNames,
   useEntityOptions,
   useSetDraftValue,
 } from './fields.tsx';
@@ -146,7 +146,7 @@ function KindFields({
           <ChoiceField
             path={`${path}.timer`}
             label={text.fields.timer}
-            options={plainOptions([...new Set([...TIMERS, intervention.timer])])}
+            options={optionsFromNames([...new Set([...TIMERS, intervention.timer])])}
           />
         </>
       );
@@ -199,7 +199,7 @@ function HostField({ path }: { readonly path: string }) {
 
 function ServiceField(props: { readonly path: string; readonly onChoose?: (id: string) => void }) {
   const { draft, text } = useEditor();
-  const options = plainOptions(Object.keys(draft.services));
+  const options = optionsFromNames(Object.keys(draft.services));
   return (
     <ChoiceField
       {...props}

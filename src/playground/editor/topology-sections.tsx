@@ -15,7 +15,7 @@ import {
   useEntityOptions,
 } from './fields.tsx';
 import { AddButton, CollapsibleItem, CollapsibleSection } from './folds.tsx';
-import { LatencyField, OptionalLatency } from './latency-field.tsx';
+import { LatencyField, OptionalLatencyField } from './latency-field.tsx';
 import { withReplica } from './draft/places.ts';
 
 /** Returns a function that appends an item to a list in the draft, then expands and focuses the new item. */
@@ -129,7 +129,7 @@ export function FibresSection() {
               unit="kB"
               optional
             />
-            <OptionalLatency
+            <OptionalLatencyField
               path={`${path}.reverse`}
               checkboxLabel={text.reverse}
               label={text.fields.reverse}
@@ -190,7 +190,7 @@ export function HostsSection() {
             optional
           />
           <p className="second">{text.clockMeans}</p>
-          <OptionalLatency
+          <OptionalLatencyField
             path={`hosts.${i}.disk`}
             checkboxLabel={text.disk}
             label={text.fields.disk}

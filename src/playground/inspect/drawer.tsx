@@ -1,7 +1,7 @@
 import { useEffect, useId, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { Tabs } from '../../ui/kit/tabs.tsx';
-import { loadInspect } from './text/load.ts';
+import { loadInspectText } from './text/load.ts';
 import { ToggleButton, ToolButton } from '../../ui/kit/buttons.tsx';
 import { useShell } from '../../ui/kit/context.ts';
 import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
@@ -18,7 +18,7 @@ import '../../ui/kit/panel/inside.css';
 import './drawer.css';
 
 export function InspectDrawer() {
-  const text = usePanelChunk(loadInspect);
+  const text = usePanelChunk(loadInspectText);
   const { store } = useShell().app;
   const offer = useInspectViews();
   const [first] = useState({ view: offer.view, isSeeWhy: store.getState().panel === 'why' });

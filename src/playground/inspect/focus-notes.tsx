@@ -6,7 +6,7 @@ import { displayedDataOf, focusOptions } from '../../app/run/focus.ts';
 import { FOCUS_LABELS } from '../../ui/text/datatypes/focus-labels.ts';
 import { useApp, useShell } from '../../ui/kit/context.ts';
 
-export function FocusNote() {
+export function DisplayedKeyNote() {
   const { language } = useShell();
   const { keyCaption, keyNames } = FOCUS_LABELS[language];
   const key = useApp(({ scenario }) =>

@@ -5,7 +5,7 @@ import type { State } from '../../app/state/state.ts';
 type Summary = Pick<State['summary'], 'operations' | 'meters'>;
 
 /** Returns the ids of the operations that have the flag `mark`. */
-export function markedIds(
+export function flaggedOperationIds(
   { operations, meters }: Summary,
   mark: keyof typeof OPERATION_FLAG,
 ): number[] {

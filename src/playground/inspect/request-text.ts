@@ -52,7 +52,7 @@ export function briefRequestText(
  * Explains what was wrong with a request, and which answer was expected. Returns '' if nothing was
  * wrong.
  */
-export function requestFinding(
+export function requestAnomalyText(
   words: Messages,
   strings: ProofMessages,
   scenario: Scenario,

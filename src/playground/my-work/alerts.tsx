@@ -4,7 +4,7 @@
  */
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { loadWork } from './text/load.ts';
+import { loadWorkMessages } from './text/load.ts';
 import { Banner } from '../../ui/kit/banner.tsx';
 import { LISTED_BRANCHES_MAX } from '../../app/saved-runs/branch-limit.ts';
 import { EARLIER_RUNS_MAX } from '../../app/saved-runs/run-items.ts';
@@ -25,7 +25,7 @@ const askBeforeLeaving = (event: Event): void => event.preventDefault();
 const warningKeyOf = ({ kind, id }: WorkItem): string => (kind === 'run' ? kind : id);
 
 export function WorkAlerts() {
-  const text = useLazy(loadWork);
+  const text = useLazy(loadWorkMessages);
   const { unsavedItems, alerts } = useStore(useShell().app.work.status);
   const nameOf = useItemNamer(text, [...unsavedItems, ...alerts.map(({ item }) => item)]);
   // The unsaved items that the user has downloaded, which no longer need a warning. Items are

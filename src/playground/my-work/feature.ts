@@ -1,7 +1,7 @@
 import type { Feature } from '../../ui/kit/feature.ts';
 import { lazyComponent } from '../../ui/kit/slot.tsx';
 import { listenForFileDrops } from './file-drop-listener.ts';
-import { persistAtFirstSave } from './persist.ts';
+import { requestPersistenceOnFirstSave } from './persist.ts';
 
 export const feature: Feature = {
   pages: [
@@ -20,7 +20,7 @@ export const feature: Feature = {
     },
   ],
   onStart(shell) {
-    persistAtFirstSave(shell);
+    requestPersistenceOnFirstSave(shell);
     listenForFileDrops(shell.app);
   },
   provides: {

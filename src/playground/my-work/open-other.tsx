@@ -9,7 +9,7 @@ import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { lastFileStoreOf, openFile } from './open-file.ts';
 import { loadItemOpeners, openPastedLink } from './open.ts';
 import type { WorkItemOpener } from '../../ui/kit/feature.ts';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 
 const MAX_LISTED_DAMAGED = 10;
 
@@ -71,7 +71,7 @@ export function OpenLinkOrFileForm({
       <FileButton accept="" onFile={(file) => openFile(app, file)}>
         {labels.file}
       </FileButton>
-      <output {...ANNOUNCED}>{restored && text.restored(restored)}</output>
+      <output {...ANNOUNCED_PROPS}>{restored && text.restored(restored)}</output>
       {message && <p role="alert">{message}</p>}
       <p className="second">
         {labels.fileMeans} {labels.stays}

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { loadWork } from './text/load.ts';
+import { loadWorkMessages } from './text/load.ts';
 import { EARLIER_RUNS_MAX } from '../../app/saved-runs/run-items.ts';
 import type { WorkItem, WorkLibrary } from '../../app/state/work.ts';
 import { LinkButton, QuietButton } from '../../ui/kit/buttons.tsx';
@@ -13,7 +13,7 @@ import { OpenLinkOrFileForm } from './open-other.tsx';
 import { openerForKind, loadItemOpeners } from './open.ts';
 import { WorkRow } from './row.tsx';
 import { PROGRESS_RECORDS } from '../../entries/progress.ts';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 import './my-work.css';
 
 function useItems(work: WorkLibrary): readonly WorkItem[] {
@@ -31,7 +31,7 @@ function useItems(work: WorkLibrary): readonly WorkItem[] {
 }
 
 export function MyWork() {
-  const text = usePanelChunk(loadWork);
+  const text = usePanelChunk(loadWorkMessages);
   const { app, words } = useShell();
   const items = useItems(app.work);
   const ownText = useStore(app.work.status, ({ ownRunText }) => ownRunText);
@@ -82,7 +82,7 @@ export function MyWork() {
       <div className="my-work">
         <div>
           <p className="second">{text.lead}</p>
-          <output {...ANNOUNCED} ref={status} tabIndex={-1}>
+          <output {...ANNOUNCED_PROPS} ref={status} tabIndex={-1}>
             {last && (
               <>
                 {text.deleted({ name: nameOf(last) })}{' '}

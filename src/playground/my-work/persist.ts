@@ -9,7 +9,7 @@ let answer: Promise<boolean> | undefined;
 export const requestPersistentStorage = (): Promise<boolean> =>
   (answer ??= Promise.resolve(navigator.storage?.persist?.() ?? false).catch(() => false));
 
-export function persistAtFirstSave({ app }: { readonly app: App }): void {
+export function requestPersistenceOnFirstSave({ app }: { readonly app: App }): void {
   const stop = app.work.status.subscribe(({ hasSavedDocument }) => {
     if (!hasSavedDocument) return;
     stop();

@@ -3,7 +3,7 @@ import { TextWithHindiOutlines } from '../../ui/kit/icons/drawn.tsx';
 import { useApp, useScreen, useShell, useMessages } from '../../ui/kit/context.ts';
 import { linkGlossaryTerms } from '../../ui/kit/terms.tsx';
 import { inOpening, isScriptOver } from '../../app/player/guided.ts';
-import { OPENING_MARK, writeProgressMark } from '../../app/persistence/marks.ts';
+import { OPENING_FINISHED_MARK, writeProgressMark } from '../../app/persistence/marks.ts';
 import { hasPanel } from '../../app/state/panels.ts';
 import type { App } from '../../app/state/app.ts';
 import {
@@ -42,7 +42,7 @@ function Card() {
   const isPresenterView = useScreen((state) => state.isPresenterView);
   const first = useRef<HTMLButtonElement>(null);
   useEffect(() => first.current?.focus({ preventScroll: true }), []);
-  useEffect(() => writeProgressMark(storage, OPENING_MARK), [storage]);
+  useEffect(() => writeProgressMark(storage, OPENING_FINISHED_MARK), [storage]);
   const exits =
     !isPresenterView && hasPanel('learn')
       ? (['learn', 'cap', 'free'] as const)

@@ -10,7 +10,7 @@ import { PlayPauseButton, SpeedButton, BarButton } from '../../ui/bar/bar.tsx';
 import { DOUBLE_SPEND } from './double-spend.ts';
 import type { Prompt } from '../../app/player/script.ts';
 import { currentPrompt } from '../../app/player/guided.ts';
-import { TAKES_FOCUS } from '../../ui/kit/focus.ts';
+import { TAKES_FOCUS_PROPS } from '../../ui/kit/focus.ts';
 import './opening.css';
 
 const loadHops: ChunkLoader<ComponentType> = async () =>
@@ -79,7 +79,7 @@ export function OpeningBar() {
         // before the change could trigger the new prompt's action.
         <button
           key={prompt}
-          {...TAKES_FOCUS}
+          {...TAKES_FOCUS_PROPS}
           type="button"
           className={`button beat ${prompt === 'repair' ? 'call' : ''} ${elsewhere ? 'only-phone' : ''}`}
           onClick={({ detail }) => {

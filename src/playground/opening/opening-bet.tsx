@@ -6,7 +6,7 @@ import { OutcomeMark } from '../../ui/kit/icons/icons.tsx';
 import { DOUBLE_SPEND } from './double-spend.ts';
 import { numericReading } from './readings.ts';
 import type { GuidedState } from '../../app/player/script.ts';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 import './opening-bet.css';
 
 type Option = boolean | number;
@@ -54,7 +54,7 @@ export function OpeningPrediction() {
   const isMarked = chosen !== null && correct !== null;
   return (
     <>
-      <output {...ANNOUNCED} className="opening-mark">
+      <output {...ANNOUNCED_PROPS} className="opening-mark">
         {isMarked && <OutcomeMark kind={chosen === correct ? 'paid' : 'failed'} />}
         {isMarked &&
           words.bets[chosen === correct ? 'right' : 'wrong']({

@@ -15,7 +15,7 @@ import { ReplicaGrid } from './replica-grid.tsx';
 import { describePaymentSteps } from './sentences.ts';
 import type { StepsText } from './text/en.ts';
 import { loadStepsText } from './text/load.ts';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 import './payment-steps.css';
 
 export function PaymentPanel() {
@@ -74,7 +74,7 @@ function Steps({ text, payment }: { readonly text: StepsText; readonly payment: 
   const reached = stops.filter(({ isReached }) => isReached).length;
   return (
     <div className="payment-steps">
-      <p className="payment-caption" {...ANNOUNCED}>
+      <p className="payment-caption" {...ANNOUNCED_PROPS}>
         <b>{headline}</b> {line} {!state.playing && !isLast && <span>{text.paused}</span>}
       </p>
       <ol className="payment-stops plain-list" aria-label={text.stopsLabel}>

@@ -13,7 +13,7 @@ import { hasVoterMajority } from '../../worker/shared/groups.ts';
 import type { PaymentProgress } from '../../worker/shared/payment.ts';
 import type { StepsText } from './text/en.ts';
 
-export type SteppedRun = Pick<State, 'scenario' | 'summary' | 'mode' | 'run' | 'playhead'>;
+export type PaymentStepsState = Pick<State, 'scenario' | 'summary' | 'mode' | 'run' | 'playhead'>;
 
 export interface PaymentStepsView {
   readonly headline: string;
@@ -28,7 +28,7 @@ export interface PaymentStepsView {
 export function describePaymentSteps(
   words: Messages,
   text: StepsText,
-  state: SteppedRun,
+  state: PaymentStepsState,
   { operation, stops, replicas, isDeclined }: PaymentProgress,
 ): PaymentStepsView {
   const hasLog = isConsensusMode(currentMode(state));

@@ -1,5 +1,5 @@
 import type { Feature } from '../../ui/kit/feature.ts';
-import { SharedLinkSlot, StoryToolSlot } from './shared-link/slot.tsx';
+import { SharedLinkSlot, PlayStoryButtonSlot } from './shared-link/slot.tsx';
 
 export const feature: Feature = {
   sheets: [
@@ -10,5 +10,5 @@ export const feature: Feature = {
       load: async () => (await import('./share.tsx')).SharePanel,
     },
   ],
-  slots: { belowHeader: SharedLinkSlot, barMenu: StoryToolSlot },
+  slots: { belowHeader: SharedLinkSlot, barMenu: PlayStoryButtonSlot },
 };

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { findFeatureService } from '../../ui/kit/registry.ts';
-import { currentLessonPlace } from '../../app/player/guided.ts';
+import { currentLessonPosition } from '../../app/player/guided.ts';
 import { loadShareMessages } from '../../ui/share/text/load.ts';
 import type { ShareMessages } from '../../ui/share/text/en.ts';
 import { ExportOptions } from './export/export-options.tsx';
@@ -66,7 +66,7 @@ function Share({ text }: { readonly text: ShareMessages }) {
   const question = chosen === usual ? questionIdInUrl() : null;
   const { fragment, omittedBranchCount } = actions.link(chosen);
   const isComparing = useApp(({ comparedRuns }) => comparedRuns.length > 0);
-  const place = useApp(currentLessonPlace);
+  const place = useApp(currentLessonPosition);
   const lessonAt = useLazy(place ? findFeatureService('loadLessonFinder') : null);
   const parsed = place && lessonAt?.(place);
   const lesson = parsed?.ok ? parsed.value : null;

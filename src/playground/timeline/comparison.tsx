@@ -9,7 +9,7 @@ import { DIFFERENCE_CATEGORIES, categorizeDifferences } from './differing.ts';
 import { useTimelineText } from '../../ui/wording/time-kit.ts';
 import { branchDisplayName } from '../../ui/wording/time-phrases.ts';
 import { LinkButton, QuietButton } from '../../ui/kit/buttons.tsx';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 
 /** The number of operations that each category lists at first. */
 const INITIAL_ROWS = 6;
@@ -33,7 +33,7 @@ export function BranchComparison({ branchNodes }: { readonly branchNodes: readon
     compare([{ run: otherBranch.run, savedTunableSettings: [] }]);
   };
   return (
-    <section className="time-compared" aria-labelledby="time-compared" {...ANNOUNCED}>
+    <section className="time-compared" aria-labelledby="time-compared" {...ANNOUNCED_PROPS}>
       <h3 id="time-compared">{comparison.title({ branchNumber })}</h3>
       <p className="second">{branchDisplayName(context, run, otherBranch)}</p>
       {travels.comparison ? (

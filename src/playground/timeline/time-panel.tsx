@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { branchTree } from '../../app/run/branch-tree.ts';
 import { currentMode } from '../../app/run/main-service.ts';
-import { simTimeToHundredths, formatSimTime, wholeSeconds } from '../../ui/text/format.ts';
+import { simTimeToHundredths, formatSimTime, formatWholeSeconds } from '../../ui/text/format.ts';
 import { Panel } from '../../ui/kit/panel/panel.tsx';
 import { useActions, useApp, useMessages } from '../../ui/kit/context.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
@@ -12,10 +12,10 @@ import { BranchComparison } from './comparison.tsx';
 import { BranchTree } from './branch-list.tsx';
 import { TimelineInterventions } from './intervention-list.tsx';
 import {
-  TimelineTextProvider,
+  TimelineTextReactContext,
   loadTimelineCatalogues,
   useTimelineText,
-  useCreateTimelineText,
+  useTimelineTextFromCatalogues,
 } from '../../ui/wording/time-kit.ts';
 import type { TimelineCatalogues } from '../../ui/wording/time-kit.ts';
 import { LinkButton, QuietButton } from '../../ui/kit/buttons.tsx';
@@ -29,7 +29,7 @@ import type { TimelineScale } from '../../ui/time-line/axis/scale.ts';
 import { TimeSlider } from '../../ui/time-line/axis/slider.tsx';
 import { EventStepRows } from './step-rows.tsx';
 import { useStepText } from '../../ui/time-line/axis/use-step-text.ts';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 import '../../ui/time-line/axis/timeline.css';
 
 export function TimePanel() {
@@ -39,9 +39,9 @@ export function TimePanel() {
 
 function TimelineWithMessages({ catalogues }: { readonly catalogues: TimelineCatalogues }) {
   return (
-    <TimelineTextProvider value={useCreateTimelineText(catalogues)}>
+    <TimelineTextReactContext value={useTimelineTextFromCatalogues(catalogues)}>
       <Timeline />
-    </TimelineTextProvider>
+    </TimelineTextReactContext>
   );
 }
 
@@ -113,7 +113,7 @@ function Ticks({ scale: { ticks } }: { readonly scale: TimelineScale }) {
           data-end={x === 0 ? 'first' : x === 100 ? 'last' : undefined}
           style={{ left: `${x}%` }}
         >
-          {whole ? wholeSeconds(time) : formatSimTime(time)}
+          {whole ? formatWholeSeconds(time) : formatSimTime(time)}
         </span>
       ))}
     </div>
@@ -143,7 +143,7 @@ function Now() {
           {text.returnTo({ time: cameFrom })}
         </LinkButton>
       )}
-      <output {...ANNOUNCED}>
+      <output {...ANNOUNCED_PROPS}>
         <span className="sr-only">{simTimeToHundredths(playhead)} </span>
         {stepText ?? (playhead < playedUntil ? text.past : text.edge)}
       </output>

@@ -1,7 +1,7 @@
 import { Fragment, useId, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { isScriptedBug } from '../../engine/internal.ts';
-import { enableBugChanges, injectedBugGroups, paxosSetupFor } from '../../app/run/bugs.ts';
+import { changesToEnableBug, injectedBugGroups, paxosSetupFor } from '../../app/run/bugs.ts';
 import type { InjectedBugGroup, InjectedBugName } from '../../app/run/bugs.ts';
 import { list } from '../../ui/text/format.ts';
 import { loadBugMessages } from '../../ui/text/bugs/load.ts';
@@ -73,7 +73,7 @@ function BugOptions({
     requiredMode === null && enabledBug === name;
   const choose = (name: InjectedBugName | null) => () => {
     const paxos = paxosSetupFor(run, name);
-    const changes = [...enableBugChanges(run, protocol, name), ...(paxos?.changes ?? [])];
+    const changes = [...changesToEnableBug(run, protocol, name), ...(paxos?.changes ?? [])];
     actions.changeSettings(changes, paxos?.mode ?? requiredMode ?? undefined);
   };
   const option = (name: InjectedBugName | null, title: string, text: string) => (

@@ -20,7 +20,7 @@ import { LatencyNote } from '../../ui/meters/latency-note.tsx';
 import '../../ui/kit/panel/inside.css';
 import './model-card.css';
 
-export function ModelLimits() {
+export function ModelAndLimitsTab() {
   const inspectorText = usePanelChunk(loadInspectorMessages);
   return inspectorText && <Card inspectorText={inspectorText} />;
 }

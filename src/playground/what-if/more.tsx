@@ -3,7 +3,7 @@ import { Tabs } from '../../ui/kit/tabs.tsx';
 import { sliderControls } from '../../app/run/choices.ts';
 import { useApp, useShell } from '../../ui/kit/context.ts';
 import { InjectedBugs } from './bugs.tsx';
-import { ModelLimits } from './model-card.tsx';
+import { ModelAndLimitsTab } from './model-card.tsx';
 import { QuorumSettings } from './quorums/quorums.tsx';
 import { ServiceTimeSettings } from './service-time.tsx';
 import { MidRunModeSwitch } from './switch-mode.tsx';
@@ -23,7 +23,7 @@ const TABS = {
   crowd: ServiceTimeSettings,
   switch: MidRunModeSwitch,
   mistakes: InjectedBugs,
-  model: ModelLimits,
+  model: ModelAndLimitsTab,
 };
 const TAB_IDS = Object.keys(TABS) as (keyof typeof TABS)[];
 

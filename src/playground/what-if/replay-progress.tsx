@@ -1,6 +1,6 @@
 import type { ReplayResults } from './use-replays.ts';
 import { useTunableWords } from './words.ts';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 
 /**
  * Shows the progress of the background replays. It keeps its height when they are done, so that the
@@ -14,7 +14,7 @@ export function ReplayProgress({ progress, hasFailed }: Omit<ReplayResults<unkno
       {progress < 1 ? (
         <progress aria-label={whatIf.replaying} value={progress} />
       ) : (
-        <span className="sr-only" {...ANNOUNCED}>
+        <span className="sr-only" {...ANNOUNCED_PROPS}>
           {whatIf.replayed}
         </span>
       )}

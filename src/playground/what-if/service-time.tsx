@@ -3,7 +3,7 @@ import { useShallow } from 'zustand/shallow';
 import type { Run } from '../../engine/internal.ts';
 import { mainServiceOf } from '../../app/run/main-service.ts';
 import type { CityMessages } from './text/en.ts';
-import { loadCity } from './text/load.ts';
+import { loadServiceTimeText } from './text/load.ts';
 import { useActions, useApp, useMessages } from '../../ui/kit/context.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { QuietButton } from '../../ui/kit/buttons.tsx';
@@ -18,7 +18,7 @@ import { linkGlossaryTerms } from '../../ui/kit/terms.tsx';
 const SERVICE_TIMES = [0, 300, 1000] as const;
 
 export function ServiceTimeSettings() {
-  const text = usePanelChunk(loadCity)?.crowd;
+  const text = usePanelChunk(loadServiceTimeText)?.crowd;
   if (!text) return null;
   return linkGlossaryTerms(
     <>

@@ -14,7 +14,7 @@ import { Tabs } from '../../ui/kit/tabs.tsx';
 import { ModeDetails, isQuorumGridAvailable, settingsTabFor } from '../../ui/mode/mode.tsx';
 import { WithPinnedMeters } from '../../ui/meters/pinned-figures.tsx';
 import { MoreSettings } from './more.tsx';
-import { loadTunable } from './quorums/text/load.ts';
+import { loadTunableMessages } from './quorums/text/load.ts';
 import { QuorumGridTab } from './r-and-w/tab.tsx';
 import { ReplicasTab } from './replicas/tab.tsx';
 import { SafeguardsTab } from './safeguards/tab.tsx';
@@ -34,7 +34,7 @@ const TABS = {
 const TAB_IDS = Object.keys(TABS) as (keyof typeof TABS)[];
 
 export function WhatIfPanel() {
-  const text = usePanelChunk(loadTunable);
+  const text = usePanelChunk(loadTunableMessages);
   const { app, words, runIndex, system } = useShell();
   const isCompared =
     useApp(({ comparedRuns }) => comparedRuns.length > 0) || runIndex !== undefined;

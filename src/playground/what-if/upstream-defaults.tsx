@@ -10,7 +10,7 @@ import { PROTOCOL_UI } from '../protocols/index.ts';
 import { useActions, useApp, useMessages } from '../../ui/kit/context.ts';
 import { Button } from '../../ui/kit/buttons.tsx';
 import { inOpening } from '../../app/player/guided.ts';
-import { NOT_ANNOUNCED } from '../../ui/kit/announced.ts';
+import { NOT_ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 
 export function UpstreamDefaultsSection({
   inspectorText,
@@ -29,7 +29,7 @@ export function UpstreamDefaultsSection({
   return (
     <section className="originals">
       <h3>{words.title}</h3>
-      <output {...NOT_ANNOUNCED}>{on ? <b>{words.on}</b> : words.lead}</output>
+      <output {...NOT_ANNOUNCED_PROPS}>{on ? <b>{words.on}</b> : words.lead}</output>
       {!opening && (
         <p className="originals-set">
           <Button onClick={() => actions.changeSettings([shippedDefaultsChange(!on)])}>

@@ -19,7 +19,7 @@ import type { HelpTopic } from './help.tsx';
 import { LiveRunStatus } from './live-run.tsx';
 import { scrollMapIntoView } from './show-map.ts';
 import { FailureButtons, ChallengeTestResult } from './test-result.tsx';
-import { loadCode } from './text/load.ts';
+import { loadCodePageText } from './text/load.ts';
 import type { TextProps } from './text/load.ts';
 import { useWorkbench } from './use-workbench.ts';
 import { isTestProblem, isTesting, currentCodeProblem } from './workbench.ts';
@@ -35,7 +35,7 @@ const CHECK_AFTER_MS = 900;
 
 /** The column beside the map in which the user edits, runs and tests a protocol. */
 export function CodeColumn() {
-  const text = useLazy(loadCode);
+  const text = useLazy(loadCodePageText);
   const { generation } = useWorkbench();
   return text && <OpenDraft key={generation} text={text} />;
 }

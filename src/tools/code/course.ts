@@ -21,7 +21,7 @@ export const nextChallengeId = (challenge: ChallengeId): ChallengeId | undefined
  * Returns true if clients send requests in this challenge. Only the first Raft stage has no
  * clients, because it covers just leader election.
  */
-export const hasClients = (challenge: ChallengeId | null): boolean =>
+export const challengeHasClients = (challenge: ChallengeId | null): boolean =>
   challenge === null ||
   challenge === 'beat-cap' ||
   CHALLENGE_RULES[challenge].faults.change !== null;

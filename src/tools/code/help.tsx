@@ -11,7 +11,7 @@ import type { ProtocolApiObject } from './interface.ts';
 import { localizedStarterCode } from './starter.ts';
 import type { TextProps } from './text/load.ts';
 import { useWorkbench } from './use-workbench.ts';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 
 export type HelpTopic = 'reference' | 'hints';
 
@@ -117,7 +117,7 @@ function Hints(
   };
   return (
     <>
-      <ol {...ANNOUNCED}>
+      <ol {...ANNOUNCED_PROPS}>
         {hints.slice(0, shownCount).map((hint) => (
           <li key={hint}>{withCode(hint)}</li>
         ))}

@@ -12,7 +12,7 @@ import { useApp, useShell } from '../../ui/kit/context.ts';
 import { Phones } from '../../ui/phones/phones.tsx';
 import { StoryMeters } from '../../ui/story/story-meters.tsx';
 import { failureSentences } from './cause/sentences.ts';
-import { hasClients } from './course.ts';
+import { challengeHasClients } from './course.ts';
 import { normalizeNewlines } from './protocol-draft.ts';
 import type { TextProps } from './text/load.ts';
 import { useWorkbench } from './use-workbench.ts';
@@ -32,7 +32,7 @@ export function LiveRunStatus({ text }: TextProps) {
   const mode = useApp(currentMode);
   const othersPay = useApp(hasBackgroundPayers);
   const running = useMemo(() => protocolSourcesIn(run).map(normalizeNewlines), [run]);
-  const isElectionOnly = !hasClients(challenge);
+  const isElectionOnly = !challengeHasClients(challenge);
   const hasOwnLogs = stepId !== null;
   useEffect(() => {
     screen.setState({ isElectionOnly, hasOwnLogs });
@@ -73,14 +73,14 @@ export function LiveRunStatus({ text }: TextProps) {
         <LinkButton data-slide="omit" onClick={compare}>
           {text.live.compare}
         </LinkButton>
-        {othersPay && hasClients(challenge) && <small>{text.live.othersPay}</small>}
+        {othersPay && challengeHasClients(challenge) && <small>{text.live.othersPay}</small>}
       </div>
       {violation && (
         <p className="code-result" data-grade="bad">
           {violation}
         </p>
       )}
-      {!violation && hasClients(challenge) && (
+      {!violation && challengeHasClients(challenge) && (
         <>
           <StoryMeters />
           <Phones />

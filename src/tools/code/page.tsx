@@ -17,7 +17,7 @@ import { GradeMark } from '../../ui/meters/grade-mark.tsx';
 import { BASIC_CHALLENGES, RAFT_STAGES, numberedChallengeTitle } from './course.ts';
 import { findChallenge, parseProtocolDraft, savedDrafts } from './protocol-draft.ts';
 import { localizedStarterCode } from './starter.ts';
-import { loadCode } from './text/load.ts';
+import { loadCodePageText } from './text/load.ts';
 import { getProtocolWorkbench } from './workbench.ts';
 import './code.css';
 
@@ -30,7 +30,7 @@ const EXAMPLES = [
 
 export function CodePage() {
   const { app, language } = useShell();
-  const text = usePanelChunk(loadCode);
+  const text = usePanelChunk(loadCodePageText);
   const workbench = getProtocolWorkbench(app);
   useEffect(() => {
     const address = new URL(location.href);

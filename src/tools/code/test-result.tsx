@@ -4,14 +4,14 @@ import { LinkButton } from '../../ui/kit/buttons.tsx';
 import { useMessages } from '../../ui/kit/context.ts';
 import { GradeMark } from '../../ui/meters/grade-mark.tsx';
 import { requestOutcomeText, describeFaults, describeRequests } from './counterexample-text.ts';
-import { BASIC_CHALLENGES, hasClients, nextChallengeId, findRaftStage } from './course.ts';
+import { BASIC_CHALLENGES, challengeHasClients, nextChallengeId, findRaftStage } from './course.ts';
 import { coverageSentences } from './coverage-text.ts';
 import { EventList } from './event-list.tsx';
 import { scrollMapIntoView } from './show-map.ts';
 import type { TextProps } from './text/load.ts';
 import { useWorkbench } from './use-workbench.ts';
 import { failingRunOf } from './workbench.ts';
-import { ANNOUNCED, NOT_ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS, NOT_ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 
 /**
  * `onShow` is called just before the map or the debugger is shown. It lets the caller close the
@@ -42,9 +42,9 @@ export function ChallengeTestResult({ text, onShow }: Props) {
   if (!challenge) return null;
   const isCurrent = testedSource === source;
   return (
-    <div ref={place} className="code-test" {...ANNOUNCED}>
+    <div ref={place} className="code-test" {...ANNOUNCED_PROPS}>
       {(test?.kind === 'searching' || test?.kind === 'shrinking') && (
-        <label className="code-result" {...NOT_ANNOUNCED}>
+        <label className="code-result" {...NOT_ANNOUNCED_PROPS}>
           <progress value={test.share} />{' '}
           {test.kind === 'searching' ? text.test.searching(test) : text.test.shrinking}
         </label>
@@ -120,7 +120,7 @@ function Next({ text, challenge }: TextProps & { readonly challenge: ChallengeId
        * from the first stage has no log and does not handle clients, so the second stage needs its
        * own starter code.
        */}
-      {hasClients(challenge) && (
+      {challengeHasClients(challenge) && (
         <LinkButton onClick={() => workbench.carryOver(next)}>{text.course.withOwnCode}</LinkButton>
       )}
     </>

@@ -36,7 +36,7 @@ import type {
 } from '../model.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import { failingStepOf } from './cause/layout.ts';
-import { hasClients } from './course.ts';
+import { challengeHasClients } from './course.ts';
 import {
   findChallenge,
   draftToWorkContent,
@@ -371,7 +371,7 @@ class Workbench {
    */
   private freshRun(): Run {
     const run = blankRun(OPENING_SCENARIO, OPENING_SEED);
-    return hasClients(this.state.challenge) ? withLightTraffic(run) : run;
+    return challengeHasClients(this.state.challenge) ? withLightTraffic(run) : run;
   }
 
   private showProgress(test: ChallengeProgress, { safetyOnly }: SearchOptions = {}): void {

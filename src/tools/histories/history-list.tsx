@@ -7,7 +7,7 @@ import { LinkButton, RowButton } from '../../ui/kit/buttons.tsx';
 import { useHistoryCheck } from './use-history-check.ts';
 import { HistoryVerdictIcon } from './finding-mark.tsx';
 import { useFocusIfLost } from './use-lost-focus.ts';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 
 const ORDER = ['violated', 'broken', 'unknown', 'ok'] as const satisfies readonly HistoryFinding[];
 const ROWS = 20;
@@ -19,7 +19,7 @@ export function HistoryList() {
   if (n === 0) return null;
   return (
     <>
-      <p className="panel-lead" {...ANNOUNCED}>
+      <p className="panel-lead" {...ANNOUNCED_PROPS}>
         {progress === null && text.headline(countByFinding)}
       </p>
       {ORDER.map((finding) => {

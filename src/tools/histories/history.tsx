@@ -26,7 +26,7 @@ import { useLazy } from '../../ui/kit/lazy.ts';
 import { QuietButton } from '../../ui/kit/buttons.tsx';
 import { useShell } from '../../ui/kit/context.ts';
 import { findFeatureService } from '../../ui/kit/registry.ts';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 
 export function HistoryDetail({ history }: { readonly history: JudgedHistory }) {
   const context = useHistoryCheck();
@@ -47,7 +47,7 @@ export function HistoryDetail({ history }: { readonly history: JudgedHistory }) 
     <section className="judge-history">
       <div className="judge-verdict" data-finding={finding}>
         <HistoryVerdictIcon finding={finding} />
-        <p className="panel-lead" ref={lead} tabIndex={-1} {...ANNOUNCED}>
+        <p className="panel-lead" ref={lead} tabIndex={-1} {...ANNOUNCED_PROPS}>
           {judged.kind === 'history' && judged.requestedModels && judged.unknownBecause === null
             ? historyVerdictText(context.historyText, judged)
             : leadOf(text, history)}

@@ -75,7 +75,7 @@ export function transactionLevelsText(
     .join(', ');
 }
 
-export interface IsolationLike {
+export interface IsolationJudgementLike {
   readonly verdict: Verdict;
   readonly anomalies: readonly { readonly name: string; readonly count: number }[];
   /** The strongest isolation level that holds: null if none does, undefined if that cannot be determined. */
@@ -85,7 +85,7 @@ export interface IsolationLike {
 
 export function isolationSentences(
   { judged: say }: HistoryIoMessages,
-  { verdict, anomalies, holds, isUnproven }: IsolationLike,
+  { verdict, anomalies, holds, isUnproven }: IsolationJudgementLike,
 ): string[] {
   if (verdict !== 'violated') return [];
   return [

@@ -6,7 +6,7 @@ import { EXPERIMENTS } from '../model.ts';
 import type { Experiment } from '../model.ts';
 import { CUSTOM_EXPERIMENT, countMatchingResults, laboratoryOf } from './state.ts';
 import type { Laboratory } from './state.ts';
-import { loadLaboratory } from './text/load.ts';
+import { loadLaboratoryText } from './text/load.ts';
 import type { LaboratoryMessages } from './text/en.ts';
 import { Panel } from '../../ui/kit/panel/panel.tsx';
 import { useShell } from '../../ui/kit/context.ts';
@@ -17,7 +17,7 @@ import { ExperimentRunControls } from './running.tsx';
 import './laboratory.css';
 
 export function LaboratoryPanel() {
-  const text = usePanelChunk(loadLaboratory);
+  const text = usePanelChunk(loadLaboratoryText);
   const { app } = useShell();
   const laboratory = laboratoryOf(app);
   const [open, setOpen] = useState<string | null>(null);

@@ -6,7 +6,7 @@
  * callback `need`, which returns the results that are already available. The function then returns
  * as much as it can compute from those. Its caller calls it again when more results have arrived.
  */
-import { PRELIMINARY_RUNS, isUserSupplied } from './decision/decision.ts';
+import { PRELIMINARY_RUN_COUNT, isUserSupplied } from './decision/decision.ts';
 import { gridTask, planGrid, summariseCell } from './decision/grid.ts';
 import type { GridCells, GridPlan } from './decision/grid.ts';
 import {
@@ -18,29 +18,29 @@ import type { LayoutChange } from './decision/layout-change.ts';
 import { isConflictFree } from './decision/placement.ts';
 import { recommendLevel } from './decision/recommend.ts';
 import { findRemedies } from './decision/remedies.ts';
-import { survivalSubjectOf } from './decision/survival.ts';
+import { survivalInputForLevel } from './decision/survival.ts';
 import { batteryRunsOf } from './operate/verdicts.ts';
 import type { Run } from '../../engine/scenario/types.ts';
-import { FAILURE_FAMILIES, survivalTasks } from './survival/table.ts';
+import { FAILURE_FAMILIES, survivalTasksByFamily } from './survival/table.ts';
 import type { FailureFamily, SurvivalInput, SurvivalTable } from './survival/table.ts';
-import type { RequestTaskResults } from './task-cache.ts';
+import type { TaskResultRequester } from './task-cache.ts';
 
 const isWhole = (table: SurvivalTable): boolean => table.length === FAILURE_FAMILIES.length;
 
-function tablesOf(need: RequestTaskResults, subjects: readonly SurvivalInput[]): SurvivalTable[] {
-  const rows = need('survival', subjects.flatMap(survivalTasks));
+function tablesOf(need: TaskResultRequester, subjects: readonly SurvivalInput[]): SurvivalTable[] {
+  const rows = need('survival', subjects.flatMap(survivalTasksByFamily));
   return subjects.map(() => rows.splice(0, FAILURE_FAMILIES.length).flatMap((row) => row ?? []));
 }
 
 const subjectsOf = ({ decision }: GridPlan) =>
-  decision.levels.map((level) => survivalSubjectOf(decision, level));
+  decision.levels.map((level) => survivalInputForLevel(decision, level));
 
 /**
  * Returns the summarized results for each consistency level and failure, or null while runs are
  * pending. The loss of a site gets separate tasks, because only the cost estimate needs it. If the
  * user asks for costs later, the other tasks need not be repeated.
  */
-function cellsOf(need: RequestTaskResults, plan: GridPlan, runs: number): GridCells | null {
+function cellsOf(need: TaskResultRequester, plan: GridPlan, runs: number): GridCells | null {
   const usual = plan.columns.filter(({ kind }) => kind !== 'siteLost').length;
   const tasks = plan.rows.flatMap(({ run, interventionsByColumn: all }) =>
     Array.from({ length: runs }).flatMap((_, i) =>
@@ -64,7 +64,7 @@ type Today = Parameters<typeof evaluateLayoutChange>[0];
  * conflicts are left out, since they cannot win. Returns null while runs are pending.
  */
 function withRecommended(
-  need: RequestTaskResults,
+  need: TaskResultRequester,
   { plan }: Today,
   change: LayoutChange,
   runs: number,
@@ -89,7 +89,7 @@ function withRecommended(
  * A successful change is measured again with all seeds, so that the user sees the same figures
  * after applying it.
  */
-function findLayoutChange(need: RequestTaskResults, today: Today, runs: number) {
+function findLayoutChange(need: TaskResultRequester, today: Today, runs: number) {
   const isPriced = today.plan.columns.some(({ kind }) => kind === 'siteLost');
   let first: LayoutChange | undefined;
   for (const plan of candidateLayoutChanges(today.plan.decision, today.recommendation, isPriced)) {
@@ -112,7 +112,7 @@ function findLayoutChange(need: RequestTaskResults, today: Today, runs: number) 
  * advice uses only runs without failures, and the second uses every failure.
  */
 export function measureDecision(
-  need: RequestTaskResults,
+  need: TaskResultRequester,
   whole: GridPlan,
   seeds: number,
   hasFirstLooks = false,
@@ -141,10 +141,10 @@ export function measureDecision(
     hasFirstLooks && !isUserSupplied(decision, 'hours')
       ? adviceOf(
           planGrid(decision, () => false),
-          PRELIMINARY_RUNS,
+          PRELIMINARY_RUN_COUNT,
         )
       : null;
-  const early = hasFirstLooks ? adviceOf(whole, PRELIMINARY_RUNS) : null;
+  const early = hasFirstLooks ? adviceOf(whole, PRELIMINARY_RUN_COUNT) : null;
   // Return `results` only once the proposed change and the remedies have been measured too. Results
   // are printed and saved, so they must be as complete as those of the command line.
   const results =
@@ -159,8 +159,8 @@ export function measureDecision(
  * The main results come from `plan` until `whole` has completed at least as many runs. The returned
  * `priced` always comes from `whole`, however few runs it has completed.
  */
-export function measureWithCosts(
-  need: RequestTaskResults,
+export function measureDecisionWithCosts(
+  need: TaskResultRequester,
   plan: GridPlan,
   whole: GridPlan | null,
   seeds: number,
@@ -173,7 +173,7 @@ export function measureWithCosts(
 }
 
 /** Runs the standard failure tests (the battery) on a scenario, and returns the results so far. */
-export function measureBattery(need: RequestTaskResults, run: Run, goal: FailureFamily) {
+export function runFailureTests(need: TaskResultRequester, run: Run, goal: FailureFamily) {
   const table = tablesOf(need, [{ run, goal }])[0]!;
   const plan = need('planBattery', [run])[0]?.[0];
   if (!plan || !isWhole(table)) return { table, result: null };

@@ -20,7 +20,7 @@ type Tasks = typeof SHARED_TASKS;
  * If `latest` is given, a task's results are returned even while it is still running, but only the
  * newest `latest` of them.
  */
-export type RequestTaskResults = <Name extends keyof Tasks>(
+export type TaskResultRequester = <Name extends keyof Tasks>(
   name: Name,
   inputs: readonly TaskInput<Tasks[Name]>[],
   latest?: number,
@@ -58,7 +58,7 @@ export function createTaskCache(remembered = 600) {
     }
     return byObject.get(value);
   };
-  return <Value>(measure: (need: RequestTaskResults) => Value) => {
+  return <Value>(measure: (need: TaskResultRequester) => Value) => {
     const asked: { name: keyof Tasks; latest: number; tasks: { key: string; input: unknown }[] }[] =
       [];
     const value = measure((name, inputs, latest = 0) => {

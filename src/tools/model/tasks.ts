@@ -3,11 +3,11 @@ import { testChallenge } from './challenge/search.ts';
 import { measureLoad } from './decision/load.ts';
 import { measureFailures } from './decision/measure.ts';
 import { planBattery } from './operate/battery.ts';
-import { searchForBreak } from './operate/break.ts';
+import { searchForHarmfulFaults } from './operate/break.ts';
 import { simulateIncident } from './operate/incident.ts';
 import type { TimedRun } from '../../engine/scenario/types.ts';
 import type { Run } from '../../engine/scenario/types.ts';
-import { findSurvivalChange } from './survival/change.ts';
+import { findSurvivalFix } from './survival/change.ts';
 import { measureFailureFamily } from './survival/measure.ts';
 import type { TaskTable } from '../../engine/task-runner.ts';
 
@@ -17,7 +17,7 @@ export const SHARED_TASKS = {
   incident: (run: TimedRun) => [simulateIncident(run)],
   planBattery: (run: Run) => [planBattery(run)],
   survival: (task: Parameters<typeof measureFailureFamily>[0]) => [measureFailureFamily(task)],
-  survivalChange: (task: Parameters<typeof findSurvivalChange>[0]) => [findSurvivalChange(task)],
+  survivalChange: (task: Parameters<typeof findSurvivalFix>[0]) => [findSurvivalFix(task)],
   challenge: testChallenge,
-  break: searchForBreak,
+  break: searchForHarmfulFaults,
 } satisfies TaskTable;

@@ -15,8 +15,8 @@ import type { SurvivalTable } from '../model.ts';
 import { shortDuration } from '../../ui/text/format.ts';
 import type { SurvivalMessages } from '../test-layout/text/survival/en.ts';
 import {
-  capitalised,
-  survivalFinding,
+  capitaliseFirstLetter,
+  survivalSummaryTexts,
   worstHarmText,
   joinSentences,
   survivesClause,
@@ -66,7 +66,7 @@ export function changeEffectText(
   const spoilt = after.find(({ family }) => extraSurvivedFamilies(before, after).includes(family));
   const bad = spoilt && survivalStatusOf(spoilt) === 'missed' && worstHarmText(w, spoilt);
   const result =
-    (good && bad ? w.text.but({ good, bad }) : good) || survivalFinding(w, after).whole;
+    (good && bad ? w.text.but({ good, bad }) : good) || survivalSummaryTexts(w, after).whole;
   const losing = after.find(({ outcomes }) => outcomes.some(losesWrites));
   const loss = losing && worstHarmText(w, losing, true);
   return joinSentences(
@@ -76,12 +76,12 @@ export function changeEffectText(
   );
 }
 
-export function noChangeText(
+export function noLayoutChangeText(
   { text }: SurvivalWording,
   rows: SurvivalTable,
   goal = DEFAULT_SURVIVAL_GOAL,
 ): string {
-  const met = capitalised(text.change.needless({ goal: text.survived[goal] }));
+  const met = capitaliseFirstLetter(text.change.needless({ goal: text.survived[goal] }));
   const waits = rows
     .filter((row) => familiesOfGoal(goal).includes(row.family) && row.outcomes.some(stopsWrites))
     .map(({ lateWrite }) => lateWrite ?? NaN);

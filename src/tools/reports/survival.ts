@@ -6,14 +6,14 @@
  * holds the outcome of each simulated failure, worst first. Its three cells say whether writes
  * continue, when they resume, and whether any are lost.
  */
-import { majorityOf, SECOND } from '../../engine/internal.ts';
+import { majorityThreshold, SECOND } from '../../engine/internal.ts';
 import {
   DEFAULT_SURVIVAL_GOAL,
   familyStatusOf,
-  mostImportantMiss,
+  mostImportantUnsurvivedRow,
   goalStatusOf,
   losesWrites,
-  isMissLeaderDependent,
+  isOutageLeaderDependent,
   stopsWrites,
   survivalStatusOf,
 } from '../model.ts';
@@ -25,7 +25,7 @@ import type {
   SurvivalRow,
   SurvivalTable,
 } from '../model.ts';
-import { list, formatSimTime, shortDuration, wholeSeconds } from '../../ui/text/format.ts';
+import { list, formatSimTime, shortDuration, formatWholeSeconds } from '../../ui/text/format.ts';
 import type { SurvivalMessages } from '../test-layout/text/survival/en.ts';
 import { el, table } from './report.ts';
 import type { ReportElement } from './report.ts';
@@ -66,17 +66,18 @@ const NAMED_SITES_MAX = 2;
 export const joinSentences = (...all: readonly (string | false | null | undefined)[]): string =>
   all.filter(Boolean).join(' ');
 
-export const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+export const capitaliseFirstLetter = (text: string): string =>
+  text.charAt(0).toUpperCase() + text.slice(1);
 
 export const clauseToSentence = ({ text }: SurvivalWording, clause: string): string =>
-  text.sentence({ text: capitalised(clause) });
+  text.sentence({ text: capitaliseFirstLetter(clause) });
 
 function namesIn({ name }: SurvivalWording, { sites, machine }: LayoutFailure) {
   const [a = '', b = ''] = sites.map((id) => name(id));
   return { a, b, machine: machine === undefined ? '' : name(machine) };
 }
 
-export const siteList = (
+export const siteListText = (
   { text, name }: SurvivalWording,
   sites: readonly string[],
   joiner = text.and,
@@ -103,7 +104,7 @@ export function trafficShareText(share: number): string {
  * traffic. That share decides whether the failure counts as survived.
  */
 function minorityOf(w: SurvivalWording, family: FailureFamily, outcome: FailureOutcome) {
-  const names = siteList(w, outcome.stoppedSites);
+  const names = siteListText(w, outcome.stoppedSites);
   if (outcome.stoppedShare === null) return { names, share: '' };
   const of = family.includes('site') ? w.text.ofOtherTraffic : w.text.ofTraffic;
   return { names, share: ` (${of({ share: trafficShareText(outcome.stoppedShare) })})` };
@@ -117,7 +118,7 @@ function whereOf(w: SurvivalWording, family: FailureFamily, outcome: FailureOutc
   }
   if (outcome.writingSites.length === 0) return where.all;
   const isOwn = family === 'machine' && outcome.stoppedSites.join() === outcome.failure.sites[0];
-  return isOwn ? where.own : where.some({ names: siteList(w, outcome.stoppedSites) });
+  return isOwn ? where.own : where.some({ names: siteListText(w, outcome.stoppedSites) });
 }
 
 /**
@@ -189,13 +190,13 @@ export function survivesClause(
  * does not survive, and any lost writes. `whole` combines `bad` with what the layout does survive.
  * `why` explains the result.
  */
-export function survivalFinding(
+export function survivalSummaryTexts(
   w: SurvivalWording,
   rows: SurvivalTable,
   goal = DEFAULT_SURVIVAL_GOAL,
 ) {
   const { text } = w;
-  const miss = mostImportantMiss(rows, goal);
+  const miss = mostImportantUnsurvivedRow(rows, goal);
   const losing = rows.find(({ outcomes }) => outcomes.some(losesWrites));
   const harms = [
     miss && worstHarmText(w, miss),
@@ -220,14 +221,14 @@ export function survivalFinding(
 function whyOf({ text, name }: SurvivalWording, row?: SurvivalRow, miss?: SurvivalRow): string {
   const { layout = [], clientSites = [], levels = [] } = row ?? {};
   const { quorum } = miss?.outcomes[0] ?? {};
-  const shares = new Set(layout.map(([, of]) => text.share({ need: majorityOf(of), of })));
+  const shares = new Set(layout.map(([, of]) => text.share({ need: majorityThreshold(of), of })));
   const isEverywhere =
     clientSites.length === layout.length && layout.every(([id]) => clientSites.includes(id));
   return joinSentences(
     !isEverywhere &&
       clientSites[0] &&
       text.clients({ names: clientSites.map((id) => name(id)).join(', ') }),
-    isMissLeaderDependent(miss)
+    isOutageLeaderDependent(miss)
       ? text.otherLeader
       : quorum &&
           (levels.join() === 'EACH_QUORUM'
@@ -284,7 +285,7 @@ interface Cell {
 }
 
 const judged = (status: RequirementStatus, text: string): Cell => ({
-  text: `${STATUS_MARKS[status]}\u00a0${capitalised(text)}`,
+  text: `${STATUS_MARKS[status]}\u00a0${capitaliseFirstLetter(text)}`,
   tone: TONES[status],
 });
 
@@ -318,7 +319,7 @@ function writingCell(w: SurvivalWording, row: SurvivalRow): Cell {
 
 function resumesText(w: SurvivalWording, row: SurvivalRow): string {
   const { resumes } = w.text;
-  if (isMissLeaderDependent(row)) return resumes.newLeader;
+  if (isOutageLeaderDependent(row)) return resumes.newLeader;
   if (row.outcomes.some(({ recovers, leader }) => recovers === false && !leader))
     return resumes.never;
   if (row.outcomes.some(stopsWrites)) return resumes.repaired;
@@ -328,7 +329,7 @@ function resumesText(w: SurvivalWording, row: SurvivalRow): string {
   const when = micros === 0 ? resumes.atOnce : resumes.after({ time });
   const minority = busiestMinorityOf(row);
   return minority
-    ? `${when}; ${resumes.minority({ names: siteList(w, minority.stoppedSites) })}`
+    ? `${when}; ${resumes.minority({ names: siteListText(w, minority.stoppedSites) })}`
     : when;
 }
 
@@ -353,7 +354,9 @@ function lostCell({ lost }: SurvivalMessages, row: SurvivalRow): Cell {
   if (!atOnce) return cell(cutFirst ? lost.cutFirst : lost.none, cutFirst);
   const { lossWindow: micros } = atOnce;
   const time =
-    micros > 10 * SECOND ? wholeSeconds(micros + SECOND - 1) : shortDuration(Math.max(100, micros));
+    micros > 10 * SECOND
+      ? formatWholeSeconds(micros + SECOND - 1)
+      : shortDuration(Math.max(100, micros));
   return { ...cell(lost.last({ time }), atOnce), notes: cutFirst ? [lost.cutFirst] : [] };
 }
 

@@ -29,9 +29,9 @@ export const feature: Feature = {
       address: 'operate',
       parent: 'decide',
       title,
-      load: async () => (await import('./open-run/operate-page.tsx')).OperatePage,
+      load: async () => (await import('./open-run/operate-page.tsx')).FaultTestsPage,
       loadShareContent: async () =>
-        (await import('./open-run/share-content.ts')).openRunTestShareContent,
+        (await import('./open-run/share-content.ts')).faultTestsShareContent,
     },
   ],
   inspectTabs: [incidentTab],

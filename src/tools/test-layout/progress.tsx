@@ -1,12 +1,12 @@
 import { QuietButton } from '../../ui/kit/buttons.tsx';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
-import { loadGrid } from './grid/text/load.ts';
+import { loadResultGridText } from './grid/text/load.ts';
 import type { MeasurementProgressState } from './use-measurement.ts';
 import './grid/grid.css';
 
 export function MeasurementProgress(props: MeasurementProgressState) {
   const { doneCount, totalCount, running, hasFailed, onStop, onStart } = props;
-  const text = usePanelChunk(loadGrid);
+  const text = usePanelChunk(loadResultGridText);
   if (!text || totalCount === 0) return null;
   return (
     <div className="grid-progress">

@@ -21,7 +21,7 @@ import { Select } from '../../ui/kit/inputs.tsx';
 import { leaveLayoutPage } from './layout-page.tsx';
 import { MeasurementProgress } from './progress.tsx';
 import type { MeasurementProgressState } from './use-measurement.ts';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 import './survival.css';
 
 interface SurvivalProps {
@@ -47,7 +47,9 @@ export function SurvivalResults(props: SurvivalProps) {
   return (
     <>
       <section className="survival" aria-label={props.label}>
-        <h3 {...ANNOUNCED}>{headline ?? (progress.running ? text.measuring : text.stopped)}</h3>
+        <h3 {...ANNOUNCED_PROPS}>
+          {headline ?? (progress.running ? text.measuring : text.stopped)}
+        </h3>
         <p className="survival-reason">{reason}</p>
         {change && (
           <div className="survival-change">

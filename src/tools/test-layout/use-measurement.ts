@@ -11,7 +11,7 @@ import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { createTaskCache } from '../model.ts';
-import type { RequestTaskResults } from '../model.ts';
+import type { TaskResultRequester } from '../model.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 
 /**
@@ -31,7 +31,7 @@ type Cache = ReturnType<typeof createMeasurementCache>;
 /** Evaluates `measure` with the results that are already cached, without starting any task. */
 export function useCachedMeasurement<Value>(
   cache: Cache,
-  measure: (need: RequestTaskResults) => Value,
+  measure: (need: TaskResultRequester) => Value,
 ) {
   const state = useStore(cache);
   return useMemo(() => state.evaluate(measure), [state, measure]);
@@ -42,7 +42,7 @@ export function useCachedMeasurement<Value>(
  * progress. If the user stops the work, it stays stopped until they resume it or `measure` needs
  * different tasks.
  */
-export function useMeasurement<Value>(cache: Cache, measure: (need: RequestTaskResults) => Value) {
+export function useMeasurement<Value>(cache: Cache, measure: (need: TaskResultRequester) => Value) {
   const [runner] = useState(() => createTaskRunner({ keepAlive: true }));
   const { stoppedBatch, hasFailed } = useStore(cache);
   const { value, next, ...counts } = useCachedMeasurement(cache, measure);

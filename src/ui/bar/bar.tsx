@@ -1,13 +1,13 @@
 /** The toolbar at the bottom of the page, and the buttons that go in it. */
 
 import type { ComponentProps } from 'react';
-import { hasAnyFault, hostsDown } from '../../app/run/fault-status.ts';
+import { hasAnyFault, crashedHostIds } from '../../app/run/fault-status.ts';
 import type { App } from '../../app/state/app.ts';
 import { panelContainingTab } from '../../app/state/panels.ts';
 import { formatSpeed } from '../text/format.ts';
 import { ToolIcon, type ToolIconKind } from '../kit/icons/icons.tsx';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../kit/context.ts';
-import { LEADS_TO_RESULT } from '../kit/focus.ts';
+import { MOVES_FOCUS_TO_RESULT_PROPS } from '../kit/focus.ts';
 import { Dropdown } from '../kit/popup/dropdown.tsx';
 import { findFeatureService } from '../kit/registry.ts';
 import { Slot } from '../kit/slot.tsx';
@@ -49,7 +49,7 @@ export function BarButton(props: {
    * Extra attributes for the button. They control where the keyboard focus goes if the button
    * disappears after a press.
    */
-  readonly marks?: typeof LEADS_TO_RESULT;
+  readonly marks?: typeof MOVES_FOCUS_TO_RESULT_PROPS;
 }) {
   return (
     <button
@@ -84,7 +84,7 @@ export function PlayPauseButton({ className }: { readonly className?: string }) 
 export const hasAnyActiveFault = (apps: readonly App[]): boolean =>
   apps.some(({ store, frame }) => {
     const { summary, scenario } = store.getState();
-    return hasAnyFault(summary) || hostsDown(scenario, frame()?.replicas ?? []).length > 0;
+    return hasAnyFault(summary) || crashedHostIds(scenario, frame()?.replicas ?? []).length > 0;
   });
 
 export function RepairAllButton() {
@@ -98,7 +98,7 @@ export function RepairAllButton() {
       label={bar.repairAll}
       disabled={!broken}
       onClick={repairAll}
-      marks={LEADS_TO_RESULT}
+      marks={MOVES_FOCUS_TO_RESULT_PROPS}
     />
   );
 }

@@ -7,7 +7,7 @@ import { useActions, useApp, useScreen } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
 import { useLazy } from '../kit/lazy.ts';
 import { useNewBranchNotice } from '../time-line/axis/use-forks.ts';
-import { loadTimelineCatalogues, useCreateTimelineText } from '../wording/time-kit.ts';
+import { loadTimelineCatalogues, useTimelineTextFromCatalogues } from '../wording/time-kit.ts';
 import type { TimelineCatalogues } from '../wording/time-kit.ts';
 import { useMeteredColumns } from '../systems/columns.tsx';
 import { TimeLine } from '../time-line/time-line.tsx';
@@ -38,7 +38,7 @@ export function BarTimeLine() {
 }
 
 function BranchNotices({ catalogues }: { readonly catalogues: TimelineCatalogues }) {
-  useNewBranchNotice(useCreateTimelineText(catalogues));
+  useNewBranchNotice(useTimelineTextFromCatalogues(catalogues));
   return null;
 }
 

@@ -11,7 +11,7 @@ import { useLazyMapPart } from '../map/components/lazy-parts.tsx';
 import { useFlowCaption } from './use-flow-caption.ts';
 import { inOpening, isBeforeFirstPrompt } from '../../app/player/guided.ts';
 import { announcementProps } from '../kit/announced.ts';
-import { FOCUS_RESULT } from '../kit/focus.ts';
+import { RESULT_FOCUS_TARGET_PROPS } from '../kit/focus.ts';
 
 import './caption.css';
 
@@ -70,7 +70,7 @@ export function Caption({ namesOnlyFaults = false }: { readonly namesOnlyFaults?
       }
       data-prompt={text.secondLine === words.free.cutOne || undefined}
       data-told={opening && override !== null}
-      {...FOCUS_RESULT}
+      {...RESULT_FOCUS_TARGET_PROPS}
       {...announcementProps({ text: spokenCaption(text) })}
     >
       <span className="caption-first">

@@ -9,7 +9,7 @@ import { useShallow } from 'zustand/shallow';
 import {
   layoutName,
   replicaLayoutOf,
-  replicaTotal,
+  totalReplicaCount,
   isSafeguardBug,
 } from '../../engine/internal.ts';
 import type { Mode } from '../../engine/internal.ts';
@@ -143,7 +143,7 @@ function layoutOf(state: ChoiceState): string {
     (hasConsistencyLevels(currentMode(state)) && mainService(state.scenario).dynamo) || {};
   const { map, counts } = layout.value;
   return String(
-    n !== undefined && n < replicaTotal(counts)
+    n !== undefined && n < totalReplicaCount(counts)
       ? n
       : layoutName({ map, counts: counts.map((count) => Math.min(count, perRegion)) }),
   );

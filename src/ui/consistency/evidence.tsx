@@ -3,7 +3,7 @@ import type { ExplainedModelResult } from '../../app/jobs/consistency-models.ts'
 import { operationLetter } from '../text/history-io/explanation-text.ts';
 import { OperationTable } from '../proof/operations.tsx';
 import { useCheckerText } from './checker-text.tsx';
-import { ExplanationProof, ProofReasoning } from './proof.tsx';
+import { ViolationProof, ProofReasoning } from './proof.tsx';
 
 /** Shows the operations that prove a violation. `runOperations` is null for an imported file. */
 export function ViolationEvidence({
@@ -23,7 +23,7 @@ export function ViolationEvidence({
       <summary>{text.ladder.evidence}</summary>
       {runOperations && <OperationTable operations={shown} names={names} />}
       {runOperations && explanation && <ProofReasoning explanation={explanation} />}
-      {!runOperations && explanation && <ExplanationProof explanation={explanation} />}
+      {!runOperations && explanation && <ViolationProof explanation={explanation} />}
     </details>
   );
 }

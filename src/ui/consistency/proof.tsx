@@ -2,7 +2,7 @@ import type { Explanation } from '../../worker/check/messages.ts';
 import { operationSentences, reasonSentences } from '../text/history-io/explanation-text.ts';
 import { useCheckerText } from './checker-text.tsx';
 
-export function ExplanationProof({ explanation }: { readonly explanation: Explanation }) {
+export function ViolationProof({ explanation }: { readonly explanation: Explanation }) {
   return (
     <>
       <OperationSentences {...explanation} />

@@ -76,7 +76,7 @@ export function evenlySpacedAxis(
  * Returns an axis that is drawn to scale. The time `from` is at position `start`, and the time
  * `from + span` is at position `end`.
  */
-export const toScaleAxis = (
+export const proportionalTimeAxis = (
   from: Micros,
   span: Micros,
   [start, end, length]: readonly [number, number, number],

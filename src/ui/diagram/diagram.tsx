@@ -18,7 +18,7 @@ import { DiagramLegend } from './legend.tsx';
 import { DiagramPlot, plotGeometry } from './plot.tsx';
 import type { DiagramSelectionProps } from './plot.tsx';
 import { diagramSentences } from './sentences.ts';
-import { useGrowingDiagram } from './use-growth.ts';
+import { useAutoScrollingDiagram } from './use-growth.ts';
 
 interface DiagramRun {
   readonly diagram: Diagram;
@@ -253,7 +253,7 @@ export function SpaceTimeDiagram(props: DiagramProps) {
       hasHeadings,
     ],
   );
-  const cullToViewport = useGrowingDiagram(area, box, grows ? fit : null);
+  const cullToViewport = useAutoScrollingDiagram(area, box, grows ? fit : null);
   const selectNextPart = (event: KeyboardEvent): void => {
     const by = STEPS[event.key];
     if (!by || !onSelect || event.target !== event.currentTarget) return;

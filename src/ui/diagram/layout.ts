@@ -10,7 +10,7 @@
  * time axis, and `across` is measured across the lanes.
  */
 import type { Diagram, DiagramMessage, Micros } from '../../engine/internal.ts';
-import { evenlySpacedAxis, toScaleAxis } from './axis.ts';
+import { evenlySpacedAxis, proportionalTimeAxis } from './axis.ts';
 import type { TimeAxis, MinAxisDistance } from './axis.ts';
 import type { DiagramLabel } from './labels.ts';
 import { CHIP_HEIGHT, estimateLabelSize } from './measure.ts';
@@ -178,7 +178,7 @@ function toScaleAxisOf(
   space: LayoutSpace,
 ): TimeAxis {
   const { length, span = 1, isFlush } = space;
-  if (isFlush) return toScaleAxis(from, span, [0, length, length]);
+  if (isFlush) return proportionalTimeAxis(from, span, [0, length, length]);
   // Leave margins before and after the span, for the labels of the initial values and of the last
   // result.
   const start = Math.max(
@@ -189,7 +189,11 @@ function toScaleAxisOf(
     const share = (at - from) / span;
     return share > 0 ? start + (length - start - own + lead) / share : Infinity;
   });
-  return toScaleAxis(from, span, [start, Math.max(length / 2, Math.min(length, ...ends)), length]);
+  return proportionalTimeAxis(from, span, [
+    start,
+    Math.max(length / 2, Math.min(length, ...ends)),
+    length,
+  ]);
 }
 
 /**

@@ -19,7 +19,7 @@ const MARGIN = 0.75;
  * filters a layout, dropping the labels and messages that are far outside the viewport. If `fit` is
  * null, the hook does nothing.
  */
-export function useGrowingDiagram(
+export function useAutoScrollingDiagram(
   area: RefObject<HTMLElement | null>,
   box: Size,
   fit: DiagramFit | null,

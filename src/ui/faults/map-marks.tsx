@@ -1,11 +1,11 @@
-import { oneWayCutBlock } from '../../engine/internal.ts';
+import { oneWayBlockIntervention } from '../../engine/internal.ts';
 import type { RunSummary } from '../../app/state/state.ts';
-import { cutMarkUnit, pointOnCable } from '../map/render/cable-curve.ts';
+import { cutMarkSizePx, pointOnCable } from '../map/render/cable-curve.ts';
 import type { CableCurve } from '../map/render/cable-curve.ts';
 import { polylinePath } from '../map/render/geometry.ts';
 import type { MapLayout } from '../map/render/layout.ts';
 import {
-  RECEIVER_OFFSET,
+  RECEIVER_OFFSET_PER_MILLE,
   chevronPath,
   stopMarkPath,
   straightCurve,
@@ -69,7 +69,7 @@ function collapseOneWayCuts(
 ): readonly Pair[] {
   const { scenario } = textContext;
   return scenario.cuts.reduce((pairs, cut) => {
-    const own = cut.oneWay ? oneWayCutBlock(scenario, cut).pairs : [];
+    const own = cut.oneWay ? oneWayBlockIntervention(scenario, cut).pairs : [];
     if (own.length === 0 || !own.every((pair) => pairs.some(matchesHostPair(...pair))))
       return pairs;
     // Find all sites on the side that cannot send. Start with the sites of that side's hosts, then
@@ -174,7 +174,9 @@ function BlockedDirections(props: MarksProps) {
           ))}
         <BlockOrHoldBadge
           path={path}
-          positionPerMille={towards === 'b' ? 1000 - RECEIVER_OFFSET : RECEIVER_OFFSET}
+          positionPerMille={
+            towards === 'b' ? 1000 - RECEIVER_OFFSET_PER_MILLE : RECEIVER_OFFSET_PER_MILLE
+          }
           kind={kind}
           layout={layout}
         />
@@ -190,7 +192,7 @@ export function BlockOrHoldBadge(props: {
   readonly kind: 'block' | 'hold';
   readonly layout: MapLayout;
 }) {
-  const unitPx = cutMarkUnit(props.path, props.layout.unitPx);
+  const unitPx = cutMarkSizePx(props.path, props.layout.unitPx);
   const d = stopMarkPath(props.path, props.positionPerMille, props.kind, 0.75 * unitPx);
   const { x, y } = pointOnCable(props.path, props.positionPerMille);
   return (

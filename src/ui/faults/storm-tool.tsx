@@ -8,7 +8,7 @@ import { fibresInCircle, stormRadius } from '../map/render/fault-marks.ts';
 import { capitalize } from '../wording/fault-text-context.ts';
 import type { FaultTextContext } from '../wording/fault-text-context.ts';
 import { Button, QuietButton } from '../kit/buttons.tsx';
-import { ANNOUNCED } from '../kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../kit/announced.ts';
 import './storm-tool.css';
 
 const STEPS: Readonly<Record<string, Point>> = {
@@ -125,7 +125,7 @@ export function StormTool({ layout, textContext, onHold, onBreak, onLeave }: Sto
         onClick={({ detail }) => detail === 0 && release()}
       />
       <div className="storm-bar">
-        <output {...ANNOUNCED}>{capitalize(over)}</output>
+        <output {...ANNOUNCED_PROPS}>{capitalize(over)}</output>
         <Button disabled={under.length === 0} onClick={release}>
           {weather.here}
         </Button>

@@ -4,7 +4,7 @@ import type { State, UntimedIntervention } from '../../app/state/state.ts';
 import type { ReplicaFrame } from '../../app/state/app.ts';
 import type { FaultMessages } from './text/en.ts';
 import { createHostLookup } from '../wording/places.ts';
-import { useReplicas } from '../wording/use-replicas.ts';
+import { useReplicaFrames } from '../wording/use-replicas.ts';
 import { useApp, useShell } from '../kit/context.ts';
 import { faultTextContext } from '../wording/fault-text-context.ts';
 import type { FaultTextContext } from '../wording/fault-text-context.ts';
@@ -48,7 +48,7 @@ export function useFaultPanelContext(text: FaultMessages): FaultPanelContext {
   const { app, words } = useShell();
   const scenario = useApp((state) => state.scenario);
   const summary = useApp((state) => state.summary);
-  const replicas = useReplicas(app);
+  const replicas = useReplicaFrames(app);
   const context = useMemo(() => faultTextContext(words, text, scenario), [words, text, scenario]);
   const hosts = useMemo(
     () => currentHostStatuses(context, summary, replicas),

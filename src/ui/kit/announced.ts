@@ -8,7 +8,7 @@
  * When several texts change together, they are spoken in this order: the numbers, then who did
  * what, then an explanation, and last a hint on how to continue.
  */
-export const ANNOUNCED_ORDER = [
+export const ANNOUNCEMENT_ORDER = [
   'figures',
   'action',
   'earlier',
@@ -25,22 +25,22 @@ interface Announced {
    * changes.
    */
   readonly topic?: string;
-  readonly order?: (typeof ANNOUNCED_ORDER)[number];
+  readonly order?: (typeof ANNOUNCEMENT_ORDER)[number];
 }
 
 /**
  * Turns announcements off for an element. Use it on an `<output>`, which browsers announce by
  * default, or on a part of marked text that should not be spoken.
  */
-export const NOT_ANNOUNCED = { 'aria-live': 'off' } as const;
+export const NOT_ANNOUNCED_PROPS = { 'aria-live': 'off' } as const;
 
 /* @__NO_SIDE_EFFECTS__ */
 export const announcementProps = ({ text = '', topic, order }: Announced) => ({
-  ...NOT_ANNOUNCED,
+  ...NOT_ANNOUNCED_PROPS,
   'data-announced': text,
   'data-announced-topic': topic,
   'data-announced-order': order,
 });
 
 /** Props that make the announcer speak an element's own text whenever that text changes. */
-export const ANNOUNCED = announcementProps({});
+export const ANNOUNCED_PROPS = announcementProps({});

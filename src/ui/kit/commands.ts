@@ -2,7 +2,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { App } from '../../app/state/app.ts';
 import type { PanelId } from '../../app/state/state.ts';
-import { oneWayCutBlock, MODES } from '../../engine/internal.ts';
+import { oneWayBlockIntervention, MODES } from '../../engine/internal.ts';
 import type { Scenario } from '../../engine/internal.ts';
 import { currentMode } from '../../app/run/main-service.ts';
 import {
@@ -69,7 +69,7 @@ const zoomIn = mapViewHandler((view) => zoomedView(view, VIEWPORT_CENTRE, ZOOM),
 
 /** Applies one of the scenario's predefined network cuts to the current run. */
 export function applyPredefinedCut({ store, actions }: App, cut: Scenario['cuts'][number]): void {
-  if (cut.oneWay) actions.intervene(oneWayCutBlock(store.getState().scenario, cut));
+  if (cut.oneWay) actions.intervene(oneWayBlockIntervention(store.getState().scenario, cut));
   else actions.cut(cut.fibres, cut.where);
 }
 

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { Button, QuietButton } from './buttons.tsx';
-import { ANNOUNCED } from './announced.ts';
+import { ANNOUNCED_PROPS } from './announced.ts';
 
 /**
  * Copies the field's text to the clipboard, and returns whether that worked. Falls back to
@@ -74,7 +74,7 @@ export function CopyField(props: {
         {props.extraButtons}
       </div>
       {/* Hide the status once the text changes, since the new text has not been copied. */}
-      <output {...ANNOUNCED}>{status.of === text && status.how}</output>
+      <output {...ANNOUNCED_PROPS}>{status.of === text && status.how}</output>
     </>
   );
 }

@@ -58,7 +58,7 @@ export interface Feature {
  * Describes an HTML document that loads the app's script but shows something other than the app. If
  * `isOpen` returns true, the script calls `start` instead of starting the app.
  */
-export interface OtherDocument {
+export interface AlternateEntryPoint {
   readonly isOpen: () => boolean;
   readonly start: () => Promise<unknown>;
 }

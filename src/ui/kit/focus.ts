@@ -7,16 +7,16 @@
  * Marks the control that the user is expected to use next. The control gets the focus when it
  * appears, unless the focus is already on another control.
  */
-export const TAKES_FOCUS = { 'data-takes-focus': '' } as const;
+export const TAKES_FOCUS_PROPS = { 'data-takes-focus': '' } as const;
 
 /**
  * Marks a control that disappears after one press. When it disappears, the focus moves to the
- * element marked with `FOCUS_RESULT`. Otherwise the focus would move to a neighbouring control,
+ * element marked with `RESULT_FOCUS_TARGET_PROPS`. Otherwise the focus would move to a neighbouring control,
  * which a second Enter would activate by accident.
  */
-export const LEADS_TO_RESULT = { 'data-leads-to-result': '' } as const;
-/** Marks the element that gets the focus after a `LEADS_TO_RESULT` control disappears. */
-export const FOCUS_RESULT = { 'data-focus-result': '' } as const;
+export const MOVES_FOCUS_TO_RESULT_PROPS = { 'data-leads-to-result': '' } as const;
+/** Marks the element that gets the focus after a `MOVES_FOCUS_TO_RESULT_PROPS` control disappears. */
+export const RESULT_FOCUS_TARGET_PROPS = { 'data-focus-result': '' } as const;
 
 export const isElementVisible = (element: Element): boolean =>
   element.closest('[hidden]') === null &&

@@ -27,14 +27,14 @@ function cachedChunk<Part>(
 }
 
 /** A store with the number of chunks that are being downloaded. */
-export const pendingLoads = createStore(() => 0);
+export const pendingLoadCountStore = createStore(() => 0);
 
 async function trackPending<Part>(loading: Promise<Part>): Promise<Part> {
-  pendingLoads.setState((count) => count + 1);
+  pendingLoadCountStore.setState((count) => count + 1);
   try {
     return await loading;
   } finally {
-    pendingLoads.setState((count) => count - 1);
+    pendingLoadCountStore.setState((count) => count - 1);
   }
 }
 

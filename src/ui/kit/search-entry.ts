@@ -25,7 +25,7 @@ export type SearchKind =
  * An item that the search can find. Every language must have the same entries with the same parts,
  * because the search may find a match in one language and display it in another.
  */
-export interface SearchEntry extends SearchPart {
+export interface SearchEntry extends SearchableContent {
   readonly kind: SearchKind;
   /** An id that is unique among the entries of the same kind. */
   readonly id: string;
@@ -39,10 +39,10 @@ export interface SearchEntry extends SearchPart {
    * Steps or demos within the entry that can be opened directly. The results list an entry only
    * once, with its best-matching part.
    */
-  readonly parts?: readonly SearchPart[];
+  readonly parts?: readonly SearchableContent[];
 }
 
-export interface SearchPart {
+export interface SearchableContent {
   /** The text shown below the title. */
   readonly summary: string;
   /** Other names that the search matches, but does not show. */

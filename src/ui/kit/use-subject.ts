@@ -6,7 +6,7 @@ import { useShell } from './context.ts';
  * `subject` is the content's title, and `isOnCourse` says whether the content is part of the
  * course.
  */
-export function useScreenSubject(subject: string | null, isOnCourse = false): void {
+export function useReportScreenSubject(subject: string | null, isOnCourse = false): void {
   const { screen } = useShell();
   useEffect(() => {
     if (subject === null) return undefined;

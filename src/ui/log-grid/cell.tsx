@@ -38,7 +38,7 @@ export interface LogCellAppearance {
  * Returns the appearance of an entry of the given Raft term. Terms cycle through the colours, and
  * term 1 has no colour.
  */
-export const appearanceForTerm = (term: number, shape: LogCellShape): LogCellAppearance => ({
+export const cellAppearanceForTerm = (term: number, shape: LogCellShape): LogCellAppearance => ({
   shape,
   colour: [6, undefined, 2, 1, 3][term % 5],
   text: `${term}`,

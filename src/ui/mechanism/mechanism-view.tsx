@@ -11,7 +11,7 @@ import { useApp, useShell } from '../kit/context.ts';
 import { useMeasured, widthAndFontSize } from '../kit/use-measured.ts';
 import { fillMetricTemplate } from '../text/readings.ts';
 import { useDiagram } from '../diagram/use-diagram.ts';
-import { useHeldDuringSeek } from '../story/use-on-screen.ts';
+import { useValueHeldDuringSeek } from '../story/use-on-screen.ts';
 import { useReadings, useMeasurementSubscription } from '../systems/system.ts';
 import { displayedDataOf } from '../../worker/shared/focus.ts';
 import './mechanism.css';
@@ -182,7 +182,7 @@ export function MechanismView(props: MechanismProps & { readonly text: Mechanism
   // Look up the noun for a write in the loaded system (a model of a real service). When the next
   // lesson loads, the system changes at once, but the old picture stays until the seek ends. So
   // keep the old noun during a seek.
-  const noun = useHeldDuringSeek(system?.text[`noun.${service}.${key}`])?.split('|');
+  const noun = useValueHeldDuringSeek(system?.text[`noun.${service}.${key}`])?.split('|');
   const labels = {
     words,
     noun,

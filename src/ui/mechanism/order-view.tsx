@@ -2,7 +2,7 @@
  * Shows two concurrent writers, and who orders their writes, if anyone does. For each writer, the
  * view also shows the value that it saw and the result that it got.
  */
-import type { OrderSnapshot } from '../../engine/internal.ts';
+import type { WriteOrderSnapshot } from '../../engine/internal.ts';
 import { personName, placeName } from '../text/names.ts';
 import {
   RESULT_TONES,
@@ -19,7 +19,7 @@ import './order.css';
 
 interface Props {
   readonly labels: MechanismTextContext;
-  readonly snapshot: OrderSnapshot;
+  readonly snapshot: WriteOrderSnapshot;
 }
 
 function Paid({ labels, snapshot: { writers, balance } }: Props) {

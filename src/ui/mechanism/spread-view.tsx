@@ -2,7 +2,7 @@
  * Shows how far one write has spread. The replicas are drawn in a row, joined by their cables.
  * Below each replica are the value that it held and the reads that reached it.
  */
-import type { SpreadSnapshot } from '../../engine/internal.ts';
+import type { WriteSpreadSnapshot } from '../../engine/internal.ts';
 import { shortDuration } from '../text/format.ts';
 import { placeName } from '../text/names.ts';
 import { UNANSWERED_RESULTS, resultCountTexts } from '../text/scoreboard.ts';
@@ -13,7 +13,7 @@ import './spread.css';
 
 interface Props {
   readonly labels: MechanismTextContext;
-  readonly snapshot: SpreadSnapshot;
+  readonly snapshot: WriteSpreadSnapshot;
 }
 
 const nameOf = ({ custom, words }: MechanismTextContext, host: string): string =>

@@ -12,7 +12,7 @@ import { PROBLEM_RESULTS, resultCountTexts } from '../text/scoreboard.ts';
 import { useApp } from '../kit/context.ts';
 import { sideTitle } from '../wording/sides.ts';
 import { displayedDataOf } from '../../worker/shared/focus.ts';
-import { useHeldDuringSeek } from '../story/use-on-screen.ts';
+import { useValueHeldDuringSeek } from '../story/use-on-screen.ts';
 import { hostLatitude, worstResultTone, valueText } from './labels.ts';
 import type { MechanismTextContext } from './labels.ts';
 import { MechanismFigure, RequestNote, RowName } from './parts.tsx';
@@ -100,7 +100,9 @@ function Side(props: {
   const lacksQuorum = useApp(({ summary }) =>
     side.hosts.every((host) => summary.refusedByHost?.[host] === 'all'),
   );
-  const showsRefusals = useHeldDuringSeek(useApp((state) => isControlRevealed(state, 'refusals')));
+  const showsRefusals = useValueHeldDuringSeek(
+    useApp((state) => isControlRevealed(state, 'refusals')),
+  );
   // While a lesson has not yet revealed its answer, show a write at risk as successful, so that the
   // picture does not give the answer away.
   const isHidden = side.request?.result === 'atRisk' && !showsRefusals;

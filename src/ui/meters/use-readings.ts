@@ -4,7 +4,7 @@ import type { Scenario } from '../../engine/internal.ts';
 import { useApp, useShell } from '../kit/context.ts';
 import { systemMessage } from '../choices/controls.ts';
 import { useVerdicts } from './use-verdict.ts';
-import { hasWrongPhone } from '../wording/expected-balance.ts';
+import { showsWrongBalanceOnPhone } from '../wording/expected-balance.ts';
 import { availabilityMeter, consistencyMeter } from '../wording/meters.ts';
 import type { DashboardView } from './view.ts';
 
@@ -28,7 +28,7 @@ export function useMeterReadings(view: DashboardView) {
   const { text, scenario, metrics } = view;
   const verdicts = useVerdicts(scenario, metrics, metrics.live.judged);
   const expectedBalance = useApp(({ summary }) => summary.expectedBalance);
-  const isPhoneWrong = useApp(({ summary }) => hasWrongPhone(summary));
+  const isPhoneWrong = useApp(({ summary }) => showsWrongBalanceOnPhone(summary));
   const isScripted = useApp(inLesson);
   const service = useCountedService(scenario);
   const availability = availabilityMeter(view);

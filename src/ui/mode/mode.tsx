@@ -24,13 +24,13 @@ import { inLesson, inOpening, currentPrompt } from '../../app/player/guided.ts';
 import { canChangeLayout } from '../../app/state/destinations.ts';
 import type { State } from '../../app/state/state.ts';
 import { useBreakpoint } from '../kit/use-breakpoint.ts';
-import { isPlainScenario } from '../writes/shows-writes.ts';
-import { TAKES_FOCUS } from '../kit/focus.ts';
+import { isUserScenarioWithoutSystem } from '../writes/shows-writes.ts';
+import { TAKES_FOCUS_PROPS } from '../kit/focus.ts';
 import './mode.css';
 
 const loadFocusSelector: ChunkLoader<ComponentType> = async () =>
   (await import('./focus-selector.tsx')).DisplayedKeySelect;
-export const loadQuorums: ChunkLoader<ComponentType> = async () =>
+export const loadQuorumControls: ChunkLoader<ComponentType> = async () =>
   (await import('./quorums.tsx')).QuorumControls;
 
 const loadSwitchedOff: ChunkLoader<ComponentType> = async () =>
@@ -44,7 +44,7 @@ const loadDials = async () => (await import('./dials.tsx')).SystemSlidersWithStr
  */
 function hasFixedMode(state: State): boolean {
   const [first, second] = Object.values(state.scenario.services);
-  return isPlainScenario(state) && !second && !first?.switchable;
+  return isUserScenarioWithoutSystem(state) && !second && !first?.switchable;
 }
 
 /**
@@ -76,7 +76,7 @@ export function ModeRow({ isAboveDashboard = false }: { readonly isAboveDashboar
 }
 
 export function QuorumSteppers() {
-  const Quorums = useLazy(loadQuorums);
+  const Quorums = useLazy(loadQuorumControls);
   return <div className="quorums">{Quorums && createElement(Quorums)}</div>;
 }
 
@@ -192,7 +192,7 @@ export function ModeToggle({ modes = MODES }: { readonly modes?: readonly Mode[]
             <input
               type="radio"
               name={name}
-              {...(isPrompted && option === OPENING_SECOND_MODE && TAKES_FOCUS)}
+              {...(isPrompted && option === OPENING_SECOND_MODE && TAKES_FOCUS_PROPS)}
               value={option}
               checked={option === mode}
               onChange={() => choose(option)}

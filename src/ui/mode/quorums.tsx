@@ -1,5 +1,5 @@
 import { useCallback } from 'react';
-import { isSerial } from '../../engine/internal.ts';
+import { isSerialLevel } from '../../engine/internal.ts';
 import type { QuorumReplica } from '../../engine/internal.ts';
 import { enabledBugs } from '../../app/run/fault-status.ts';
 import type { TunableService } from '../../app/run/tunable.ts';
@@ -9,7 +9,7 @@ import { usePrefetchRunOnHover } from './use-expected-run.ts';
 import { useModeSettingsEditor } from './use-tunable.ts';
 import type { ModeSettingsEditor } from './use-tunable.ts';
 import { GradeMark } from '../meters/grade-mark.tsx';
-import { ANNOUNCED, NOT_ANNOUNCED } from '../kit/announced.ts';
+import { ANNOUNCED_PROPS, NOT_ANNOUNCED_PROPS } from '../kit/announced.ts';
 import './quorums.css';
 
 /**
@@ -23,12 +23,12 @@ function overlapOf(
 ) {
   const { shared, standIns, read, write, replicas } = quorumAnalysis;
   const sizes = { write: write.need, read: read.need, total: replicas.length };
-  if (values.write === 'SERIAL' && !isSerial(values.read) && !hasBug)
+  if (values.write === 'SERIAL' && !isSerialLevel(values.read) && !hasBug)
     return shared > 0
       ? ({ grade: 'good', text: messages.paxosWrites } as const)
       : ({ grade: 'partial', text: messages.paxosStaleReads } as const);
-  if (isSerial(values.write) && !hasBug)
-    return shared > 0 && isSerial(values.read)
+  if (isSerialLevel(values.write) && !hasBug)
+    return shared > 0 && isSerialLevel(values.read)
       ? ({ grade: 'good', text: messages.paxos } as const)
       : ({ grade: 'partial', text: messages.localPaxos } as const);
   // The R + W > N argument is shown only if both quorums can use any replica. It does not apply to
@@ -94,7 +94,7 @@ function QuorumStepper({ tuner, field }: StepperProps) {
   return (
     <fieldset className="quorum-stepper" data-field={field} aria-label={text.quorum[field]}>
       {button(-1, text.lower({ letter }), '−')}
-      <output {...NOT_ANNOUNCED} data-named={isNamed || undefined}>
+      <output {...NOT_ANNOUNCED_PROPS} data-named={isNamed || undefined}>
         <b>{isNamed ? String(values[field]).replace('_', '_\u200b') : `${letter}\u00a0${need}`}</b>{' '}
         <small>{text.purpose[field]({ total })}</small>
       </output>
@@ -135,7 +135,7 @@ export function QuorumControls() {
       <QuorumStepper tuner={tuner} field="write" />
       <Overlap replicas={tuner.tunable.quorumAnalysis.replicas} />
       <QuorumStepper tuner={tuner} field="read" />
-      <p className="quorums-overlap" {...ANNOUNCED} data-grade={grade}>
+      <p className="quorums-overlap" {...ANNOUNCED_PROPS} data-grade={grade}>
         <GradeMark grade={grade} />
         {text}
       </p>

@@ -9,7 +9,7 @@ import {
   consistencyLevelChanges,
   replicaCountChanges,
   clientTimeoutChanges,
-  resetTunableChanges,
+  changesToResetTunable,
   describeTunableService,
 } from '../../app/run/tunable.ts';
 import type { QuorumSettings, TunableService } from '../../app/run/tunable.ts';
@@ -63,7 +63,7 @@ export function useModeSettingsEditor(): ModeSettingsEditor | null {
           actions.changeSettings(clientTimeoutChanges(tunable, field, value)),
         applyPreset: (preset) =>
           actions.changeSettings(presetChanges(tunable, preset), tunable.editedMode),
-        reset: () => actions.changeSettings(resetTunableChanges(tunable)),
+        reset: () => actions.changeSettings(changesToResetTunable(tunable)),
       }
     );
   }, [run, savedTunableSettings, shown, actions]);

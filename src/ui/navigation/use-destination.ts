@@ -3,7 +3,7 @@ import { currentPlayground } from '../../app/state/destinations.ts';
 import { useApp, useScreen, useMessages, useShell } from '../kit/context.ts';
 import { findPage } from '../kit/registry.ts';
 import type { PanelId } from '../../app/state/panels.ts';
-import { inOpening, inLesson, isRecording } from '../../app/player/guided.ts';
+import { inOpening, inLesson, isPlayingRecording } from '../../app/player/guided.ts';
 
 /**
  * Returns the title and description of a page. If `id` is not a page, it returns those of the
@@ -23,7 +23,7 @@ export function useCurrentDestination(): PanelId {
   const page = useApp((state) => state.page);
   const learning = useApp(inLesson);
   const isOnCourse = useScreen((state) => state.isOnCourse);
-  const recording = useApp(isRecording);
+  const recording = useApp(isPlayingRecording);
   const isCoding = useApp(({ codeEditor }) => codeEditor !== null);
   const system = useApp((state) => {
     const { scenario } = state.run;

@@ -10,7 +10,7 @@ import {
 } from '../wording/flow-text.ts';
 import { useCoarseTime, useFlowWords } from '../wording/use-flows.ts';
 import { isNarrated } from '../../app/player/guided.ts';
-import { NOT_ANNOUNCED, announcementProps } from '../kit/announced.ts';
+import { NOT_ANNOUNCED_PROPS, announcementProps } from '../kit/announced.ts';
 
 export function PaymentFlowResult({ client }: { readonly client: string }) {
   const flowContext = useFlowWords();
@@ -24,7 +24,7 @@ export function PaymentFlowResult({ client }: { readonly client: string }) {
     <>
       <OutcomeMark kind={mark} />
       <p className="row-flow">
-        <output {...(isScripted ? NOT_ANNOUNCED : announcementProps({ order: 'action' }))}>
+        <output {...(isScripted ? NOT_ANNOUNCED_PROPS : announcementProps({ order: 'action' }))}>
           <b>{headline}</b> <span>· {paymentText(flowContext, trail)}</span> <small>{detail}</small>
         </output>{' '}
         {/*

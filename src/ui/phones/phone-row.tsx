@@ -18,7 +18,7 @@ import {
   useDisplayedPhone,
 } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
-import { NOT_ANNOUNCED } from '../kit/announced.ts';
+import { NOT_ANNOUNCED_PROPS } from '../kit/announced.ts';
 
 /**
  * A reply is flagged as stale only if it is at least this many µs old. Every reply is slightly stale, so without a
@@ -97,7 +97,7 @@ export function PhoneRow({ phone: known, index }: PhoneProps) {
       </div>
       <div className="row-result">
         {ticket && lastOperation && (
-          <output {...NOT_ANNOUNCED}>
+          <output {...NOT_ANNOUNCED_PROPS}>
             <PhoneResultIcon phone={phone} mark={ticket.mark} />
             <span className="row-text">
               <span>

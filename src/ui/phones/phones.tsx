@@ -1,8 +1,8 @@
 import { lazyModule } from '../../app/lazy-module.ts';
 import { inOpening, isBeforeFirstPrompt, promptedAmount } from '../../app/player/guided.ts';
-import { NOT_ANNOUNCED } from '../kit/announced.ts';
+import { NOT_ANNOUNCED_PROPS } from '../kit/announced.ts';
 import { useActions, useApp, useScreen, useMessages } from '../kit/context.ts';
-import { TAKES_FOCUS } from '../kit/focus.ts';
+import { TAKES_FOCUS_PROPS } from '../kit/focus.ts';
 import { shownPhones } from '../kit/screen.ts';
 import { useLazyMapPart } from '../map/components/lazy-parts.tsx';
 import {
@@ -69,7 +69,7 @@ function PhoneCard({ phone }: PhoneProps) {
           <button
             type="button"
             className="button call only-wide"
-            {...TAKES_FOCUS}
+            {...TAKES_FOCUS_PROPS}
             onClick={() => actions.proceed()}
             aria-label={words.phone.payLabel({ clientName, amount })}
           >
@@ -77,7 +77,7 @@ function PhoneCard({ phone }: PhoneProps) {
           </button>
         )}
         {ticket && (
-          <output {...NOT_ANNOUNCED} className={isPrompted ? 'ticket only-phone' : 'ticket'}>
+          <output {...NOT_ANNOUNCED_PROPS} className={isPrompted ? 'ticket only-phone' : 'ticket'}>
             <span className="ticket-stub">
               <PhoneResultIcon phone={phone} mark={ticket.mark} />
             </span>

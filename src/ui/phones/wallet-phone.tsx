@@ -21,7 +21,7 @@ import {
 } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
 import { BrokenGuaranteeButton, PhoneOwnerSelect, stalenessText } from './phone-row.tsx';
-import { NOT_ANNOUNCED } from '../kit/announced.ts';
+import { NOT_ANNOUNCED_PROPS } from '../kit/announced.ts';
 
 export function WalletPhone({ phone: known, index }: PhoneProps) {
   const phone = useDisplayedPhone(known);
@@ -97,7 +97,7 @@ function Answer(props: { readonly phone: PhoneState; readonly onClick: (() => vo
     // The click needs no keyboard equivalent here, because the phone's menu has a button with the
     // same action.
     // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions
-    <output {...NOT_ANNOUNCED} data-tone={answer.tone} onClick={props.onClick}>
+    <output {...NOT_ANNOUNCED_PROPS} data-tone={answer.tone} onClick={props.onClick}>
       {ticket?.mark === 'checked' && <span className="sr-only">{ticket.headline} </span>}
       <b className="wallet-headline">{answer.headline}</b>{' '}
       <span className="wallet-detail">

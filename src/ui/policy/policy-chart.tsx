@@ -6,7 +6,7 @@ import { useShallow } from 'zustand/shallow';
 import { SECOND } from '../../engine/internal.ts';
 import type { Micros } from '../../engine/internal.ts';
 import { loadPolicyMessages } from './text/load.ts';
-import { wholeSeconds } from '../text/format.ts';
+import { formatWholeSeconds } from '../text/format.ts';
 import { placeName } from '../text/names.ts';
 import { displayedDataOf } from '../../app/run/focus.ts';
 import { useApp, useShell } from '../kit/context.ts';
@@ -113,7 +113,7 @@ export function RecentPolicyChart() {
   if (!setsLevels) return null;
   return (
     <div className="policy-recent" data-map-overlay="">
-      <p>{text?.recent({ windowLength: wholeSeconds(RECENT) })} →</p>
+      <p>{text?.recent({ windowLength: formatWholeSeconds(RECENT) })} →</p>
       <PolicyChart from={from} x={(time) => (100 * (time - from)) / RECENT} />
     </div>
   );

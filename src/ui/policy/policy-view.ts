@@ -4,7 +4,7 @@ import type { Micros, PolicyChange, ActivePolicyRule, SystemText } from '../../e
 import { displayedDataOf } from '../../app/run/focus.ts';
 import { currentMode, isConsensusMode } from '../../app/run/main-service.ts';
 import type { State } from '../../app/state/state.ts';
-import { ruleLevels } from '../wording/policy-sentence.ts';
+import { ruleLevelsText } from '../wording/policy-sentence.ts';
 import { replicaIndexesOf } from '../wording/slots.ts';
 
 type Shown = Pick<State, 'scenario' | 'summary' | 'mode'>;
@@ -28,7 +28,7 @@ export function createPolicyRuleLabeller(
     if (isConsensusMode(mode)) return '';
     return (
       (rule && text[`policy.${rule.id}`]) ??
-      ruleLevels({ read: rule?.read ?? own.read, write: rule?.write ?? own.write })
+      ruleLevelsText({ read: rule?.read ?? own.read, write: rule?.write ?? own.write })
     );
   };
 }

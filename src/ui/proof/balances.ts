@@ -51,7 +51,11 @@ export function explainOverwrite(
   };
 }
 
-export function explainSplit(text: Text, evidence: EvidenceContext, split: DivergedBalances) {
+export function explainDivergedBalances(
+  text: Text,
+  evidence: EvidenceContext,
+  split: DivergedBalances,
+) {
   const { answer, startBalance, own, other, oneWallet } = split;
   const client = clientName(evidence, answer);
   const isRead = answer.op.f === 'read';

@@ -6,7 +6,7 @@
  * The result is one of three things: a lost write, a violation with a proof, or an anomalous
  * request without a proof.
  */
-import { findContradictionAmong } from '../../engine/internal.ts';
+import { findContradictionInOperations } from '../../engine/internal.ts';
 import type {
   FoundViolation,
   LostWrite,
@@ -79,7 +79,7 @@ function staleReadViolation(
 ): FoundViolation | undefined {
   const { id, seen, op, replica, finishedAt: time } = read;
   const origin = operationIn(summary, seen?.id);
-  const proof = findContradictionAmong([read, missed, ...(origin ? [origin] : [])], id);
+  const proof = findContradictionInOperations([read, missed, ...(origin ? [origin] : [])], id);
   if (!proof || !seen) return undefined;
   const span = [missed.invokedAt, time] as const;
   const apart = findSeparatingSides(scenario, summary.periods, [read, missed], span);

@@ -5,7 +5,7 @@
  */
 import type { DownloadGates } from '../../app/gate.ts';
 import type { ShellContext } from '../kit/context.ts';
-import { pendingLoads } from '../kit/lazy.ts';
+import { pendingLoadCountStore } from '../kit/lazy.ts';
 
 /**
  * How long to wait after the last chunk has arrived. A chunk needs a moment to render, and may then
@@ -32,7 +32,8 @@ export function watchFirstScreen(
     // waiting for those chunks once the user has interacted with the page. The delayed downloads
     // include the code that saves the user's work, which is needed now.
     if (isDrawn && hasActed) finish();
-    else if (isDrawn && pendingLoads.getState() === 0) timer ??= setTimeout(finish, SETTLE_MS);
+    else if (isDrawn && pendingLoadCountStore.getState() === 0)
+      timer ??= setTimeout(finish, SETTLE_MS);
     else {
       clearTimeout(timer);
       timer = undefined;
@@ -54,7 +55,9 @@ export function watchFirstScreen(
   }
 
   screen.setState({ isFirstScreenLoading: true });
-  const subscriptions = [store, screen, pendingLoads].map((source) => source.subscribe(check));
+  const subscriptions = [store, screen, pendingLoadCountStore].map((source) =>
+    source.subscribe(check),
+  );
   for (const type of ['pointerdown', 'keydown']) addEventListener(type, onPress, true);
   check();
 }

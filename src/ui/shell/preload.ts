@@ -5,7 +5,7 @@ import { preload } from '../kit/lazy.ts';
 import { loadPlacement } from '../kit/popup/use-placement.ts';
 import { runCaptionsModule } from '../caption/caption.tsx';
 import { loadDashboardView } from '../meters/dashboard-place.tsx';
-import { loadQuorums } from '../mode/mode.tsx';
+import { loadQuorumControls } from '../mode/mode.tsx';
 import { interactivePhonesModule } from '../phones/phones.tsx';
 import { noticesModule } from '../toast/toast.tsx';
 import { verdictModule } from '../verdict/verdict-place.tsx';
@@ -31,7 +31,7 @@ export async function preloadCommonPanels(language: Language): Promise<void> {
     loadShareMessages,
     loadViolationHighlight,
     loadDashboardView,
-    loadQuorums,
+    loadQuorumControls,
   ];
   await Promise.all([
     mapPopupsModule.load(),

@@ -4,7 +4,7 @@
  */
 import { createElement, useCallback, useState } from 'react';
 import type { ReactNode } from 'react';
-import { inLesson, inOpening, isRecording } from '../../app/player/guided.ts';
+import { inLesson, inOpening, isPlayingRecording } from '../../app/player/guided.ts';
 import type { State } from '../../app/state/state.ts';
 import { useActions, useApp, useShell } from '../kit/context.ts';
 import type { FeatureServices, StageParts } from '../kit/feature.ts';
@@ -38,7 +38,7 @@ function kindOf(state: State, hasSystem: boolean): StageKind {
   if (inOpening(state)) return 'opening';
   if (inLesson(state) || ownStageOf(state)) return 'lesson';
   if (state.codeEditor !== null) return 'code';
-  if (isRecording(state)) return 'recording';
+  if (isPlayingRecording(state)) return 'recording';
   return hasSystem ? 'system' : 'playground';
 }
 

@@ -14,7 +14,7 @@ import { findFeatureService } from '../kit/registry.ts';
 import { useBreakpoint } from '../kit/use-breakpoint.ts';
 import { MainButton } from './main-button.tsx';
 import type { MainButtonAction } from './main-button.tsx';
-import { StepTrack } from './steps.tsx';
+import { StepNavigation } from './steps.tsx';
 import type { StepProgress } from './steps.tsx';
 import './story.css';
 
@@ -98,7 +98,7 @@ export function StageBar({ main, onBack, place, canPlay, children }: StageBarPro
           onClick={() => onBack?.()}
         />
       )}
-      {hasRoom && place && <StepTrack {...place} />}
+      {hasRoom && place && <StepNavigation {...place} />}
       {canPlay && <PlayPauseButton className="story-play" />}
       {main && isCompact && <MainButton {...main} />}
       {children}

@@ -3,7 +3,7 @@
  * numbered buttons for all steps.
  */
 import type { ComponentProps, ReactNode } from 'react';
-import { ANNOUNCED } from '../kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../kit/announced.ts';
 import { useMessages } from '../kit/context.ts';
 import './steps.css';
 
@@ -17,7 +17,7 @@ export interface StepProgress {
   readonly onGoTo: (index: number) => void;
 }
 
-export function StepTrack({ count, current, onGoTo }: StepProgress) {
+export function StepNavigation({ count, current, onGoTo }: StepProgress) {
   const { stage } = useMessages();
   return (
     <nav className="story-track" aria-label={stage.steps}>
@@ -72,7 +72,7 @@ export function CurrentStep({ index, children, ...rest }: CurrentStepProps) {
           {index + 1}
         </b>
       )}
-      <div {...ANNOUNCED}>{children}</div>
+      <div {...ANNOUNCED_PROPS}>{children}</div>
     </div>
   );
 }

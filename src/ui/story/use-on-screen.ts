@@ -9,7 +9,7 @@ import { useApp } from '../kit/context.ts';
  *
  * `value` must be memoized.
  */
-export function useHeldDuringSeek<Value>(value: Value): Value | null {
+export function useValueHeldDuringSeek<Value>(value: Value): Value | null {
   const isBehind = useApp((state) => state.isSeeking && isNarrated(state));
   const [shown, setShown] = useState(isBehind ? null : value);
   if (!isBehind && shown !== value) setShown(value);

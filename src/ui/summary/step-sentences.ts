@@ -14,7 +14,7 @@ import type { SummaryTextContext } from './sentences.ts';
  * Returns the captions that were shown since the script last waited for the user, one per line.
  * These captions were replaced automatically, without a key press.
  */
-export function passedCaptions({ words }: SummaryTextContext, state: State): string {
+export function captionsSinceLastPrompt({ words }: SummaryTextContext, state: State): string {
   const guided = state.guided!;
   const { steps, captionText } = guided.script;
   const before = steps.slice(0, guided.index);

@@ -13,7 +13,7 @@ import {
   currentPrompt,
 } from '../../app/player/guided.ts';
 import type { PhoneState } from '../../app/state/state.ts';
-import { unmetCondition } from '../../engine/internal.ts';
+import { unmetConditionKindOf } from '../../engine/internal.ts';
 import type { ScoreboardRow } from '../../engine/internal.ts';
 import { cutName } from '../text/names.ts';
 import { announcementProps } from '../kit/announced.ts';
@@ -42,7 +42,7 @@ import {
   sidesText,
 } from './sentences.ts';
 import type { SummaryTextContext } from './sentences.ts';
-import { nextStepHintText, passedCaptions } from './step-sentences.ts';
+import { nextStepHintText, captionsSinceLastPrompt } from './step-sentences.ts';
 import './summary.css';
 
 export interface SummaryProps {
@@ -105,7 +105,7 @@ function OpeningStep({ wording }: PartProps) {
     useShallow((state) =>
       inOpening(state)
         ? [
-            passedCaptions(wording, state),
+            captionsSinceLastPrompt(wording, state),
             nextStepHintText(wording, state, marked),
             state.guided!.index,
             state.summary.verdict === 'violated' &&
@@ -193,7 +193,7 @@ function SystemFigures({ columns }: { readonly columns: readonly ScoreboardRow[]
   const shell = useShell();
   const { values, isCurrent } = useColumnValues(columns);
   const changes = useApp(({ run }) => JSON.stringify([run.settings, run.interventions.length]));
-  const topic = changes + columns.map((column) => unmetCondition(column, values)).join();
+  const topic = changes + columns.map((column) => unmetConditionKindOf(column, values)).join();
   const figures = columns.map(({ reading }) => {
     const cell = metricCellText(shell.words, shell.system!.record.readings, reading, values);
     return `${systemMessage(shell, `reading.${reading}`) ?? reading}: ${cell.filter(Boolean).join(', ')}.`;

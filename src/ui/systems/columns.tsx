@@ -4,13 +4,13 @@
  */
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { inLesson, isRecording } from '../../app/player/guided.ts';
+import { inLesson, isPlayingRecording } from '../../app/player/guided.ts';
 import { currentSystemView } from '../../app/run/choices.ts';
 import {
   chapterOf,
   defaultColumns,
   readingsOfColumns,
-  unmetCondition,
+  unmetConditionKindOf,
 } from '../../engine/internal.ts';
 import type { Readings, ScoreboardRow } from '../../engine/internal.ts';
 import { loadControlMessages } from '../text/controls/load.ts';
@@ -46,7 +46,7 @@ export function useSystemColumns(): readonly ScoreboardRow[] {
 export function useMeteredColumns(): readonly ScoreboardRow[] {
   const { app, mainApp = app, system: opened } = useShell();
   const latest = useStore(latestDemoStore(mainApp));
-  const isTaught = useApp((state) => inLesson(state) || isRecording(state));
+  const isTaught = useApp((state) => inLesson(state) || isPlayingRecording(state));
   const columns = useSystemColumns();
   const system = opened?.base?.record ?? opened?.record;
   const chapter = system && latest && chapterOf(system, latest.id);
@@ -81,7 +81,7 @@ export function ColumnValue(props: {
   const { column, readings, values, isPartial } = props;
   const text = useLazy(loadControlMessages)?.readings;
   const value = values[column.reading] ?? null;
-  const unmet = unmetCondition(column, values);
+  const unmet = unmetConditionKindOf(column, values);
   // Do not mark a goal as missed while the value may still grow.
   const mark = unmet === 'goal' && isPartial ? undefined : unmet;
   const [figure, note] = metricCellText(useMessages(), readings, column.reading, values);

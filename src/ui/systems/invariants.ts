@@ -1,4 +1,8 @@
-import { invariantRowsOf, readingsOfColumns, unmetCondition } from '../../engine/internal.ts';
+import {
+  invariantColumnsOf,
+  readingsOfColumns,
+  unmetConditionKindOf,
+} from '../../engine/internal.ts';
 import { useShell } from '../kit/context.ts';
 import { useReadings } from './system.ts';
 
@@ -8,12 +12,12 @@ import { useReadings } from './system.ts';
  */
 export function useBrokenInvariants(): readonly string[] | null {
   const record = useShell().system?.record;
-  const invariants = record ? invariantRowsOf(record) : [];
+  const invariants = record ? invariantColumnsOf(record) : [];
   const values = useReadings(readingsOfColumns(invariants));
   return (
     values &&
     invariants
-      .filter((invariant) => unmetCondition(invariant, values) === 'must')
+      .filter((invariant) => unmetConditionKindOf(invariant, values) === 'must')
       .map(({ reading }) => reading)
   );
 }

@@ -3,7 +3,7 @@
  * the system's table of results. The card shows the value that this column has in the table's
  * current row.
  */
-import { unmetCondition } from '../../engine/internal.ts';
+import { unmetConditionKindOf } from '../../engine/internal.ts';
 import type { ScoreboardRow } from '../../engine/internal.ts';
 import { systemMessage } from '../choices/controls.ts';
 import { useShell } from '../kit/context.ts';
@@ -17,7 +17,7 @@ import './system-meters.css';
  */
 function toneOf(column: ScoreboardRow, values: SystemReadingValues) {
   const isJudged = (column.must ?? column.goal) && (values[column.reading] ?? null) !== null;
-  return isJudged ? (unmetCondition(column, values) ?? 'met') : undefined;
+  return isJudged ? (unmetConditionKindOf(column, values) ?? 'met') : undefined;
 }
 
 export function SystemMeters({ columns }: { readonly columns: readonly ScoreboardRow[] }) {

@@ -17,7 +17,7 @@ import { callVerb, paymentStatusText } from '../wording/flow-text.ts';
 import { requestedAmountOf } from '../wording/phone-text.ts';
 import { formatStoryTime } from './story-clock.ts';
 import { withSystemNames } from './system-names.ts';
-import { kilometresAt } from './track-position.ts';
+import { distanceCoveredText } from './track-position.ts';
 
 type System = NonNullable<ShellContext['system']>;
 
@@ -32,7 +32,7 @@ function timeFormat({ record }: System, { clients, strategies = {} }: Scenario, 
     clients.some((client) => client.service === service && client.workload?.writesTime) ||
     Object.values(strategies).some((all) => all.some(({ path }) => path.endsWith('.writesTime')));
   if (!holdsTime) return undefined;
-  if (record.track) return (n: number) => kilometresAt(record, n);
+  if (record.track) return (n: number) => distanceCoveredText(record, n);
   return (
     record.clock && ((n: number) => (n < 1000 ? count(n) : formatStoryTime(record.clock, n * 1000)))
   );

@@ -2,7 +2,7 @@ import { useLayoutEffect, useMemo } from 'react';
 import {
   pickReadings,
   readingsInTemplate,
-  withResultParts,
+  withResultBreakdowns,
   type MetricCaseGroup,
   type NamedReading,
   type Readings,
@@ -28,7 +28,9 @@ export function useMeasurementSubscription(requests: readonly string[]): void {
 }
 
 /** Returns the operations or accounts that make up the metric `reading`. Null until the worker replies. */
-export function useCases(reading: NamedReading | undefined): readonly MetricCaseGroup[] | null {
+export function useMetricCases(
+  reading: NamedReading | undefined,
+): readonly MetricCaseGroup[] | null {
   const request = JSON.stringify({ casesOf: reading });
   useMeasurementSubscription(reading ? [request] : []);
   return useApp(
@@ -47,7 +49,9 @@ export function useReadings(
   among?: Readings,
 ): SystemReadingValues | null {
   const { system } = useShell();
-  const readings = withResultParts(pickReadings(among ?? system?.record.readings ?? {}, names));
+  const readings = withResultBreakdowns(
+    pickReadings(among ?? system?.record.readings ?? {}, names),
+  );
   const request = JSON.stringify(
     Object.entries(readings).map(([name, reading]) => [name, JSON.stringify(reading)]),
   );

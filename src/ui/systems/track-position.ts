@@ -17,5 +17,5 @@ export const trackPosition = (track: TrackSettings, scenario: Scenario, ms: numb
   Math.min(trackLength(track, scenario), (track.start ?? 0) + (track.speed * ms) / 3600);
 
 /** Formats the kilometres that the system's moving client has covered at time `ms`. */
-export const kilometresAt = ({ track, scenario }: SystemRecord, ms: number): string =>
+export const distanceCoveredText = ({ track, scenario }: SystemRecord, ms: number): string =>
   (trackPosition(track!, scenario, ms) / 1000).toFixed(2);

@@ -41,7 +41,7 @@ export function shortDuration(micros: number): string {
   return tenths < 100 ? `${tenths / 10}\u00a0ms` : duration(micros);
 }
 
-export function wholeSeconds(micros: number): string {
+export function formatWholeSeconds(micros: number): string {
   return `${Math.floor(micros / 1_000_000)}\u00a0s`;
 }
 

@@ -14,12 +14,12 @@ export interface ProblemLike {
 export type FieldValueFormatter = (value: number, isTime: boolean) => string;
 
 /** Formats microseconds without rounding to whole milliseconds. */
-export const exactTime = (micros: number): string =>
+export const formatExactDuration = (micros: number): string =>
   micros % 1000 === 0 ? duration(micros) : `${micros / 1000}\u00a0ms`;
 
 /** Formats a number as written in the file, followed by a readable duration if it is a time. */
 const asWritten: FieldValueFormatter = (value, isTime) =>
-  isTime && value !== 0 ? `${value} (${exactTime(value)})` : String(value);
+  isTime && value !== 0 ? `${value} (${formatExactDuration(value)})` : String(value);
 
 export function problemText(
   problems: ProblemMessages,
@@ -147,7 +147,7 @@ export function fileWarningText(
   nameOf: NameOf = { place: (id) => id, fibre: (id) => id },
 ): string {
   const place = (name: string): string => nameOf.place(String(parameters[name]));
-  const time = (name: string): string => exactTime(Number(parameters[name]));
+  const time = (name: string): string => formatExactDuration(Number(parameters[name]));
   const textParameters = {
     fromPlace: place('a'),
     fibre: nameOf.fibre(String(parameters['fibre'])),

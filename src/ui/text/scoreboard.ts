@@ -8,7 +8,7 @@ import { upperFirst } from './datatypes/record.ts';
 import { count as formatted, list } from './format.ts';
 import type { OutcomeMessages } from './page/outcomes/en.ts';
 
-export type NamedResult = Exclude<RequestResult, 'ok' | 'declined'>;
+export type ProblemResult = Exclude<RequestResult, 'ok' | 'declined'>;
 type Counts = Partial<Record<RequestResult, number | null>>;
 
 export const UNANSWERED_RESULTS = ['refused', 'timedOut'] as const;
@@ -19,7 +19,7 @@ export const PROBLEM_RESULTS = [...UNANSWERED_RESULTS, 'lost', 'atRisk', 'stale'
  * Returns the name of one result ("refused"), or of several that are counted together ("refused or
  * timed out").
  */
-export const resultName = ({ outcomes }: OutcomeMessages, ...results: readonly NamedResult[]) =>
+export const resultName = ({ outcomes }: OutcomeMessages, ...results: readonly ProblemResult[]) =>
   list(
     results.map((result) => outcomes.result[result]),
     outcomes.or,
@@ -29,7 +29,7 @@ export const resultName = ({ outcomes }: OutcomeMessages, ...results: readonly N
 export const resultCountTexts = (
   { outcomes }: OutcomeMessages,
   counts: Counts,
-  results: readonly NamedResult[],
+  results: readonly ProblemResult[],
 ): string[] =>
   results.flatMap((result) => {
     const count = counts[result];
@@ -57,12 +57,12 @@ export function unansweredCountText(
  * heading is just "lost". It does not mention writes at risk, because the column's cells list those
  * separately.
  */
-const headingOf = (words: OutcomeMessages, results: readonly NamedResult[]): string =>
+const headingOf = (words: OutcomeMessages, results: readonly ProblemResult[]): string =>
   resultName(words, ...(results.includes('lost') ? (['lost'] as const) : results));
 
 /**
  * Formats a metric that counts request results, with the name of each result. `values` must include
- * the per-result parts that `withResultParts` adds. Returns null if the metric does not count named
+ * the per-result parts that `withResultBreakdowns` adds. Returns null if the metric does not count named
  * results.
  */
 export function metricResultCountsText(
@@ -73,7 +73,8 @@ export function metricResultCountsText(
 ): string | null {
   const results = resultsCountedBy(readings[name]!);
   if (results.length === 0 || values[name] === null) return null;
-  const valueOf = (result: NamedResult) => values[results.length > 1 ? `${name}:${result}` : name];
+  const valueOf = (result: ProblemResult) =>
+    values[results.length > 1 ? `${name}:${result}` : name];
   const counts = Object.fromEntries(results.map((result) => [result, valueOf(result)]));
   return resultCountTexts(words, counts, results).join(', ') || `0 ${headingOf(words, results)}`;
 }

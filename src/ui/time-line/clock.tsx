@@ -1,4 +1,4 @@
-import { wholeSeconds } from '../text/format.ts';
+import { formatWholeSeconds } from '../text/format.ts';
 import type { TimelinePanelMessages } from './axis/text/en.ts';
 import { useActions, useApp, useShell } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
@@ -12,7 +12,7 @@ const HALF_A_TENTH = 50_000;
 
 /** Shows the current simulated time in whole seconds. */
 export function Clock() {
-  const time = useApp((state) => wholeSeconds(state.playhead + HALF_A_TENTH));
+  const time = useApp((state) => formatWholeSeconds(state.playhead + HALF_A_TENTH));
   return <div className="run-clock">{time}</div>;
 }
 

@@ -1,7 +1,7 @@
 import { greatest, sum } from 'd3-array';
 import { useRef } from 'react';
 import type { Micros, SideLane } from '../../engine/internal.ts';
-import { list, wholeSeconds } from '../text/format.ts';
+import { list, formatWholeSeconds } from '../text/format.ts';
 import { personInitial, personName } from '../text/names.ts';
 import { useMeasured, widthAndFontSize } from '../kit/use-measured.ts';
 import { textWidth } from '../map/render/text-width.ts';
@@ -82,7 +82,7 @@ function spokenText(wording: TimeLineWording, lane: SideLane, drawing: LaneDrawi
     .map((stretch) => ({ from: stretch.from, label: stretchLabel(wording, stretch) }))
     .filter(({ label }, index, stretches) => label !== stretches[index - 1]?.label)
     .slice(-SPOKEN_STRETCHES)
-    .map(({ label, from }) => labels.stretch({ outcome: label, from: wholeSeconds(from) }));
+    .map(({ label, from }) => labels.stretch({ outcome: label, from: formatWholeSeconds(from) }));
   const lostCount = sum(drawing.losses, ({ count }) => count);
   if (lostCount > 0) spoken.push(lostText(wording, lostCount));
   const side = laneName(wording, lane);

@@ -1,4 +1,4 @@
-import { wholeSeconds } from '../text/format.ts';
+import { formatWholeSeconds } from '../text/format.ts';
 import { useActions, useApp } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
 import { faultName } from '../wording/live.ts';
@@ -43,7 +43,7 @@ export function PausedNote(
       )}
       {example && (
         <button type="button" onClick={() => explain(example)}>
-          {wholeSeconds(floorToSecond(time))}: {wording.words.verdict.seeWhy}
+          {formatWholeSeconds(floorToSecond(time))}: {wording.words.verdict.seeWhy}
           <ToolIcon kind="onward" />
         </button>
       )}

@@ -2,7 +2,7 @@ import { lazyModule } from '../../app/lazy-module.ts';
 import { useApp, useMessages } from '../kit/context.ts';
 import { useLazyMapPart } from '../map/components/lazy-parts.tsx';
 import { isBeforeFirstPrompt } from '../../app/player/guided.ts';
-import { ANNOUNCED } from '../kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../kit/announced.ts';
 import './toast.css';
 
 export const noticesModule = lazyModule(() => import('./notices.tsx'));
@@ -21,7 +21,7 @@ export function Toast() {
         <file.Notices />
       ) : (
         failed && (
-          <div className="toast" {...ANNOUNCED}>
+          <div className="toast" {...ANNOUNCED_PROPS}>
             {notFetched}
           </div>
         )

@@ -16,5 +16,5 @@ async function load(language: Language) {
 export function LazyRiderTracking(props: { readonly part: 'phones' | MapLayout }) {
   const track = useShell().system?.record.track;
   const loaded = useLazy(track ? load : null);
-  return track && loaded && <loaded.TrackPart track={track} text={loaded.text} {...props} />;
+  return track && loaded && <loaded.RiderTracking track={track} text={loaded.text} {...props} />;
 }

@@ -21,7 +21,9 @@ interface Props {
   readonly journey: Journey;
 }
 
-export function TrackPart(props: Omit<Props, 'journey'> & { readonly part: 'phones' | MapLayout }) {
+export function RiderTracking(
+  props: Omit<Props, 'journey'> & { readonly part: 'phones' | MapLayout },
+) {
   const { part, ...rest } = props;
   const all = { ...rest, journey: useJourney(props.track) };
 

@@ -23,5 +23,5 @@ export function LazyVerdictBox() {
     [store],
   );
   const file = useLazyMapPart(verdictModule, wanted, reportLoadFailure);
-  return file ? <file.VerdictBoard /> : <div className="board" />;
+  return file ? <file.VerdictBox /> : <div className="board" />;
 }

@@ -16,11 +16,11 @@ import {
 } from '../wording/evidence.ts';
 import type { EvidenceContext } from '../wording/evidence.ts';
 import { isControlRevealed } from '../../app/player/guided.ts';
-import { ANNOUNCED } from '../kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../kit/announced.ts';
 
 const STEPS_SHOWN = 3;
 
-export function VerdictBoard() {
+export function VerdictBox() {
   const words = useMessages();
   const actions = useActions();
   const [scenario, summary] = useApp(useShallow((state) => [state.scenario, state.summary]));
@@ -38,7 +38,7 @@ export function VerdictBoard() {
     <section className="board" data-verdict={kind} aria-label={words.verdict.label}>
       <div className="verdict">
         <LinearizabilityIcon kind={kind} />
-        <p className="verdict-line" {...ANNOUNCED}>
+        <p className="verdict-line" {...ANNOUNCED_PROPS}>
           {text?.headline ?? noViolationHeadline(words, verdict, outcomes)}
         </p>
         <p className="verdict-small">

@@ -23,5 +23,5 @@ export const isCurrentButWrong = (phone: PhoneState, expected: AmountRange | und
   phone.staleFor === null &&
   hasUnexpectedBalance(phone, expected);
 
-export const hasWrongPhone = ({ phones, expectedBalance }: State['summary']): boolean =>
+export const showsWrongBalanceOnPhone = ({ phones, expectedBalance }: State['summary']): boolean =>
   phones.some((phone) => isCurrentButWrong(phone, expectedBalance));

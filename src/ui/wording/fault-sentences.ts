@@ -3,7 +3,7 @@ import type { Messages } from '../text/en.ts';
 import { hostNameList, hostsAsSubject, withoutHosts, workingHosts } from './caption-facts.ts';
 import type { CaptionedRun } from './caption-facts.ts';
 
-export interface NamedFault {
+export interface FaultDescription {
   readonly kind: 'partition' | 'clients' | 'down' | 'block' | 'detour' | 'cable' | 'disk' | 'skew';
   readonly sentence: string;
 }
@@ -69,7 +69,7 @@ function cableSentences({ fault }: Messages, { scenario, summary }: CaptionedRun
 /**
  * Returns a sentence for each active fault. Faults that can cause the loss of a quorum come first.
  */
-export function describeActiveFaults(words: Messages, state: CaptionedRun): NamedFault[] {
+export function describeActiveFaults(words: Messages, state: CaptionedRun): FaultDescription[] {
   const { fault } = words;
   const { scenario, summary } = state;
   const { faults, groups, strandedSites = [], hostsCutFromClients = [] } = summary;
@@ -89,7 +89,7 @@ export function describeActiveFaults(words: Messages, state: CaptionedRun): Name
   };
   const cableCount = Object.keys(summary.cutPositions).length;
   const isDetour = cableCount > 0 && groups.length < 2 && strandedSites.length === 0;
-  const sentences: [NamedFault['kind'], string[]][] = [
+  const sentences: [FaultDescription['kind'], string[]][] = [
     ['partition', groups.length > 1 ? [fault.partition] : []],
     ['down', about(words, withoutHosts(down, paused), fault.crashed)],
     ['down', about(words, paused, fault.paused)],

@@ -82,7 +82,7 @@ function weaknessOf(state: CaptionedRun): 'lag' | 'race' | 'localSerial' | null 
  * is considered only if it is in the time window, and occurred after the last change to the network
  * or the replication mode.
  */
-export function causeWithoutFault(state: CaptionedRun): ReturnType<typeof weaknessOf> {
+export function nonFaultAnomalyCause(state: CaptionedRun): ReturnType<typeof weaknessOf> {
   const { violations, periods, epoch } = state.summary;
   const { anomalies, window } = shownOutcomes(state);
   const weakness = anomalies > 0 ? weaknessOf(state) : null;
@@ -107,7 +107,7 @@ function effectText({ caption }: Messages, state: CaptionedRun): string {
   if (anomalies === 0) return '';
   // Check whether the anomalies are due only to replication lag. Looking at `example` is enough: if
   // a fault had caused any anomaly, that anomaly would have been chosen as the example.
-  const isLag = example?.violation?.cause.kind === 'lag' && causeWithoutFault(state) === 'lag';
+  const isLag = example?.violation?.cause.kind === 'lag' && nonFaultAnomalyCause(state) === 'lag';
   return isLag ? caption.lagGoesOn : caption.wrong;
 }
 
@@ -233,7 +233,7 @@ function healthyNews(state: CaptionedRun) {
   // Find the cause of the anomaly. None may have been recorded yet, because a write can be lost
   // before any answer shows a violation. If the anomaly is in the user's own request, fall back to
   // the known weakness of the replication mode.
-  const cause = causeWithoutFault(state) ?? (isOwn && kind === 'run' ? weaknessOf(state) : null);
+  const cause = nonFaultAnomalyCause(state) ?? (isOwn && kind === 'run' ? weaknessOf(state) : null);
   // Talk about the repair, unless the user has caused an anomaly since then.
   const isAboutRepair =
     isPlain && isRepaired(state) && !(isOwn && cause !== null && example.dueAt >= until!);

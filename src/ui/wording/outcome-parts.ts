@@ -4,7 +4,7 @@
  */
 import { ANOMALY_OUTCOMES, UNANSWERED_OUTCOMES } from '../../engine/internal.ts';
 import type { Micros, OutcomeCounts, OutcomeWindow, Outcomes } from '../../engine/internal.ts';
-import { wholeSeconds } from '../text/format.ts';
+import { formatWholeSeconds } from '../text/format.ts';
 import type { OutcomeMessages } from '../text/page/outcomes/en.ts';
 
 /**
@@ -38,7 +38,7 @@ export function windowLabelWithDuration(
   const label = windowLabel(words, window, isWholeRun);
   if (kind !== 'fault') return label;
   const { ended } = words.outcomes.window;
-  return `${label} · ${until === null ? wholeSeconds(now - since) : ended({ duration: until - since })}`;
+  return `${label} · ${until === null ? formatWholeSeconds(now - since) : ended({ duration: until - since })}`;
 }
 
 /**
@@ -56,7 +56,7 @@ export function lossText(
 }
 
 /** Returns a text for each kind of anomaly that occurred. Their counts add up to `anomalies`. */
-export const anomalyParts = (words: OutcomeMessages, outcomes: OutcomeCounts) =>
+export const anomalyCountTexts = (words: OutcomeMessages, outcomes: OutcomeCounts) =>
   ANOMALY_OUTCOMES.filter((figure) => outcomes[figure] > 0).map((figure) => ({
     figure,
     text:
@@ -67,7 +67,7 @@ export const anomalyParts = (words: OutcomeMessages, outcomes: OutcomeCounts) =>
 
 /** Formats the anomalies as a sum, such as "96 anomalies = 90 stale reads + 6 lost writes". */
 function anomalySum(words: OutcomeMessages, outcomes: OutcomeCounts): string {
-  const parts = anomalyParts(words, outcomes).map(({ text }) => text);
+  const parts = anomalyCountTexts(words, outcomes).map(({ text }) => text);
   const sum = words.outcomes.count.anomalies({ count: outcomes.anomalies });
   return parts.length === 0 ? sum : `${sum} = ${parts.join(' + ')}`;
 }

@@ -18,7 +18,7 @@ import { availabilityGrade, isOverdrawn } from './figures.ts';
 import type { MetricGrade } from './figures.ts';
 import { readAvailabilityIn } from '../../worker/shared/metrics.ts';
 
-export { anomalyParts, lossText } from './outcome-parts.ts';
+export { anomalyCountTexts, lossText } from './outcome-parts.ts';
 
 /**
  * Returns the name of a time window. If the window began with a crash, the name mentions the

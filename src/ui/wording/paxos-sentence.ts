@@ -2,7 +2,7 @@ import type { RunEvent, Ballot, PaxosNote } from '../../engine/internal.ts';
 import type { SentenceParts, EventLogTextContext } from './parts.ts';
 
 /** Formats a Paxos ballot as a sortable decimal: "2902.04" is number 2902 from the fourth replica. */
-export const ballotNumber = ([number, proposer]: Ballot): string =>
+export const ballotAsDecimal = ([number, proposer]: Ballot): string =>
   `${number}.${String(proposer + 1).padStart(2, '0')}`;
 
 /**
@@ -10,7 +10,7 @@ export const ballotNumber = ([number, proposer]: Ballot): string =>
  * have no proposer.
  */
 export const ballotText = (ballot: Ballot, nameOf: (replica: number) => string): string =>
-  ballot[1] < 0 ? ballotNumber(ballot) : `${ballotNumber(ballot)} (${nameOf(ballot[1])})`;
+  ballot[1] < 0 ? ballotAsDecimal(ballot) : `${ballotAsDecimal(ballot)} (${nameOf(ballot[1])})`;
 
 export const isPaxosNote = (event: RunEvent): event is PaxosNote => event.kind.startsWith('paxos-');
 
@@ -20,7 +20,7 @@ export function paxosSentence(
   note: PaxosNote,
 ): string {
   const { log } = inspectorText.paxos;
-  const ballot = ballotNumber(note.ballot);
+  const ballot = ballotAsDecimal(note.ballot);
   const attempt = {
     proposerName: parts.placeName,
     operationName: parts.operationName(note.operation),

@@ -26,7 +26,10 @@ function reasonText(words: Messages, state: CaptionedRun, effect: PaymentEffect)
   return typeof reason === 'string' ? reason : reason(facts);
 }
 
-export function unansweredCaption(words: Messages, state: CaptionedRun): HeadlineAndLine | null {
+export function unansweredPaymentCaption(
+  words: Messages,
+  state: CaptionedRun,
+): HeadlineAndLine | null {
   const { run, scenario, summary } = state;
   if (!summary.unansweredPayment) return null;
   const { operation, effect } = summary.unansweredPayment;

@@ -2,7 +2,7 @@ import type { ActivePolicyRule } from '../../engine/internal.ts';
 import type { EventOfKind, SentenceParts, EventLogTextContext } from './parts.ts';
 
 /** Formats the consistency levels that a policy rule sets, such as "ONE" or "R ONE, W QUORUM"; '' if it sets none. */
-export function ruleLevels({ read, write }: Pick<ActivePolicyRule, 'read' | 'write'>): string {
+export function ruleLevelsText({ read, write }: Pick<ActivePolicyRule, 'read' | 'write'>): string {
   if (typeof read === 'string' && read === write) return read;
   return [read && `R ${read}`, write && `W ${write}`].filter(Boolean).join(', ');
 }
@@ -24,7 +24,7 @@ export function policySentence(
         ? text.silent({ peerNames: parts.replicaNames(silent) })
         : text.noneSilent),
   ]);
-  const level = ruleLevels(rule ?? {});
+  const level = ruleLevelsText(rule ?? {});
   const action = listed([
     level !== '' && text.level({ level }),
     rule?.refuse && text.refuses,

@@ -14,7 +14,7 @@ import { cutName, fibreName, personName, placeName } from '../text/names.ts';
 import {
   fileWarningText,
   interventionWarningText,
-  exactTime,
+  formatExactDuration,
   problemText,
 } from '../text/problems.ts';
 import type { FieldValueFormatter, WarningLike } from '../text/problems.ts';
@@ -113,7 +113,7 @@ const amountAt =
     const unit = displayUnitOf(path);
     if (unit === 'percent') return `${formatInUnit(unit, number)} %`;
     if (unit === 'kB') return `${formatInUnit(unit, number)}\u00a0kB`;
-    return unit === 'none' && !isTime ? count(number) : exactTime(number);
+    return unit === 'none' && !isTime ? count(number) : formatExactDuration(number);
   };
 
 function describeProblem(

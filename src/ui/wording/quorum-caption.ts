@@ -2,7 +2,7 @@
  * Builds the caption for a partition under read and write quorums R and W. It says which sides can
  * read, which can pay, and why.
  */
-import { resolveServiceInMode, isSerial } from '../../engine/internal.ts';
+import { resolveServiceInMode, isSerialLevel } from '../../engine/internal.ts';
 import { upperFirst } from '../text/datatypes/record.ts';
 import type { Messages } from '../text/en.ts';
 import { currentMode, showsQuorumLevels } from '../../app/run/main-service.ts';
@@ -10,7 +10,7 @@ import { followsQuorumRules, quorumSizesOf, mainService } from '../../worker/sha
 import { MAX_HEADLINE_LENGTH, workingHosts, workingSides } from './caption-facts.ts';
 import { hasPlainWallets } from './plain-wallets.ts';
 import type { CaptionedRun, HeadlineAndLine } from './caption-facts.ts';
-import { causeWithoutFault } from './outcome-caption.ts';
+import { nonFaultAnomalyCause } from './outcome-caption.ts';
 import { sideId, sideName, sideTitle } from './sides.ts';
 
 interface QuorumSide {
@@ -59,7 +59,7 @@ function plainQuorums(state: CaptionedRun) {
     read.where === 'anywhere' &&
     write.where === 'anywhere' &&
     !standIns &&
-    !isSerial(resolveServiceInMode('', service, mode).write);
+    !isSerialLevel(resolveServiceInMode('', service, mode).write);
   return isPlain ? { read: read.need, write: write.need } : null;
 }
 
@@ -118,6 +118,6 @@ export function quorumCaption(words: Messages, state: CaptionedRun): HeadlineAnd
   const subject = { sideName: short.length === 1 ? short[0]!.name : null, sizes, ...quorums };
   const lacks =
     can === 'read' ? 'lacksWrite' : sizes.at(-1)! >= quorums.write ? 'lacksRead' : 'lacksBoth';
-  const race = causeWithoutFault(state) === 'race' ? ` ${words.headline.race}` : '';
+  const race = nonFaultAnomalyCause(state) === 'race' ? ` ${words.headline.race}` : '';
   return [headline, text[lacks](subject) + race];
 }

@@ -1,7 +1,7 @@
 /**
  * Builds sentences that say which quorum the faults have made unreachable, and for which replicas.
  */
-import { majorityOf } from '../../engine/internal.ts';
+import { majorityThreshold } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
 import { shardsOf } from '../../app/run/focus.ts';
 import { currentMode, hasConsistencyLevels, isConsensusMode } from '../../app/run/main-service.ts';
@@ -14,7 +14,7 @@ import { hasDelays } from '../../worker/shared/situation.ts';
 export function majorityQuorumOf({ summary: { groups, downHosts } }: CaptionedRun) {
   const { voterSets, hosts } = groups.at(-1)!;
   const { total } = countVoters(voterSets, withoutHosts(hosts, downHosts));
-  return { kind: 'majority', need: majorityOf(total), total } as const;
+  return { kind: 'majority', need: majorityThreshold(total), total } as const;
 }
 
 /**
@@ -94,7 +94,7 @@ export function slownessText(words: Messages, state: CaptionedRun): string | nul
  * In Dynamo-style replication, N can be less than the number of hosts, so some hosts have no
  * replica. Returns a sentence about what those hosts do, or null if there are none.
  */
-export function fewReplicasText(words: Messages, state: CaptionedRun): string | null {
+export function hostsWithoutReplicaText(words: Messages, state: CaptionedRun): string | null {
   const mode = currentMode(state);
   const { replicaHosts } = state.summary;
   if (

@@ -14,7 +14,7 @@
  */
 import {
   isBlockchainMode,
-  isSerial,
+  isSerialLevel,
   raftTiming,
   runsUserCode,
   SECOND,
@@ -46,7 +46,7 @@ import {
 import { hasPlainWallets } from './plain-wallets.ts';
 import type { HeadlineAndLine, CaptionedRun } from './caption-facts.ts';
 import {
-  causeWithoutFault,
+  nonFaultAnomalyCause,
   faultEffectText,
   healthyCaption,
   leaderlessText,
@@ -58,17 +58,17 @@ import { faultCaption } from './fault-caption.ts';
 import { quorumCaption } from './quorum-caption.ts';
 import { sideId, sideName } from './sides.ts';
 import { describeActiveFaults, isOneWay } from './fault-sentences.ts';
-import type { NamedFault } from './fault-sentences.ts';
+import type { FaultDescription } from './fault-sentences.ts';
 import {
   lostQuorum,
   majorityQuorumOf,
   missedHeartbeatsText,
   missingQuorumText,
-  fewReplicasText,
+  hostsWithoutReplicaText,
   slownessText,
 } from './quorum-sentences.ts';
 import { latestMissedTargetText } from './miss-text.ts';
-import { unansweredCaption } from './payment-caption.ts';
+import { unansweredPaymentCaption } from './payment-caption.ts';
 import type { FaultEffects } from '../../worker/shared/situation.ts';
 
 /**
@@ -80,7 +80,7 @@ const ELECTION_TIME = 4.5 * SECOND;
 /** The number of characters that fit in the line under a headline. */
 const LINE_LENGTH = 140;
 
-const sentencesOf = (faults: readonly NamedFault[]): string =>
+const sentencesOf = (faults: readonly FaultDescription[]): string =>
   faults.map(({ sentence }) => sentence).join(' ');
 
 type CaptionState = CaptionedRun & Pick<State, 'guided' | 'rewinding' | 'seekStatus'>;
@@ -100,12 +100,12 @@ function freeText(words: Messages, state: CaptionState, namesOnlyFaults: boolean
   if (state.rewinding) return plainCaption(words.free.replaying);
   if (state.seekStatus !== null) return plainCaption(words.free.replayingMoment);
   if (namesOnlyFaults) return faultCaption(words, state);
-  const [headline, line] = runCaption(words, state);
+  const [headline, line] = captionOfRun(words, state);
   return hasPlainWallets(state.scenario) ? plainCaption(headline, line) : plainCaption(line);
 }
 
-export function runCaption(words: Messages, state: CaptionedRun): HeadlineAndLine {
-  const own = hasPlainWallets(state.scenario) ? unansweredCaption(words, state) : null;
+export function captionOfRun(words: Messages, state: CaptionedRun): HeadlineAndLine {
+  const own = hasPlainWallets(state.scenario) ? unansweredPaymentCaption(words, state) : null;
   const [headline, line] = own ?? situationCaption(words, state);
   const miss = latestMissedTargetText(words, state);
   if (miss === null) return [headline, line];
@@ -135,7 +135,7 @@ function situationCaption(words: Messages, state: CaptionedRun): HeadlineAndLine
   const hitsOthers =
     withoutHosts(downHosts, replicaHosts).length > 0 ||
     groups.some(({ replicaCount }) => replicaCount === 0);
-  const few = hitsOthers && isPlayground(state.run) && fewReplicasText(words, state);
+  const few = hitsOthers && isPlayground(state.run) && hostsWithoutReplicaText(words, state);
   if (few) {
     const headline = refusalsOf(state).some(Boolean)
       ? combinedHeadline(words, state, faults)
@@ -156,7 +156,7 @@ function situationCaption(words: Messages, state: CaptionedRun): HeadlineAndLine
 function oneFaultCaption(
   words: Messages,
   state: CaptionedRun,
-  faults: readonly NamedFault[],
+  faults: readonly FaultDescription[],
 ): HeadlineAndLine | null {
   const { headline, free } = words;
   const { kind } = faults[0]!;
@@ -190,7 +190,7 @@ function badCableLine(words: Messages, state: CaptionedRun): string {
 function combinedHeadline(
   words: Messages,
   state: CaptionedRun,
-  faults: readonly NamedFault[],
+  faults: readonly FaultDescription[],
 ): string {
   const { headline } = words;
   const refusals = refusalsOf(state);
@@ -209,7 +209,11 @@ function combinedHeadline(
 }
 
 /** Names every fault and, if there is room, their combined effect. */
-function combinedLine(words: Messages, state: CaptionedRun, faults: readonly NamedFault[]): string {
+function combinedLine(
+  words: Messages,
+  state: CaptionedRun,
+  faults: readonly FaultDescription[],
+): string {
   // If no replica has a quorum, name only the faults that caused that. A slow cable or a wrong
   // clock then makes no difference.
   const causes = faults.filter(({ kind }) => /partition|down|block/.test(kind));
@@ -278,7 +282,7 @@ function loadCaption(
   if (!summary.isContended) return null;
   return [
     headline.contended,
-    isSerial(mainService(scenario).read) ? caption.contendedReads : caption.contendedWrites,
+    isSerialLevel(mainService(scenario).read) ? caption.contendedReads : caption.contendedWrites,
   ];
 }
 
@@ -353,7 +357,7 @@ function leaderlessCaption(
       refusals.includes('all') ? free.someReadNoneWrite : free.tunableChecks,
     ];
   if (refusals.includes('writes')) return [headline.someOnlyRead, caption.someOnlyRead];
-  const isRace = causeWithoutFault(state) === 'race';
+  const isRace = nonFaultAnomalyCause(state) === 'race';
   // Mention a quorum in the headline only if some working replica refuses requests. A side can lack
   // a quorum without refusing anything, if all its replicas are down.
   const title = refusals.some(Boolean) ? headline.quorum : headline.partition;
@@ -422,7 +426,7 @@ const withEffect = (words: Messages, state: CaptionedRun, line: string): string 
 function blockCaption(
   words: Messages,
   state: CaptionedRun,
-  faults: readonly NamedFault[],
+  faults: readonly FaultDescription[],
 ): HeadlineAndLine | null {
   const { headline, caption } = words;
   if (refusalsOf(state).every(Boolean)) return null;

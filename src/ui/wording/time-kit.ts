@@ -26,15 +26,15 @@ export const loadTimelineCatalogues: ChunkLoader<TimelineCatalogues> = async (la
   return { text: timeline, inspectorText, faultText: faults };
 };
 
-export const TimelineTextProvider = createContext<TimelineTextContext | null>(null);
+export const TimelineTextReactContext = createContext<TimelineTextContext | null>(null);
 
 export function useTimelineText(): TimelineTextContext {
-  const context = use(TimelineTextProvider);
+  const context = use(TimelineTextReactContext);
   if (!context) throw new Error('no sentences around this part of the timeline');
   return context;
 }
 
-export function useCreateTimelineText({
+export function useTimelineTextFromCatalogues({
   text,
   inspectorText,
   faultText,

@@ -8,7 +8,7 @@ import { useApp, useScreen, useShell } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
 import type { Screen } from '../kit/screen.ts';
 
-export async function loadFlows(language: Language) {
+export async function loadFlowTextAndFormatters(language: Language) {
   const [{ flightLabel, flowCaption }, text] = await Promise.all([
     import('./flow-text.ts'),
     loadFlowWords(language),
@@ -34,7 +34,7 @@ export function useFlowWords() {
   const { words, system } = useShell();
   const scenario = useApp((state) => state.scenario);
   const wanted = useApp(needsFlowWords);
-  const loaded = useLazy(wanted ? loadFlows : null);
+  const loaded = useLazy(wanted ? loadFlowTextAndFormatters : null);
   const systemText = system?.text ?? NO_TEXT;
   return useMemo(
     () => (wanted && loaded ? { ...loaded, words, systemText, scenario } : null),

@@ -23,7 +23,7 @@ const same = (a: readonly ReplicaFrame[], b: readonly ReplicaFrame[]): boolean =
     );
   });
 
-export function useReplicas(app: App): readonly ReplicaFrame[] {
+export function useReplicaFrames(app: App): readonly ReplicaFrame[] {
   const [shown, setShown] = useState(() => app.frame()?.replicas ?? NONE);
   useEffect(() => {
     let latest = shown;

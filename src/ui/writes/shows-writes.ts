@@ -1,4 +1,4 @@
-import { inLesson, inOpening, isRecording } from '../../app/player/guided.ts';
+import { inLesson, inOpening, isPlayingRecording } from '../../app/player/guided.ts';
 import { displayedDataOf } from '../../app/run/focus.ts';
 import { isPlayground } from '../../app/state/destinations.ts';
 import type { State } from '../../app/state/state.ts';
@@ -19,13 +19,13 @@ export const needsSpecialMechanismView = ({ scenario, summary }: State): boolean
  * service). This looks at the run's scenario rather than at the loaded system, because the system
  * loads later.
  */
-export const isPlainScenario = ({ run: { scenario } }: State): boolean =>
+export const isUserScenarioWithoutSystem = ({ run: { scenario } }: State): boolean =>
   typeof scenario !== 'string' && scenario.system === undefined;
 
 /** Returns true if the grid of each replica's writes is available for the run on screen. */
 export const isWritesGridAvailable = (state: State): boolean =>
-  (isPlayground(state.run) || isPlainScenario(state)) &&
-  !(inOpening(state) || inLesson(state) || isRecording(state)) &&
+  (isPlayground(state.run) || isUserScenarioWithoutSystem(state)) &&
+  !(inOpening(state) || inLesson(state) || isPlayingRecording(state)) &&
   (!state.codeEditor || state.summary.isDeclaredRaft === true) &&
   !needsSpecialMechanismView(state);
 

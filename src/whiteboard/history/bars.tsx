@@ -18,7 +18,7 @@ import { orderMarks } from './order-marks.ts';
 import type { OrderMark } from './order-marks.ts';
 import type { HistoryEditor } from './state.ts';
 import type { HistoryMessages } from './text/en.ts';
-import { useBarMoves } from './use-bar-moves.ts';
+import { useOperationBarHandlers } from './use-bar-moves.ts';
 
 /** The number of empty columns after the last bar, which leave room to drag it to the right. */
 const SPARE_COLUMNS = 4;
@@ -103,7 +103,7 @@ export function HistoryBars(props: {
     Math.max(width / columns, COLUMN_WIDTH.least * fontSizePx),
     COLUMN_WIDTH.most * fontSizePx,
   );
-  const { columnPx, handlersFor } = useBarMoves(typed, history, fitting);
+  const { columnPx, handlersFor } = useOperationBarHandlers(typed, history, fitting);
   const xOf = (column: number): number => (column - firstColumn) * columnPx;
   const isCutOff = (columns - SPARE_COLUMNS) * columnPx > width;
   const order = rung?.verdict === 'ok' && rung.orders.length === 1 ? rung.orders[0]! : null;

@@ -5,7 +5,7 @@
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { OperationRecord } from '../../engine/internal.ts';
-import { checkModelsOfRecords } from '../../tools/model.ts';
+import { checkSimulatedHistoryModels } from '../../tools/model.ts';
 import type { LadderModel } from '../../tools/model.ts';
 import { useShell } from '../../ui/kit/context.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
@@ -37,7 +37,7 @@ function BoardLadder({ view, text }: { readonly view: BoardView; readonly text: 
   const { violation, session } = consistency;
   const { records, ladder } = useMemo(
     () =>
-      checkModelsOfRecords(
+      checkSimulatedHistoryModels(
         view.records,
         ({ id }) => violation?.wrongValue !== undefined && violation.blame === id,
       ),

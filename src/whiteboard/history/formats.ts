@@ -50,7 +50,7 @@ export function historyWorkContent(text: string): WorkContent {
 }
 
 /** Returns null unless `file` is a saved history, as `historyWorkContent` writes it. */
-export const historyInFile = (file: string): string | null =>
+export const parseSavedHistory = (file: string): string | null =>
   tryOrNull(() => {
     const { kind, text } = JSON.parse(file) as Record<string, unknown>;
     return kind === 'history' && typeof text === 'string' ? text : null;

@@ -6,7 +6,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import {
   assumedZeroKeys,
-  checkModelsOfTextbook,
+  checkTextbookHistoryModels,
   operationText,
   textWithRealTime,
 } from '../../tools/model.ts';
@@ -66,7 +66,7 @@ function Assumptions({ typed, history, text }: PartProps) {
 function HistoryAnalysis({ typed, history, text }: PartProps) {
   const isOutdated = useStore(typed.store, ({ problem }) => problem !== null);
   const [chosen, setChosen] = useState<LadderModel | null>();
-  const ladder = useMemo(() => checkModelsOfTextbook(history), [history]);
+  const ladder = useMemo(() => checkTextbookHistoryModels(history), [history]);
   const strongest = history.isTimed ? 'linearizable' : 'sequential';
   const selected = chosen === undefined ? strongest : chosen;
   const rung = selected && ladder[selected];

@@ -15,7 +15,7 @@ import type { WorkDocument, WorkItem } from '../../app/state/work.ts';
 import { parseTextbookHistory } from '../../tools/model.ts';
 import type { TextbookHistory, TextbookProblem } from '../../tools/model.ts';
 import type { ShareablePageContent, WorkItemOpener } from '../../ui/kit/feature.ts';
-import { decodeHistory, encodeHistory, historyInFile, historyWorkContent } from './formats.ts';
+import { decodeHistory, encodeHistory, parseSavedHistory, historyWorkContent } from './formats.ts';
 
 export const HISTORY_PAGE = 'typed-history';
 
@@ -148,11 +148,11 @@ export function historyShareContent(app: App): ShareablePageContent {
 export const historyWorkItemOpener: WorkItemOpener = {
   kinds: ['history'],
   readFile(file) {
-    const text = historyInFile(file);
+    const text = parseSavedHistory(file);
     return text === null || encodeHistory(text) === null ? null : historyWorkContent(text);
   },
   open(app, item) {
-    const text = item && historyInFile(item.text);
+    const text = item && parseSavedHistory(item.text);
     if (text === null) return 'unreadable';
     openHistory(app, text, item);
     return null;

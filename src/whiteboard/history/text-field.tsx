@@ -5,7 +5,7 @@
 import { useStore } from 'zustand';
 import { explainTextbookProblem } from '../../tools/model.ts';
 import type { TextbookProblem } from '../../tools/model.ts';
-import { ANNOUNCED } from '../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 import type { HistoryEditor } from './state.ts';
 import type { HistoryMessages } from './text/en.ts';
 
@@ -53,7 +53,7 @@ export function HistoryTextField(props: {
         autoComplete="off"
         onChange={({ target }) => typed.type(target.value)}
       />
-      <p id="history-problem" {...ANNOUNCED}>
+      <p id="history-problem" {...ANNOUNCED_PROPS}>
         {isLinkDamaged && text.damagedLink}
         {problem && <Problem text={text} problem={problem} />}
       </p>

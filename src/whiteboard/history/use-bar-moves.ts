@@ -32,7 +32,7 @@ const KEY_COLUMNS: Readonly<Record<string, number>> = {
  * Returns the event handlers for the bars, and the column width to draw with. That width is
  * normally `fittingColumnPx`, but it is frozen during a drag.
  */
-export function useBarMoves(
+export function useOperationBarHandlers(
   typed: HistoryEditor,
   history: TextbookHistory,
   fittingColumnPx: number,

@@ -17,16 +17,16 @@ import { LIMITS } from '../../engine/validation/limits.ts';
 import {
   deliveryBlocker,
   deliverableFlights,
-  findFlightByName,
+  findFlightBySelector,
   isReplyTo,
-  nameOfWaitingFlight,
+  selectorForWaitingFlight,
   waitingFlights,
 } from './messages.ts';
 import { BOARD_SERVICE_ID, STEP_MICROS, SUBSTEP_MICROS } from './scenario.ts';
 import { BOARD_KEYS, MODE_TRAITS, boardLanes, clientIdsOf, replicaIdsOf } from './settings.ts';
 import type { BoardSettings } from './settings.ts';
 import {
-  areCutApart,
+  areSeparatedByPartition,
   blockedPairs,
   cutFibres,
   hasCut,
@@ -107,7 +107,7 @@ function connectClient(
   if (MODE_TRAITS[settings.mode].clientsCoordinate) return [];
   const asked = hostContactedBy(simulation, client);
   const host = replica ?? asked;
-  if (!isUp(simulation, host) || areCutApart(simulation, client, host)) return null;
+  if (!isUp(simulation, host) || areSeparatedByPartition(simulation, client, host)) return null;
   return host === asked ? [] : [{ kind: 'move', client, host }];
 }
 
@@ -220,7 +220,7 @@ export function interventionsFor(stage: BoardSimulation, action: BoardAction): U
     case 'deliver':
     case 'drop': {
       const { kind, message } = action;
-      const flight = findFlightByName(simulation, message);
+      const flight = findFlightBySelector(simulation, message);
       if (!flight || (kind === 'deliver' && deliveryBlocker(simulation, flight))) return null;
       return [{ kind: 'message', action: kind === 'drop' ? 'drop' : 'release', message }];
     }
@@ -250,7 +250,7 @@ export function interventionsFor(stage: BoardSimulation, action: BoardAction): U
  */
 export function sidesOfCut({ settings, simulation }: BoardSimulation): [string[], string[]] {
   const lanes = blockedPairs(simulation).length > 0 ? replicaIdsOf(settings) : boardLanes(settings);
-  const others = lanes.filter((lane) => areCutApart(simulation, lanes[0]!, lane));
+  const others = lanes.filter((lane) => areSeparatedByPartition(simulation, lanes[0]!, lane));
   return [lanes.filter((lane) => !others.includes(lane)), others];
 }
 
@@ -292,14 +292,14 @@ export function beginStep(stage: BoardSimulation, action: BoardAction): Micros |
 }
 
 export function releaseReply(simulation: Simulation, reply: Flight): void {
-  const message = nameOfWaitingFlight(simulation, waitingFlights(simulation), reply);
+  const message = selectorForWaitingFlight(simulation, waitingFlights(simulation), reply);
   play(simulation, simulation.now + 1, [{ kind: 'message', action: 'release', message }]);
 }
 
 /** Advances the stage's simulation by one step. Returns null, and changes nothing, if the action is not possible. */
 export function performStep(stage: BoardSimulation, action: BoardAction): BoardStep | null {
   const { simulation } = stage;
-  const delivered = action.kind === 'deliver' && findFlightByName(simulation, action.message);
+  const delivered = action.kind === 'deliver' && findFlightBySelector(simulation, action.message);
   const firstId = simulation.messages.sent;
   const at = beginStep(stage, action);
   if (at === null) return null;

@@ -11,7 +11,7 @@ import type { SimulationOptions } from '../../engine/simulation/options.ts';
 import type { Simulation } from '../../engine/simulation/simulation.ts';
 import { performStep } from './actions.ts';
 import type { BoardAction, BoardStep, BoardSimulation } from './actions.ts';
-import { deliverableFlights, nameOfWaitingFlight, waitingFlights } from './messages.ts';
+import { deliverableFlights, selectorForWaitingFlight, waitingFlights } from './messages.ts';
 import { STEP_MICROS, emptyBoardRun } from './scenario.ts';
 import { BOARD_LIMITS, completeSettings } from './settings.ts';
 import type { BoardSettings } from './settings.ts';
@@ -88,7 +88,7 @@ export function withDeliveries(start: Board, isDone?: (board: Board) => boolean)
     const { simulation } = board;
     const [oldest] = deliverableFlights(simulation);
     if (!oldest) break;
-    const message = nameOfWaitingFlight(simulation, waitingFlights(simulation), oldest);
+    const message = selectorForWaitingFlight(simulation, waitingFlights(simulation), oldest);
     const holdsReply = releases(board) + 1 === BOARD_LIMITS.deliveries;
     const next = withStep(board, { kind: 'deliver', message, holdsReply });
     if (!next) break;

@@ -7,7 +7,7 @@ import { isRelayed } from '../../engine/kernel/envelopes.ts';
 import type { Flight } from '../../engine/kernel/ports.ts';
 import type { HeldVersion, Key, Operation, OperationId } from '../../engine/model.ts';
 import type { MessageSelector } from '../../engine/scenario/types.ts';
-import { describeMessageTarget } from '../../engine/simulation/message-name.ts';
+import { toMessageSelector } from '../../engine/simulation/message-name.ts';
 import { typeOfMessage } from '../../engine/simulation/message-type.ts';
 import type { Simulation } from '../../engine/simulation/simulation.ts';
 import { isBlocked } from './situation.ts';
@@ -113,10 +113,10 @@ export const deliverableFlights = (simulation: Simulation): readonly Flight[] =>
 
 /**
  * Returns the name by which actions refer to `flight`. The name includes the message's position
- * among the similar messages in `flights`. `identifyMessage` gives the same result, but is too slow
+ * among the similar messages in `flights`. `toUniqueMessageSelector` gives the same result, but is too slow
  * when hundreds of messages are waiting.
  */
-export function nameOfWaitingFlight(
+export function selectorForWaitingFlight(
   simulation: Simulation,
   flights: readonly Flight[],
   flight: Flight,
@@ -132,7 +132,7 @@ export function nameOfWaitingFlight(
       other.messageClass === messageClass &&
       isRelayed(other, simulation.replicas) === relayed,
   ).length;
-  const name = describeMessageTarget(simulation.scenario, {
+  const name = toMessageSelector(simulation.scenario, {
     from,
     to,
     messageClass,
@@ -151,7 +151,7 @@ const textOf = ({
 }: MessageSelector): string =>
   [messageClass, between, relayed, serves?.client, serves?.operation, nth].join();
 
-export function findFlightByName(
+export function findFlightBySelector(
   simulation: Simulation,
   name: MessageSelector,
 ): Flight | undefined {
@@ -163,7 +163,7 @@ export function findFlightByName(
       hosts[to]!.id === name.between[1],
   );
   return flights.find(
-    (flight) => textOf(nameOfWaitingFlight(simulation, flights, flight)) === textOf(name),
+    (flight) => textOf(selectorForWaitingFlight(simulation, flights, flight)) === textOf(name),
   );
 }
 
@@ -214,7 +214,7 @@ export function waitingMessages(simulation: Simulation): readonly WaitingMessage
     const isQuestion = ['read', 'value', 'ack', 'confirm-leader', 'prepare', 'promise'];
     return {
       id: flight.id,
-      name: nameOfWaitingFlight(simulation, flights, flight),
+      name: selectorForWaitingFlight(simulation, flights, flight),
       from: hosts[flight.from]!.id,
       to: hosts[flight.to]!.id,
       purpose,

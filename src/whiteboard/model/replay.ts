@@ -28,8 +28,8 @@ import {
 import { isBoardRun } from '../../engine/scenario/board-run.ts';
 import { boardLanes, replicaIdsOf } from './settings.ts';
 import type { BoardSettings } from './settings.ts';
-import { areCutApart, isUp, openRequestOf, requestsOf } from './situation.ts';
-import type { RequestName } from './situation.ts';
+import { areSeparatedByPartition, isUp, openRequestOf, requestsOf } from './situation.ts';
+import type { RequestRef } from './situation.ts';
 import { timerNameOf } from './timers.ts';
 
 export interface ReplayedBoard {
@@ -60,7 +60,7 @@ export function replayActions(
   // request". Skipping or inserting a request shifts the later numbers, so those references must be
   // updated.
   const numbers = new Map<string, number[]>();
-  const renumbered = <Named extends { readonly serves?: RequestName }>(named: Named): Named => {
+  const renumbered = <Named extends { readonly serves?: RequestRef }>(named: Named): Named => {
     const { serves } = named;
     const operation = serves && numbers.get(serves.client)?.[serves.operation];
     return operation === undefined ? named : { ...named, serves: { ...serves, operation } };
@@ -125,7 +125,7 @@ function replayInMode(old: Board, start: Board): ReplayedBoard {
         action.replica ??
         firstReplicaToReceive(old, index, client) ??
         replicaIdsOf(settings).find(
-          (id) => isUp(simulation, id) && !areCutApart(simulation, client, id),
+          (id) => isUp(simulation, id) && !areSeparatedByPartition(simulation, client, id),
         );
       adapted = { ...action, ...(replica && { replica }) };
       // If the client's previous request is still unanswered in this mode, give it up before

@@ -10,7 +10,7 @@ import { BOARD_SCENARIO_NAME, BOARD_START_MICROS } from '../../engine/scenario/b
 import { ENGINE_REVISION } from '../../engine/scenario/types.ts';
 import type { Run, Scenario, ServiceSettings } from '../../engine/scenario/types.ts';
 import { LIMITS } from '../../engine/validation/limits.ts';
-import { isSerial } from '../../engine/validation/level.ts';
+import { isSerialLevel } from '../../engine/validation/level.ts';
 import {
   BOARD_KEYS,
   MODE_TRAITS,
@@ -148,7 +148,7 @@ export function withBoardProtocolOptions(service: ServiceSettings): ServiceSetti
   const { raft, dynamo, write } = service;
   if (raft?.checkQuorum) return { ...service, raft: { stickyLeader: true, ...raft } };
   if (!dynamo) return service;
-  const stamps = dynamo.rawTimestamps && !isSerial(write) && { volatileTimestamps: true };
+  const stamps = dynamo.rawTimestamps && !isSerialLevel(write) && { volatileTimestamps: true };
   return { ...service, dynamo: { suspectByTimer: true, ...stamps, ...dynamo } };
 }
 
@@ -210,7 +210,7 @@ export const emptyBoardRun = (settings: BoardSettings): Run => ({
 });
 
 /** Returns the simulated time at which a board's last step ends. */
-export const endOfBoard = ({ interventions }: Run): Micros =>
+export const boardEndTime = ({ interventions }: Run): Micros =>
   STEP_MICROS * (Math.floor(Math.max(0, ...interventions.map(({ at }) => at)) / STEP_MICROS) + 1) -
   1;
 
@@ -233,7 +233,7 @@ export function boardSettingsFromScenario(scenario: Scenario): BoardSettings | n
     clients,
     ...(typeof read === 'number' && typeof write === 'number' && { read, write }),
     replicationFactor: dynamo?.n ?? null,
-    serial: isSerial(write),
+    serial: isSerialLevel(write),
     sloppyQuorum: service.quorum === 'sloppy',
     ...(readRepair && { readRepair }),
     ...(raft?.reads && raft.reads !== 'lease' && !raft.members && { reads: raft.reads }),

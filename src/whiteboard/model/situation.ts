@@ -10,9 +10,9 @@ import type { MessageSelector } from '../../engine/scenario/types.ts';
 import type { Simulation } from '../../engine/simulation/simulation.ts';
 
 /** Identifies a request by its client and its index among that client's requests. */
-export type RequestName = NonNullable<MessageSelector['serves']>;
+export type RequestRef = NonNullable<MessageSelector['serves']>;
 
-export const requestNameOf = ({ scenario }: Simulation, id: OperationId): RequestName => ({
+export const requestRefOf = ({ scenario }: Simulation, id: OperationId): RequestRef => ({
   client: scenario.clients[clientOf(id)]!.id,
   operation: ordinalOf(id),
 });
@@ -42,7 +42,11 @@ export const hasCut = (simulation: Simulation): boolean =>
 export const isBlocked = (simulation: Simulation, from: string, to: string): boolean =>
   blockedPairs(simulation).some((pair) => pair[0] === from && pair[1] === to);
 
-export const areCutApart = (simulation: Simulation, first: string, second: string): boolean =>
+export const areSeparatedByPartition = (
+  simulation: Simulation,
+  first: string,
+  second: string,
+): boolean =>
   cutFibres(simulation).some(
     ({ a, b }) => (a === first && b === second) || (a === second && b === first),
   ) || isBlocked(simulation, first, second);

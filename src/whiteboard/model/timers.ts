@@ -4,8 +4,8 @@ import type { Micros } from '../../engine/model.ts';
 import { runsUserCode } from '../../engine/scenario/presets.ts';
 import type { Simulation } from '../../engine/simulation/simulation.ts';
 import { BOARD_SERVICE_ID } from './scenario.ts';
-import { replicaOnHost, requestNameOf } from './situation.ts';
-import type { RequestName } from './situation.ts';
+import { replicaOnHost, requestRefOf } from './situation.ts';
+import type { RequestRef } from './situation.ts';
 
 /**
  * A name for a timer that stays valid when the board's settings change. The simulator's own name
@@ -14,7 +14,7 @@ import type { RequestName } from './situation.ts';
 export interface TimerName {
   readonly timer: string;
   /** The request that the timer belongs to, if any. */
-  readonly serves?: RequestName;
+  readonly serves?: RequestRef;
   /** For a `suspect` timer, the replica whose failure it detects. */
   readonly peer?: string;
 }
@@ -34,7 +34,7 @@ export function timerNameOf(simulation: Simulation, kernelName: string): TimerNa
   if (peer) return { timer: 'suspect', peer: simulation.scenario.hosts[Number(peer)]?.id ?? '' };
   const [, timer, id] = /^(.*)\/(\d+)$/.exec(kernelName) ?? [];
   return timer && simulation.operation(Number(id))
-    ? { timer, serves: requestNameOf(simulation, Number(id)) }
+    ? { timer, serves: requestRefOf(simulation, Number(id)) }
     : { timer: kernelName };
 }
 

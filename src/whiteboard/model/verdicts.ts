@@ -19,7 +19,13 @@ import type { Board } from './board.ts';
 import { anomalousLostWrites } from './goals.ts';
 import { BOARD_SERVICE_ID } from './scenario.ts';
 import { replicaIdsOf } from './settings.ts';
-import { areCutApart, hostContactedBy, isBlocked, isUp, replicaOnHost } from './situation.ts';
+import {
+  areSeparatedByPartition,
+  hostContactedBy,
+  isBlocked,
+  isUp,
+  replicaOnHost,
+} from './situation.ts';
 
 /**
  * The reason why a request is still open:
@@ -147,7 +153,8 @@ function obstacleOf({ settings, simulation }: Board, op: Operation, client: stri
   // contacted (`asked`). A partition may separate only the replicas, and leave the client connected
   // to both sides.
   const near = hosts.filter(
-    (host) => !areCutApart(simulation, client, host) && !isBlocked(simulation, asked, host),
+    (host) =>
+      !areSeparatedByPartition(simulation, client, host) && !isBlocked(simulation, asked, host),
   );
   if (haveQuorum(simulation, near, asked, op)) return { wait: 'stalled', outOfReach: [] };
   const isCut = haveQuorum(simulation, hosts, asked, op);

@@ -13,7 +13,7 @@ import { loadPuzzleText } from './text/load.ts';
 import { announcementProps } from '../../ui/kit/announced.ts';
 import { Button, LinkButton } from '../../ui/kit/buttons.tsx';
 import { useShell } from '../../ui/kit/context.ts';
-import { TAKES_FOCUS } from '../../ui/kit/focus.ts';
+import { TAKES_FOCUS_PROPS } from '../../ui/kit/focus.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import { useBoard, useBoardState } from '../context.ts';
@@ -44,7 +44,7 @@ function NextPuzzleButton({ id, text }: Props) {
   const { board } = useBoard();
   const next = PUZZLE_IDS[PUZZLE_IDS.indexOf(id) + 1];
   return (
-    <Button {...TAKES_FOCUS} onClick={() => (next ? board.openPuzzle(next) : board.resume())}>
+    <Button {...TAKES_FOCUS_PROPS} onClick={() => (next ? board.openPuzzle(next) : board.resume())}>
       {next ? text.next : text.leave}
     </Button>
   );
@@ -115,7 +115,7 @@ function ImpossibilityCheck({ id, text }: Props) {
 function ContinueButton({ text }: Pick<Props, 'text'>) {
   const { board } = useBoard();
   return (
-    <Button {...TAKES_FOCUS} onClick={() => board.showSearch(false)}>
+    <Button {...TAKES_FOCUS_PROPS} onClick={() => board.showSearch(false)}>
       {text.goOn}
     </Button>
   );
@@ -150,7 +150,7 @@ export function PuzzleResult(props: { readonly id: PuzzleId; readonly children: 
   if (!isOver) return children;
   return (
     <Outcome headline={text.missed} detail={hint}>
-      <Button {...TAKES_FOCUS} onClick={() => board.startOver([])}>
+      <Button {...TAKES_FOCUS_PROPS} onClick={() => board.startOver([])}>
         {text.again}
       </Button>
     </Outcome>

@@ -2,7 +2,7 @@
  * The description of a puzzle in the side column, and the buttons for its requests on a small
  * screen.
  */
-import { returnToPageBefore } from '../../app/state/origin.ts';
+import { returnToPreviousPage } from '../../app/state/origin.ts';
 import { PUZZLES, PUZZLE_IDS } from './index.ts';
 import type { PuzzleId } from './index.ts';
 import { loadPuzzleText } from './text/load.ts';
@@ -32,7 +32,7 @@ export function PuzzleTask({ id }: { readonly id: PuzzleId }) {
           type="button"
           data-slide="omit"
           aria-label={text.leave}
-          onClick={() => returnToPageBefore(board.resume)}
+          onClick={() => returnToPreviousPage(board.resume)}
         >
           <ToolIcon kind="close" />
         </button>

@@ -6,7 +6,7 @@ import type { CSSProperties } from 'react';
 import {
   LogLegendEntry,
   LEADER_FLAG_ICON,
-  appearanceForTerm,
+  cellAppearanceForTerm,
   minCellWidth,
 } from '../../ui/log-grid/cell.tsx';
 import { LogGrid } from '../../ui/log-grid/log-grid.tsx';
@@ -15,7 +15,7 @@ import { useAvailableWidth } from '../../ui/log-grid/use-available-width.ts';
 import { useBoard, useBoardState } from '../context.ts';
 import type { BoardContext } from '../context.ts';
 import { writeOperationText } from '../labels.ts';
-import type { BoardEntry, RaftServer } from '../model/raft/logs.ts';
+import type { BoardLogEntry, RaftServer } from '../model/raft/logs.ts';
 import { LOG_COMMANDS_LABEL_KEY, logEntryId } from '../model/labels.ts';
 import './raft.css';
 
@@ -29,7 +29,7 @@ const GAP_WIDTH = 1;
  */
 const MAX_COLUMNS = 24;
 
-function cellOf(context: BoardContext, entry: BoardEntry, index: number): LogGridCell {
+function cellOf(context: BoardContext, entry: BoardLogEntry, index: number): LogGridCell {
   const { view, text } = context;
   const { term, request, isNoOp, isCommitted } = entry;
   const op = view.verdicts.requests.find(({ id }) => id === request)?.op;
@@ -40,7 +40,7 @@ function cellOf(context: BoardContext, entry: BoardEntry, index: number): LogGri
       : view.labels.values?.[LOG_COMMANDS_LABEL_KEY]?.[logEntryId(index, term)];
   const state = isCommitted ? text.raft.committed : text.raft.uncommitted;
   return {
-    ...appearanceForTerm(term, isCommitted ? 'confirmed' : 'waiting'),
+    ...cellAppearanceForTerm(term, isCommitted ? 'confirmed' : 'waiting'),
     badge: command,
     name: [text.raft.term({ term }), command, state].filter(Boolean).join(', '),
   };

@@ -9,7 +9,12 @@
  */
 import { useEffect, useEffectEvent, useState } from 'react';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
-import type { HistorySystem, Relaxations, HistorySearchProgress, TargetHistory } from '../model.ts';
+import type {
+  HistorySystem,
+  SearchRelaxations,
+  HistorySearchProgress,
+  TargetHistory,
+} from '../model.ts';
 
 /**
  * The order in which the systems are searched. Fast searches come first, so that they do not wait
@@ -26,7 +31,7 @@ export type Interruption = 'stopped' | 'failed';
 const unansweredIn = (answers: Answers): HistorySystem[] =>
   SEARCH_ORDER.filter((system) => (answers[system]?.kind ?? 'searching') === 'searching');
 
-export function useSystemAnswers(target: TargetHistory, allows: Relaxations) {
+export function useSystemAnswers(target: TargetHistory, allows: SearchRelaxations) {
   const question = JSON.stringify([target, allows]);
   const [runner] = useState(() => createTaskRunner({ maxWorkers: 1, keepAlive: true }));
   const [known, setKnown] = useState<ReadonlyMap<string, Answers>>(new Map());

@@ -12,9 +12,9 @@ type Written = { key: string; value: string };
 type Termed = { term: number };
 type Candidacy = Termed & { lastTerm: number; length: number };
 type Mismatch = { names: readonly [string, string]; index: number; differsAt: number };
-export type Purposes = Readonly<Record<Exclude<MessagePurpose, 'custom'>, string>>;
+export type MessagePurposeLabels = Readonly<Record<Exclude<MessagePurpose, 'custom'>, string>>;
 
-const PURPOSES: Purposes = {
+const PURPOSES: MessagePurposeLabels = {
   write: 'write',
   ack: 'ack',
   read: 'read',
@@ -85,8 +85,9 @@ export const en = {
   cutBetween: (p: { one: string; other: string }) => `Cut between ${p.one} and ${p.other}`,
   spareClients: 'Clients reach both sides',
   cutOff: (p: { names: string }) => `Cut off ${p.names}`,
-  message: (p: Named & { purpose: keyof Purposes }) => `${p.name}’s ${PURPOSES[p.purpose]}`,
-  purpose: (p: { purpose: keyof Purposes }) => PURPOSES[p.purpose],
+  message: (p: Named & { purpose: keyof MessagePurposeLabels }) =>
+    `${p.name}’s ${PURPOSES[p.purpose]}`,
+  purpose: (p: { purpose: keyof MessagePurposeLabels }) => PURPOSES[p.purpose],
   customMessage: (p: Named & { kind: string }) => `${p.name}’s “${p.kind}”`,
   from: (p: Named & { content: string }) => `${p.content} from ${p.name}`,
   deliver: (p: Addressed) => `Deliver ${p.what} to ${p.to}`,

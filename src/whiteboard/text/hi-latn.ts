@@ -1,7 +1,7 @@
 import { count } from '../../ui/text/format.ts';
-import type { BoardMessages, Purposes } from './en.ts';
+import type { BoardMessages, MessagePurposeLabels } from './en.ts';
 
-const PURPOSES: Purposes = {
+const PURPOSES: MessagePurposeLabels = {
   write: 'ka write',
   ack: 'ka ack',
   read: 'ka read',

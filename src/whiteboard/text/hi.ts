@@ -1,7 +1,7 @@
 import { count } from '../../ui/text/format.ts';
-import type { BoardMessages, Purposes } from './en.ts';
+import type { BoardMessages, MessagePurposeLabels } from './en.ts';
 
-const PURPOSES: Purposes = {
+const PURPOSES: MessagePurposeLabels = {
   write: 'का write',
   ack: 'का ack',
   read: 'का read',

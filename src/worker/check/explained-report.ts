@@ -9,7 +9,7 @@ import type {
   ModelResult,
   Scenario,
 } from '../../engine/internal.ts';
-import { explainCausal } from '../../formats/history/explain.ts';
+import { explainCausalViolation } from '../../formats/history/explain.ts';
 import type { Explanation } from '../../formats/history/explain.ts';
 
 export interface ExplainedModelResult extends Omit<ModelResult, 'proof'> {
@@ -50,7 +50,7 @@ export function explainedReportOfRun(
   );
   const options = { convergence, valueRules: valueRulesOfScenario(scenario) };
   const report = withExplanations(modelReportOf(history, options), (proof) =>
-    explainCausal(proof, operations),
+    explainCausalViolation(proof, operations),
   );
   if (history === all) return report;
   const results = Object.entries(report.resultByModel).map(([model, result]) => [

@@ -5,8 +5,8 @@ import type {
   Simulation,
   Verdict,
 } from '../../engine/internal.ts';
-import { operationDescriber } from '../../formats/history/explain.ts';
-import type { ExplainedRecordOperation } from '../../formats/history/explain.ts';
+import { createOperationDescriber } from '../../formats/history/explain.ts';
+import type { ExplainedOperation } from '../../formats/history/explain.ts';
 
 type DomainInvariantKey = keyof DomainJudgements;
 type First = NonNullable<NonNullable<DomainJudgements[DomainInvariantKey]>['first']>;
@@ -22,7 +22,7 @@ export interface InvariantReport {
    * The full records of the operations in `operationIds`, for an imported history. The list is
    * empty for a simulated run.
    */
-  readonly details: readonly ExplainedRecordOperation[];
+  readonly details: readonly ExplainedOperation[];
 }
 
 export function checkRunInvariants(
@@ -32,13 +32,13 @@ export function checkRunInvariants(
 }
 
 export function checkImportedInvariants(history: RecordedHistory): readonly InvariantReport[] {
-  const describe = operationDescriber(operationsOf(history.events));
+  const describe = createOperationDescriber(operationsOf(history.events));
   return toReports(judgeRecordedDomain(history), (places) => places.map(describe));
 }
 
 function toReports(
   judged: DomainJudgements,
-  describe: (places: readonly number[]) => readonly ExplainedRecordOperation[],
+  describe: (places: readonly number[]) => readonly ExplainedOperation[],
 ): readonly InvariantReport[] {
   return Object.entries(judged).map(
     ([invariant, { verdict, checked: checkedCount, first: firstViolation }]) => {

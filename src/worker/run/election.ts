@@ -3,7 +3,7 @@
  * counts on the map and the playback speed. Only replicas that are running and can reach a majority
  * count as contenders.
  */
-import { modePreset, raftTiming, majorityOf } from '../../engine/internal.ts';
+import { modePreset, raftTiming, majorityThreshold } from '../../engine/internal.ts';
 import type {
   Micros,
   RaftInspection,
@@ -30,7 +30,7 @@ function electorateOf(simulation: Simulation) {
   const voters = simulation.deciders(service, key, hosts);
   const canWin = ({ host }: { host: string }): boolean =>
     hasVoterMajority(voters, peersOf(host, hosts));
-  const need = majorityOf(countVoters(voters, hosts).total);
+  const need = majorityThreshold(countVoters(voters, hosts).total);
   return { live, canWin, need };
 }
 

@@ -1,6 +1,6 @@
 import type { Scenario, Simulation } from '../../engine/internal.ts';
-import type { FrameAnswer } from '../shared/messages.ts';
-import { takeInspection } from './inspection.ts';
+import type { FrameReply } from '../shared/messages.ts';
+import { inspectReplicas } from './inspection.ts';
 import { PanelSampler } from './panel-sampler.ts';
 import { SummaryThrottle } from './summary-throttle.ts';
 
@@ -11,7 +11,7 @@ import { SummaryThrottle } from './summary-throttle.ts';
 export class FrameAttachments {
   summary = new SummaryThrottle();
   readonly eventLog = new PanelSampler((simulation) => simulation.chronicle);
-  readonly inspector = new PanelSampler(takeInspection);
+  readonly inspector = new PanelSampler(inspectReplicas);
 
   /** Returns the data that is due at the simulation's current time. Data that is not due is null. */
   take(
@@ -19,7 +19,7 @@ export class FrameAttachments {
     scenario: Scenario,
     wallMs: () => number,
     slowdown: number,
-  ): Pick<FrameAnswer, 'summary' | 'eventLog' | 'inspection' | 'isUpToDate'> {
+  ): Pick<FrameReply, 'summary' | 'eventLog' | 'inspection' | 'isUpToDate'> {
     const { summary, eventLog, inspector } = this;
     const { now } = simulation;
     return {

@@ -3,7 +3,7 @@ import type { OperationId, OperationRecord, Simulation } from '../../engine/inte
 import type { ServiceInspection } from '../shared/summary-types.ts';
 
 /** Snapshots the internal state of every service's replicas, without side effects. */
-export function takeInspection(simulation: Simulation): ServiceInspection {
+export function inspectReplicas(simulation: Simulation): ServiceInspection {
   const { scenario } = simulation;
   const services = Object.keys(scenario.services);
   const replicas = simulation.replicas.map(

@@ -4,17 +4,17 @@
  */
 import {
   Replayer,
-  watchBeforeFaults,
-  findEscapedFault,
+  createPreFaultWatch,
+  findFaultLayoutMismatch,
   latestMissedIntervention,
   leaderOf,
-  replayRows,
+  replayRunsIntoRows,
 } from '../../engine/internal.ts';
 import type {
   Micros,
   Run,
   Simulation,
-  EscapedFault,
+  FaultLayoutMismatch,
   MissedIntervention,
   WatchedReplay,
 } from '../../engine/internal.ts';
@@ -51,7 +51,7 @@ export interface LayoutRow extends Pick<
    * an extra host that the fault does not cover. The row is then not comparable with the others,
    * and must not be scored.
    */
-  readonly escaped: EscapedFault | null;
+  readonly escaped: FaultLayoutMismatch | null;
   readonly hasFewRequests: boolean;
   /**
    * True until enough requests have finished during the fault for the metrics to be representative.
@@ -104,15 +104,15 @@ function rowOf(
     ),
     leader: window.kind === 'run' ? leaderIn(simulation) : (before.get(window.since) ?? null),
     miss: latestMissedIntervention(simulation.run, simulation.resolution, window.since),
-    escaped: findEscapedFault(simulation, window.since, seenHosts),
+    escaped: findFaultLayoutMismatch(simulation, window.since, seenHosts),
     hasFewRequests,
     isTooEarly: hasFewRequests && expectsMoreRequests(simulation, outcomes),
   };
 }
 
-const WATCH = watchBeforeFaults(leaderIn, measureMetrics);
+const WATCH = createPreFaultWatch(leaderIn, measureMetrics);
 
-export const createLayoutMeasurer =
+export const createLayoutReplayTask =
   (replayer = new Replayer()) =>
   (input: LayoutRowsInput) =>
-    replayRows(replayer, input, WATCH, (replay) => rowOf(replay, input.seenHosts));
+    replayRunsIntoRows(replayer, input, WATCH, (replay) => rowOf(replay, input.seenHosts));

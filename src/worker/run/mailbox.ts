@@ -21,7 +21,7 @@ import type { RunHandlerPorts } from './serve.ts';
 
 type CreateSimulation = (run: Run) => Simulation;
 
-export interface MailboxPorts extends Omit<RunHandlerPorts, 'createSimulation'> {
+export interface MessageDispatcherPorts extends Omit<RunHandlerPorts, 'createSimulation'> {
   /** Loads the full engine. A failed load is retried when the next run needs the full engine. */
   readonly loadFullEngine: () => Promise<CreateSimulation>;
   /**
@@ -31,7 +31,9 @@ export interface MailboxPorts extends Omit<RunHandlerPorts, 'createSimulation'> 
   readonly loadSystems?: () => Promise<unknown>;
 }
 
-export function createMailbox(ports: MailboxPorts): (message: ToWorkerMessage) => void {
+export function createRunMessageDispatcher(
+  ports: MessageDispatcherPorts,
+): (message: ToWorkerMessage) => void {
   let fullEngine: CreateSimulation | null = null;
   let { loadSystems } = ports;
   /**

@@ -2,7 +2,7 @@
  * Replays the user's run with each combination of R and W, and measures each replay as the
  * dashboard would. Each combination gives one cell of a grid.
  */
-import { Replayer, watchBeforeFaults, replayRows } from '../../engine/internal.ts';
+import { Replayer, createPreFaultWatch, replayRunsIntoRows } from '../../engine/internal.ts';
 import type {
   Availability,
   Micros,
@@ -93,9 +93,9 @@ function cellOf(
   };
 }
 
-const WATCH = watchBeforeFaults(servedIn, measureMetrics);
+const WATCH = createPreFaultWatch(servedIn, measureMetrics);
 
-export const createQuorumMeasurer =
+export const createQuorumReplayTask =
   (replayer = new Replayer()) =>
   (input: QuorumCellsInput) =>
-    replayRows(replayer, input, WATCH, (replay) => cellOf(replay, input.isWholeRun));
+    replayRunsIntoRows(replayer, input, WATCH, (replay) => cellOf(replay, input.isWholeRun));

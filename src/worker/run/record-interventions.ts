@@ -7,7 +7,7 @@ import {
   LIMITS,
   advanceSimulation,
   interventionAsPlayed,
-  simulationsIdenticalUntil,
+  lastTimeSimulationsMatch,
   withRecordedIntent,
 } from '../../engine/internal.ts';
 import type { Intervention, Micros, Simulation } from '../../engine/internal.ts';
@@ -48,7 +48,7 @@ export function recordInterventions(
 ): Recorded {
   const at = now + 1;
   const earlier = interventionsSoFar(displayed);
-  const alikeUntil = Math.min(now, simulationsIdenticalUntil(listed, earlier));
+  const alikeUntil = Math.min(now, lastTimeSimulationsMatch(listed, earlier));
   const changed = latestSimulationAt(alikeUntil).clone();
   advanceSimulation(changed, earlier, now);
   const scope = play && { service, isStepping: play === 'stepping' };

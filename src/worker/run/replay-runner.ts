@@ -3,18 +3,18 @@
  * panel and a run's narrated story use these tasks. A separate worker would need about a second to
  * load and compile the engine, which this worker has already done.
  */
-import { Replayer, createSafeguardMeasurer, runTaskToReplies } from '../../engine/internal.ts';
+import { Replayer, createSafeguardMeasurer, generateTaskReplies } from '../../engine/internal.ts';
 import type { ReplayUpdate, TaskReply, TaskRequest } from '../../engine/internal.ts';
-import { createLayoutMeasurer } from './layout-rows.ts';
-import { createQuorumMeasurer } from './quorum-cells.ts';
-import { createStoryMomentMeasurer } from './story-moments.ts';
-import { createTimeoutMeasurer } from './timeout-rows.ts';
+import { createLayoutReplayTask } from './layout-rows.ts';
+import { createQuorumReplayTask } from './quorum-cells.ts';
+import { createStoryReplayTask } from './story-moments.ts';
+import { createTimeoutReplayTask } from './timeout-rows.ts';
 
 const createReplayTasks = (replayer: Replayer) => ({
-  layoutRows: createLayoutMeasurer(replayer),
-  quorumCells: createQuorumMeasurer(replayer),
-  timeoutRows: createTimeoutMeasurer(replayer),
-  storyMoments: createStoryMomentMeasurer(replayer),
+  layoutRows: createLayoutReplayTask(replayer),
+  quorumCells: createQuorumReplayTask(replayer),
+  timeoutRows: createTimeoutReplayTask(replayer),
+  storyMoments: createStoryReplayTask(replayer),
   safeguards: createSafeguardMeasurer(replayer),
 });
 
@@ -39,7 +39,7 @@ export class ReplayRunner {
   }
 
   begin(request: TaskRequest): void {
-    this.replies = runTaskToReplies(this.tasks, request);
+    this.replies = generateTaskReplies(this.tasks, request);
     this.reportedMs = this.wallMs();
   }
 

@@ -1,4 +1,4 @@
-import { branchRankOf, replicationLagOf, rivalPrimaries } from '../../engine/internal.ts';
+import { branchRankOf, replicationLagOf, splitBrainLeadersOf } from '../../engine/internal.ts';
 import type { Simulation } from '../../engine/internal.ts';
 import type { DisplayedData } from '../shared/focus.ts';
 import type { ReplicationRole, RunSummary } from '../shared/summary-types.ts';
@@ -20,7 +20,7 @@ export function replicationOf(
   const voters = settings.raft?.members ?? simulation.deciders(service, key, settings.hosts).flat();
   const hasLearners = settings.hosts.some((host) => !voters.includes(host));
   if (!hasLearners && !replicas.some((replica) => branchRankOf(replica) > 0)) return {};
-  const rivals = rivalPrimaries(replicas);
+  const rivals = splitBrainLeadersOf(replicas);
   const roles = replicas.map((replica): [string, ReplicationRole] => {
     const host = settings.hosts[replica.id]!;
     if (!replica.state) return [host, { role: 'down' }];

@@ -7,7 +7,7 @@ import {
 } from '../../engine/internal.ts';
 import type { Measures, Scenario, Simulation, OutcomeScope } from '../../engine/internal.ts';
 import { displayedDataOf, measuredKeyFilter } from '../shared/focus.ts';
-import { metricsFrom, shownPeriods } from '../shared/metrics.ts';
+import { assembleMetrics, shownPeriods } from '../shared/metrics.ts';
 import type { DashboardFigures, Metrics } from '../shared/metrics.ts';
 import { stockSalesOf } from '../shared/sold.ts';
 
@@ -52,7 +52,7 @@ function breaksInvariant(simulation: Simulation, measures: Measures): boolean {
   );
 }
 
-export function measureFigures(
+export function measureDashboardFigures(
   simulation: Simulation,
   scenario: Scenario,
   measures: Measures,
@@ -93,8 +93,8 @@ export function measureFigures(
 export function measureMetrics(simulation: Simulation, scenario = simulation.scenario): Metrics {
   const measures = simulation.measures(measuredKeyFilter(scenario));
   const stockSales = stockSalesOf(scenario, () => simulation.history);
-  return metricsFrom(
-    { ...measures, ...measureFigures(simulation, scenario, measures), stockSales },
+  return assembleMetrics(
+    { ...measures, ...measureDashboardFigures(simulation, scenario, measures), stockSales },
     measures,
   );
 }

@@ -15,11 +15,11 @@ import {
   ProtocolError,
   isSameExceptInterventions,
   interventionNeedsFullEngine,
-  interventionsAgreeUntil,
+  lastTimeInterventionsMatch,
   advanceSimulation,
   remainingRepairs,
   repairsForActiveFaults,
-  simulationsIdenticalUntil,
+  lastTimeSimulationsMatch,
 } from '../../engine/internal.ts';
 import type { Intervention, Micros, Run, Scenario, Simulation } from '../../engine/internal.ts';
 import { LOOKAHEAD_TIME } from '../shared/messages.ts';
@@ -35,7 +35,7 @@ import type {
   InterventionResult,
   Refusal,
   SimulationCost,
-  FrameAnswer,
+  FrameReply,
   PlayKind,
   UntimedIntervention,
   RunCheckpoint,
@@ -183,7 +183,7 @@ export class RunHost {
   }
 
   /** Returns the frame at `time`, or at the latest simulated time if that is earlier. `spare` is a buffer to reuse. */
-  frame(time: Micros, budgetMs: number, spare?: Float64Array, slowdown = 1): FrameAnswer {
+  frame(time: Micros, budgetMs: number, spare?: Float64Array, slowdown = 1): FrameReply {
     const until = this.simulateTowards(time, budgetMs);
     this.playhead = Math.min(this.playhead, until);
     this.displayAt(this.playhead);
@@ -301,9 +301,12 @@ export class RunHost {
     this.useEngineFor(interventions);
     const alikeUntil = Math.min(
       now,
-      simulationsIdenticalUntil(this.run.interventions, interventions),
+      lastTimeSimulationsMatch(this.run.interventions, interventions),
     );
-    this.fork(now, Math.min(now, interventionsAgreeUntil(this.run.interventions, interventions)));
+    this.fork(
+      now,
+      Math.min(now, lastTimeInterventionsMatch(this.run.interventions, interventions)),
+    );
     this.run = { ...this.run, interventions: [...interventions] };
     this.undone = [];
     this.simulations.keyframes.dropAfter(alikeUntil);
@@ -320,7 +323,7 @@ export class RunHost {
 
   /** Switches to `checkpoint`, reusing what was simulated up to the first intervention that differs. */
   switchToCheckpoint(checkpoint: RunCheckpoint): void {
-    const alikeUntil = simulationsIdenticalUntil(
+    const alikeUntil = lastTimeSimulationsMatch(
       this.run.interventions,
       checkpoint.run.interventions,
     );
@@ -359,7 +362,7 @@ export class RunHost {
   ): InterventionResult {
     const now = Math.floor(time);
     this.useEngineFor(interventions);
-    const alikeUntil = simulationsIdenticalUntil(this.run.interventions, interventions);
+    const alikeUntil = lastTimeSimulationsMatch(this.run.interventions, interventions);
     this.run = { ...this.run, interventions };
     this.simulations.keyframes.dropAfter(alikeUntil);
     this.continueFrom(

@@ -2,7 +2,7 @@
  * Connects the code that simulates a run to the worker's messaging and clock. The full engine and
  * the queries are lazy-loaded, since the first screen does not need them.
  */
-import { createMailbox } from './mailbox.ts';
+import { createRunMessageDispatcher } from './mailbox.ts';
 import type { ToWorkerMessage } from '../shared/messages.ts';
 import { createTaskScheduler } from '../base/later.ts';
 
@@ -13,7 +13,7 @@ export function createMessageHandler(): (message: ToWorkerMessage) => void {
   // waits for an import, and imports may resolve in any order. Without the chain, an older query
   // could replace a newer one.
   let lastQuery = Promise.resolve();
-  return createMailbox({
+  return createRunMessageDispatcher({
     loadFullEngine: async () => (await import('./full-engine.ts')).createSimulation,
     loadSystems: () => import('../../entries/systems.ts'),
     loadQueryRunner: (then) => {

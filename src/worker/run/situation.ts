@@ -4,7 +4,7 @@
  * captions and the map's labels are all built from this one result.
  */
 
-import { amountOf, expectedBalance, isSerial } from '../../engine/internal.ts';
+import { amountOf, expectedBalance, isSerialLevel } from '../../engine/internal.ts';
 import type { ClientSettings, Micros, Simulation, OutcomeScope } from '../../engine/internal.ts';
 import type { DisplayedData } from '../shared/focus.ts';
 import type { FaultEffects } from '../shared/situation.ts';
@@ -67,7 +67,7 @@ function isContended(
   for (let index = operations.length - 1; index >= 0; index--) {
     const { op, outcome, invokedAt } = operations.at(index)!;
     if (now - invokedAt > RECENT) break;
-    if (op.f === 'read' && !isSerial(settings.read)) continue;
+    if (op.f === 'read' && !isSerialLevel(settings.read)) continue;
     if (outcome === 'unknown') timedOut++;
     else if (outcome === 'ok' || outcome === 'declined') answered++;
   }

@@ -23,7 +23,7 @@ export interface StoryMomentsInput {
   readonly shown: Scenario['shown'];
 }
 
-export const createStoryMomentMeasurer = (replayer = new Replayer()) =>
+export const createStoryReplayTask = (replayer = new Replayer()) =>
   function* ({ moments, shown }: StoryMomentsInput): Generator<ReplayUpdate<RunSummary>> {
     const ends = new Map(moments.map(({ run, at }) => [run, at]));
     const total = [...ends.values()].reduce((sum, at) => sum + at, 1);

@@ -5,7 +5,7 @@
  */
 
 import {
-  dataFreshAt,
+  freshnessTimeOf,
   skippedRequestsIn,
   SECOND,
   judgedRequestOf,
@@ -13,7 +13,7 @@ import {
   playedInterventions,
   blockTreeOf,
   EMPTY_RESOLUTION,
-  findEscapedFault,
+  findFaultLayoutMismatch,
   leaderOf,
   replicasSettingOf,
 } from '../../engine/internal.ts';
@@ -40,7 +40,7 @@ import {
   measuredKeyFilter,
 } from '../shared/focus.ts';
 import type { DisplayedData } from '../shared/focus.ts';
-import { measureFigures, outcomeScopeOf } from './run-figures.ts';
+import { measureDashboardFigures, outcomeScopeOf } from './run-figures.ts';
 import type { PhoneState, RunSummary } from '../shared/summary-types.ts';
 import { stockSalesOf } from '../shared/sold.ts';
 import { staleDurationOf } from './out-of-date.ts';
@@ -76,7 +76,7 @@ function phoneOf(
     if (!value) continue;
     known = value;
     repliedAt = record.finishedAt;
-    latest = dataFreshAt(record);
+    latest = freshnessTimeOf(record);
   }
   const lastOperation = own.findLast(({ op }) => op.key === key) ?? null;
   const judged = lastOperation?.outcome && judgedRequestOf(simulation, lastOperation, part);
@@ -143,7 +143,7 @@ function readStatusesOf(
 function absentTargetOf(simulation: Simulation, since: Micros): Pick<RunSummary, 'absentTarget'> {
   if (replicasSettingOf(simulation.run) === undefined) return {};
   const hosts = simulation.scenario.hosts.map(({ id }) => id);
-  const escaped = findEscapedFault(simulation, since, hosts);
+  const escaped = findFaultLayoutMismatch(simulation, since, hosts);
   return escaped ? { absentTarget: escaped.host } : {};
 }
 
@@ -277,7 +277,7 @@ export function takeSummary(
     ? simulation.history.filter(focusOperationFilter(focus))
     : simulation.history;
   const flows = focus.isFlow || focus.isBehindFlows ? simulation.flows?.seen(service) : undefined;
-  const figures = measureFigures(simulation, scenario, measured);
+  const figures = measureDashboardFigures(simulation, scenario, measured);
   return {
     ...figures,
     prefixHash: simulation.prefixHash(),

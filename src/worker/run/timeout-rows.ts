@@ -2,7 +2,7 @@
  * Replays the user's run with several election timeouts, and measures for how long each replay had
  * no leader.
  */
-import { Replayer, replayRows } from '../../engine/internal.ts';
+import { Replayer, replayRunsIntoRows } from '../../engine/internal.ts';
 import type { Micros, Run, ReplayWatch } from '../../engine/internal.ts';
 import { leaderlessGapOf } from './election.ts';
 
@@ -12,7 +12,9 @@ const WATCH: ReplayWatch<object> = {
   create: () => ({ observer: {} }),
 };
 
-export const createTimeoutMeasurer =
+export const createTimeoutReplayTask =
   (replayer = new Replayer()) =>
   (input: { readonly runs: readonly Run[]; readonly until: Micros }) =>
-    replayRows(replayer, input, WATCH, ({ simulation }) => ({ gap: leaderlessGapOf(simulation) }));
+    replayRunsIntoRows(replayer, input, WATCH, ({ simulation }) => ({
+      gap: leaderlessGapOf(simulation),
+    }));

@@ -2,7 +2,7 @@ import {
   isSameRunPart,
   isSameExceptInterventions,
   isSameRun,
-  interventionsAgreeUntil,
+  lastTimeInterventionsMatch,
 } from '../../engine/internal.ts';
 import type { Intervention, Micros } from '../../engine/internal.ts';
 import type { RunCheckpoint } from './messages.ts';
@@ -47,7 +47,7 @@ export function branchRestoredByUndo(
     (branch) =>
       branch.leftAt === leftAt &&
       isSameExceptInterventions(branch.run, run) &&
-      interventionsAgreeUntil(interventions, branch.run.interventions) >= leftAt &&
+      lastTimeInterventionsMatch(interventions, branch.run.interventions) >= leftAt &&
       !branch.run.interventions.some((intervention) =>
         undone.some((removed) => isSameRunPart(intervention, removed)),
       ),

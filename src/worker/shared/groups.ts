@@ -9,7 +9,7 @@ import {
   protocolSettingsOf,
   resolveServiceInMode,
   partitionSidesOf,
-  majorityOf,
+  majorityThreshold,
   isMajority,
 } from '../../engine/internal.ts';
 import type {
@@ -76,7 +76,7 @@ const FIXED_SIZES: Partial<Record<ConsistencyLevelName, number>> = {
  */
 function levelSize(level: ConsistencyLevelName | number, of: number): number {
   if (typeof level === 'number') return level;
-  return level === 'ALL' ? of : (FIXED_SIZES[level] ?? majorityOf(of));
+  return level === 'ALL' ? of : (FIXED_SIZES[level] ?? majorityThreshold(of));
 }
 
 const isLocal = (level: ConsistencyLevelName | number): boolean =>

@@ -215,7 +215,7 @@ export interface Lookahead {
   readonly payment?: { readonly sentAt: Micros; readonly nextStop: Micros | null };
 }
 
-export interface FrameAnswer {
+export interface FrameReply {
   readonly packedFrame: Float64Array;
   readonly summary: RunSummary | null;
   /**
@@ -263,7 +263,7 @@ export type FromWorkerMessage = { readonly runId: RunId } & RunReply;
 
 type RunReply =
   | { readonly type: 'loaded'; readonly scenario: Scenario }
-  | (Omit<FrameAnswer, 'summary' | 'eventLog'> & {
+  | (Omit<FrameReply, 'summary' | 'eventLog'> & {
       readonly type: 'frame';
       /** The changes to the run summary, or null if nothing changed. */
       readonly summary: SummaryDelta | null;

@@ -81,7 +81,7 @@ export function shownPeriods(scenario: Scenario, periods: Measures['periods']): 
 type Source = Pick<RunSummary, keyof DashboardFigures | 'agree' | 'stockSales'>;
 type Meters = Pick<Measures, 'samples' | 'belowZero'>;
 
-export const metricsFrom = (source: Source, meters: Meters): Metrics => ({
+export const assembleMetrics = (source: Source, meters: Meters): Metrics => ({
   time: source.time,
   periods: source.periods,
   outcomes: source.outcomes,
@@ -112,6 +112,6 @@ const cache = new WeakMap<RunSummary, Metrics>();
  */
 export function metricsOf(summary: RunSummary): Metrics {
   let metrics = cache.get(summary);
-  if (!metrics) cache.set(summary, (metrics = metricsFrom(summary, summary.meters)));
+  if (!metrics) cache.set(summary, (metrics = assembleMetrics(summary, summary.meters)));
   return metrics;
 }

@@ -2,7 +2,7 @@ import { RunLog, createSimulation } from '../../engine/internal.ts';
 import type { Micros, Run } from '../../engine/internal.ts';
 import { ChromeTrace } from '../../formats/history/chrome-trace.ts';
 import type { TraceNames } from '../../formats/history/chrome-trace.ts';
-import { shivizLog } from '../../formats/history/shiviz.ts';
+import { formatShivizLog } from '../../formats/history/shiviz.ts';
 
 export interface TraceFileInput {
   readonly run: Run;
@@ -32,5 +32,5 @@ export function buildTraceFile({ run, format, from, until, names }: TraceFileInp
   simulation.runUntil(from);
   log.begin(simulation);
   simulation.runUntil(until);
-  return new Blob([shivizLog(log, simulation)]);
+  return new Blob([formatShivizLog(log, simulation)]);
 }

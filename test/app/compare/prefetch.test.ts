@@ -5,7 +5,7 @@ import { decodeLink } from '../../../src/formats/link/link.ts';
 import { PowerBudget } from '../../../src/app/compare/power-budget.ts';
 import type { NavigatorWithPower } from '../../../src/app/compare/power-budget.ts';
 import type { State } from '../../../src/app/state/state.ts';
-import { takeInspection } from '../../../src/worker/run/inspection.ts';
+import { inspectReplicas } from '../../../src/worker/run/inspection.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { ms, runOf, simulated, valueOf, ISLAND } from '../../engine/runs.ts';
 import { openAppHarness, isShown, fragmentOf } from '../app-harness.ts';
@@ -319,7 +319,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
       app.actions.setMode('ap');
       if (when === 'right after') app.actions.openPanel('inspector');
       rest();
-      expect(state().inspection).toEqual(takeInspection(simulated({ ...RUN, mode: 'ap' }, AT)));
+      expect(state().inspection).toEqual(inspectReplicas(simulated({ ...RUN, mode: 'ap' }, AT)));
     },
   );
 

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { KPI_TARGET_PRESETS } from '../../../src/tools/model.ts';
 import { draftText } from '../../../src/app/my-work/draft.ts';
-import { citiesDraft } from '../../../src/playground/editor/draft/draft.ts';
+import { threeCityDraft } from '../../../src/playground/editor/draft/draft.ts';
 import { editorOf } from '../../../src/playground/editor/state/editing.ts';
 import {
   createDecisionDraft,
@@ -13,7 +13,7 @@ import { NO_STORAGE } from '../../../src/app/persistence/saved.ts';
 import type { WorkLibrary } from '../../../src/app/state/work.ts';
 import { createWorkLibrary } from '../../../src/app/my-work/library.ts';
 import { importLegacyDrafts } from '../../../src/app/my-work/released-drafts.ts';
-import { readTargets } from '../../../src/tools/test-layout/open-run/targets.ts';
+import { parseTargetsFile } from '../../../src/tools/test-layout/open-run/targets.ts';
 import { released } from '../../released/fixture.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
 import { fakeStorage } from '../../ports/storage.ts';
@@ -109,7 +109,7 @@ test('a template starts a new topology, and undoing it returns to the earlier on
   const editor = editorOf(app);
   const call = (name: string) => editor.edit(null, (draft) => ({ ...draft, name }));
   call('first');
-  editor.replace(citiesDraft());
+  editor.replace(threeCityDraft());
   expect(titles(app.work)).toEqual(['first']);
   editor.markAsRun();
   editor.undo();
@@ -121,9 +121,9 @@ test('a template starts a new topology, and undoing it returns to the earlier on
 
 test('editing, running and editing again changes one item', () => {
   const { app, until } = openTab();
-  editorOf(app).replace(citiesDraft());
+  editorOf(app).replace(threeCityDraft());
   editorOf(app).markAsRun();
-  app.actions.openFile(draftText(citiesDraft()));
+  app.actions.openFile(draftText(threeCityDraft()));
   until(({ scenario, seekStatus }) => scenario.name === 'three-cities' && seekStatus === null);
   app.actions.cut(['mumbai-delhi']);
   until(({ run }) => run.interventions.length === 1);
@@ -183,6 +183,6 @@ test('choosing presets spares the user’s own targets', () => {
 test.each([{ availability: 99 }, { availability: '1' }, { lostWrites: -1 }, { uptime: 1 }, null])(
   'targets %j are refused',
   (targets) => {
-    expect(readTargets(JSON.stringify({ targets, thresholds: {} }))).toBeNull();
+    expect(parseTargetsFile(JSON.stringify({ targets, thresholds: {} }))).toBeNull();
   },
 );

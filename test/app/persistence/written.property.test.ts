@@ -14,7 +14,7 @@ import type { Intervention, Run } from '../../../src/engine/internal.ts';
 import { restoreBackup } from '../../../src/playground/my-work/backup.ts';
 import { itemFileText } from '../../../src/playground/my-work/export.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
-import { BRANCHES_MAX } from '../../../src/formats/link/others.ts';
+import { MAX_LINK_BRANCHES } from '../../../src/formats/link/others.ts';
 import { MAX_LINK_TEXT_LENGTH } from '../../../src/formats/link/values.ts';
 import { commandJson } from '../../cli/command.ts';
 import { pay, runOf } from '../../engine/runs.ts';
@@ -78,7 +78,7 @@ const contents = (longestText: number, mostBranches: number) =>
   fc
     .record({
       run: runs,
-      branchCount: seldom(0, 2, BRANCHES_MAX, BRANCHES_MAX + 1, mostBranches),
+      branchCount: seldom(0, 2, MAX_LINK_BRANCHES, MAX_LINK_BRANCHES + 1, mostBranches),
       title: seldom(null, 'क'.repeat(MAX_LINK_TEXT_LENGTH), 'क'.repeat(longestText)),
       savedTunableSettings: seldom([], [{ path: 'services.main.write', value: 'ALL' }]),
     })

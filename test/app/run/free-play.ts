@@ -6,7 +6,7 @@ import { createSimulation } from '../../../src/library.ts';
 import type { Run } from '../../../src/library.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { en } from '../../../src/ui/text/en.ts';
-import { runCaption } from '../../../src/ui/wording/run-caption.ts';
+import { captionOfRun } from '../../../src/ui/wording/run-caption.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { checkpointOf } from '../../../src/worker/shared/messages.ts';
@@ -47,7 +47,7 @@ export function stateAt(run: Run, playhead: number): State {
   };
 }
 
-export const captionAt = (run: Run, playhead: number) => runCaption(en, stateAt(run, playhead));
+export const captionAt = (run: Run, playhead: number) => captionOfRun(en, stateAt(run, playhead));
 
 /** Asha pays ₹400 just after `time`. Returns that run, and the stops that her payment will reach. */
 export function withPayment(run: Run, time: number) {

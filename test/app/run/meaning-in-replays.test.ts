@@ -12,8 +12,8 @@ import {
   runWithResolvedInterventions,
 } from '../../../src/engine/internal.ts';
 import type { Run } from '../../../src/engine/internal.ts';
-import { createLayoutMeasurer } from '../../../src/worker/run/layout-rows.ts';
-import { createTimeoutMeasurer } from '../../../src/worker/run/timeout-rows.ts';
+import { createLayoutReplayTask } from '../../../src/worker/run/layout-rows.ts';
+import { createTimeoutReplayTask } from '../../../src/worker/run/timeout-rows.ts';
 import { sized } from '../../tiers.ts';
 import { ISLAND, SECOND, simulated, valueOf } from '../../engine/runs.ts';
 import {
@@ -43,7 +43,7 @@ const layoutsOf = (run: Run): Run[] =>
       applySettingChanges({ run, savedTunableSettings: [] }, layoutChanges(run, layout)).run,
   );
 const rowsOf = (run: Run, until: number) =>
-  [...createLayoutMeasurer()({ runs: layoutsOf(run), seenHosts: [], until })].flatMap(
+  [...createLayoutReplayTask()({ runs: layoutsOf(run), seenHosts: [], until })].flatMap(
     ({ measured }) => measured?.[1] ?? [],
   );
 
@@ -87,7 +87,7 @@ describe('Crash the leader', () => {
         expect(captionAt(one, time)[1]).toContain(en.caption.leaderless(gap));
       return gap;
     });
-    const rows = [...createTimeoutMeasurer()({ runs, until: 14 * SECOND })];
+    const rows = [...createTimeoutReplayTask()({ runs, until: 14 * SECOND })];
     expect(rows.flatMap(({ measured }) => measured?.[1].gap ?? [])).toEqual(gaps);
   });
 

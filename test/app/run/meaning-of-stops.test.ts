@@ -1,6 +1,6 @@
 /** A payment that is interrupted at one of its stops. */
 import { describe, expect, test } from 'vitest';
-import { interventionsToAdd, simulationsIdenticalUntil } from '../../../src/engine/internal.ts';
+import { interventionsToAdd, lastTimeSimulationsMatch } from '../../../src/engine/internal.ts';
 import type { Run } from '../../../src/engine/internal.ts';
 import { SECOND, ms, pay, runOf, simulated } from '../../engine/runs.ts';
 import { sized } from '../../tiers.ts';
@@ -175,7 +175,7 @@ describe('an action with a part that names no stop, in a replay that reaches the
   });
 
   test('makes the run differ from the stop on when that part is added', () => {
-    expect(simulationsIdenticalUntil(stopped.interventions, interventions)).toBeLessThan(crash!.at);
+    expect(lastTimeSimulationsMatch(stopped.interventions, interventions)).toBeLessThan(crash!.at);
   });
 
   test('cannot be completed in a simulation that is past the stop', () => {

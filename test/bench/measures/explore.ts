@@ -1,6 +1,6 @@
 /** "Find a violation" on six boards, beside a plain search that merges no states. */
 import { meetsGoal, searchBoard } from '../../../src/whiteboard/model.ts';
-import type { BoardSearch } from '../../../src/whiteboard/model.ts';
+import type { BoardSearchInput } from '../../../src/whiteboard/model.ts';
 import { plainSearch } from '../../whiteboard/model/plain-search.ts';
 import { PROOFS, VIOLATIONS, searchOf } from '../../whiteboard/model/searches.ts';
 import type { Figures } from '../rows.ts';
@@ -11,7 +11,7 @@ const PLAIN_SECONDS = 10;
 
 const secondsSince = (start: number): number => Math.round((performance.now() - start) / 10) / 100;
 
-function reduced(search: BoardSearch, expected: string) {
+function reduced(search: BoardSearchInput, expected: string) {
   const start = performance.now();
   const cpuBefore = process.cpuUsage();
   let bytes = 0;
@@ -32,7 +32,7 @@ function reduced(search: BoardSearch, expected: string) {
 }
 
 /** Deepens step by step, until it finds a violation or its time is up. */
-function plain(search: BoardSearch) {
+function plain(search: BoardSearchInput) {
   const start = performance.now();
   let states = 0;
   for (let steps = 1; ; steps++) {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { manualFiles } from '../../../src/build/manual/files.ts';
+import { buildManualFiles } from '../../../src/build/manual/files.ts';
 import { readManualSources } from '../../../src/build/manual/plugin.ts';
-import { createFinder } from '../../../src/build/manual/search/finder.ts';
+import { createManualSearch } from '../../../src/build/manual/search/finder.ts';
 import { passagesOf } from '../../../src/build/manual/search/passages.ts';
 import { generateManualSections } from '../../../src/cli/reference/index.ts';
 import { root } from '../../cli/command.ts';
@@ -13,7 +13,7 @@ function manualWith(page: string, contents = '- [Page](page.md)') {
     'src/docs/README.md': `# Manual\n\n## Part\n\n${contents}`,
     'src/docs/page.md': `# Page\n\n${page}`,
   };
-  return manualFiles({
+  return buildManualFiles({
     generated: {},
     moves: {},
     pages: ['README.md', 'page.md'],
@@ -22,7 +22,7 @@ function manualWith(page: string, contents = '- [Page](page.md)') {
 }
 
 test('the built manual has every page, only its own two scripts, and every file and anchor that it refers to', () => {
-  const files = manualFiles(SOURCES)
+  const files = buildManualFiles(SOURCES)
     .set('search.js', 'The plugin bundles it.')
     .set('moved.js', 'This too.');
   const texts = [...files].filter(([name]) => /\.(html|css)$/.test(name));
@@ -58,7 +58,7 @@ test('the build refuses a part that nothing generates', () => {
 test.each(['1b45c7b0a', '3ac960a0f', '9108219be', 'ea1cbd0e4', '9bbed7905'])(
   'every page and anchor of release %s still exists, or leads on',
   (release) => {
-    const files = manualFiles(SOURCES);
+    const files = buildManualFiles(SOURCES);
     const released: Record<string, string[]> = JSON.parse(
       String(SOURCES.read(`test/released/${release}/manual.json`)),
     );
@@ -75,7 +75,7 @@ test.each(['1b45c7b0a', '3ac960a0f', '9108219be', 'ea1cbd0e4', '9bbed7905'])(
 );
 
 test('no address that exists is redirected', () => {
-  for (const body of manualFiles(SOURCES).values()) {
+  for (const body of buildManualFiles(SOURCES).values()) {
     for (const [, anchor] of String(body).matchAll(/data-moved="(.*?)"/g))
       expect(body).not.toContain(anchor ? ` id="${anchor}"` : '<main>');
   }
@@ -86,15 +86,15 @@ test('angle brackets in a page stay text', () => {
 });
 
 describe('the search', () => {
-  const passagesIn = (files: ReturnType<typeof manualFiles>) =>
+  const passagesIn = (files: ReturnType<typeof buildManualFiles>) =>
     Array.from(
       String(files.get('index.html'))
         .split('<nav class="contents"')[1]!
         .matchAll(/href="([^"#]*)"/g),
       ([, href]) => passagesOf(href!, String(files.get(href!))),
     ).flat();
-  const files = manualFiles(SOURCES);
-  const find = createFinder(passagesIn(files));
+  const files = buildManualFiles(SOURCES);
+  const find = createManualSearch(passagesIn(files));
 
   test.each([
     ['homework', 'teaching.html#homework'],
@@ -124,7 +124,7 @@ describe('the search', () => {
 
   test('quotes the text around the match as it is written', () => {
     const page = '## Part\n\n| A | B |\n| - | - |\n| Name a <file> | & `"मुंबई"` here |';
-    expect(createFinder(passagesIn(manualWith(page)))('मुंबई')).toMatchObject([
+    expect(createManualSearch(passagesIn(manualWith(page)))('मुंबई')).toMatchObject([
       { href: 'page.html#part', excerpt: ['A B Name a <file> & "', 'मुंबई', '" here'] },
     ]);
   });

@@ -2,7 +2,7 @@ import { act, screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { describe, expect, it, vi } from 'vitest';
 import { lessonControllerOf } from '../../../src/course/lesson/lessons.ts';
-import { currentLessonPlace, inOpening } from '../../../src/app/player/guided.ts';
+import { currentLessonPosition, inOpening } from '../../../src/app/player/guided.ts';
 import { en as text } from '../../../src/course/ask/text/en.ts';
 import { hi as hindi } from '../../../src/course/ask/text/hi.ts';
 import { en as card } from '../../../src/course/learn/text/card/en.ts';
@@ -70,7 +70,7 @@ describe('the search', () => {
     const step = Number(/step (\d+)/.exec((await result(/AP: always answer/)).textContent)![1]);
     await open(ui, /AP: always answer/);
     expect(step).toBeGreaterThan(1);
-    expect(currentLessonPlace(ui.state())).toMatchObject({ source: 'always', step: step - 1 });
+    expect(currentLessonPosition(ui.state())).toMatchObject({ source: 'always', step: step - 1 });
   });
 
   it('opens an interview card with its answer', async () => {
@@ -91,7 +91,7 @@ describe('the search', () => {
     const ui = await searchFor('pre-vote');
     await open(ui, /a run of \d+\ss PreVote/);
     expect(ui.state().page).toBeNull();
-    expect(currentLessonPlace(ui.state())?.source).toBe('q-safeguard-pre-vote');
+    expect(currentLessonPosition(ui.state())?.source).toBe('q-safeguard-pre-vote');
   });
 
   it('says that a neighbouring subject is not covered, above the nearest entries', async () => {

@@ -4,7 +4,7 @@ import { parseFigureQuery } from '../../../src/app/routes/figure-address.ts';
 import { essayFigures } from '../../../src/course/figure/run/essay-runs.ts';
 import { parseFigureFragment } from '../../../src/course/figure/run/figure-run.ts';
 import { DIALS } from '../../../src/course/content/dials/dials.ts';
-import { dialRuns } from '../../../src/course/content/dials/runs.ts';
+import { runsAtDialPosition } from '../../../src/course/content/dials/runs.ts';
 import type { Micros, Run } from '../../../src/library.ts';
 import { LessonEvaluator } from '../../../src/course/model/lesson/walk.ts';
 import { en } from '../../../src/course/essay/text/en.ts';
@@ -22,7 +22,7 @@ const IDS = Object.keys(figures) as Id[];
 /** The run with which a figure opens. Of a dial's runs at `change`, the one at `index`. */
 function figureOf(id: Id, change = {}, index = 0) {
   const { address, dial } = figures[id];
-  const staged = dial && dialRuns(dial, { ...DIALS[dial].stops[0], ...change })[index];
+  const staged = dial && runsAtDialPosition(dial, { ...DIALS[dial].stops[0], ...change })[index];
   const link = staged
     ? { run: staged.run, playhead: staged.until }
     : parseFigureFragment(address.split('#')[1]).link;
@@ -76,7 +76,7 @@ const MEASURED: Record<Id, (figure: Figure) => unknown[]> = {
     replicas,
     initial,
     figureOf('proof', {}, 1).read('ravi.confirmed'),
-    dialRuns('proof', { reply: 'none' }).length,
+    runsAtDialPosition('proof', { reply: 'none' }).length,
   ],
   'no-ca': () => [],
   overlap: ({ replicas }) => [replicas],

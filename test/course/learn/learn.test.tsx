@@ -1,7 +1,7 @@
 import { act, screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import {
-  OPENING_MARK,
+  OPENING_FINISHED_MARK,
   readProgressMark,
   writeProgressMark,
 } from '../../../src/app/persistence/marks.ts';
@@ -187,7 +187,7 @@ it('only a learner who has played the opening is offered to skip what the first 
   const { app, start, settle, now } = await renderLessonApp();
   await start(SELF_STUDY_LESSONS[0]!);
   expect(screen.queryByText(course.skipOpening)).toBeNull();
-  writeProgressMark(app.storage, OPENING_MARK);
+  writeProgressMark(app.storage, OPENING_FINISHED_MARK);
   await start(SELF_STUDY_LESSONS[0]!, 1);
   await start(SELF_STUDY_LESSONS[0]!);
   click(course.skipOpening);

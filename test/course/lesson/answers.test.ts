@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { lessonControllerOf } from '../../../src/course/lesson/lessons.ts';
 import { UNFINISHED_LESSON_KEY } from '../../../src/app/persistence/saved.ts';
-import { currentLessonPlace } from '../../../src/app/player/guided.ts';
+import { currentLessonPosition } from '../../../src/app/player/guided.ts';
 import { questionIdInUrl } from '../../../src/app/routes/question-address.ts';
 import type { State } from '../../../src/app/state/state.ts';
 import { isScriptedBug } from '../../../src/engine/internal.ts';
@@ -74,7 +74,7 @@ test.each(ANSWERS)(
     openQuestionFromUrl(reloaded.app, answer.id);
     await Promise.resolve();
     const place = { source: lessonIdOfAnswer(answer), step: presses };
-    expect(currentLessonPlace(reloaded.state())).toMatchObject(place);
+    expect(currentLessonPosition(reloaded.state())).toMatchObject(place);
   },
 );
 

@@ -23,7 +23,7 @@ import {
   readPracticeRecord,
   recordPracticeAnswer,
 } from '../../../src/course/lesson/practice-record.ts';
-import { OPENING_MARK, writeProgressMark } from '../../../src/app/persistence/marks.ts';
+import { OPENING_FINISHED_MARK, writeProgressMark } from '../../../src/app/persistence/marks.ts';
 import { LessonCompletionTracker } from '../../../src/course/lesson/finished.ts';
 import { builtInLesson } from '../../../src/course/lesson/talks.ts';
 import { builtInSystem, mainDemos } from '../../../src/engine/internal.ts';
@@ -37,8 +37,8 @@ import {
 } from '../../../src/course/learn/practice/chapter-sitting.ts';
 import {
   sceneBeforeAnswer,
-  measurementTasksOf,
-  rightOptions,
+  measurementInputsOf,
+  correctOptions,
 } from '../../../src/course/learn/practice/question.ts';
 import {
   QUESTION_KINDS,
@@ -133,10 +133,10 @@ describe.each(GUIDED_SCENES)('the scene $id', (scene) => {
 
 function rightIn(question: ReturnType<typeof drawQuestion>) {
   const evaluator = new LessonEvaluator();
-  const readings = measurementTasksOf(question).map(({ readingNames, moment }) =>
+  const readings = measurementInputsOf(question).map(({ readingNames, moment }) =>
     evaluator.read(readingNames, moment, null),
   );
-  return rightOptions(question, readings);
+  return correctOptions(question, readings);
 }
 
 test.each(CHAPTERS)(
@@ -240,7 +240,7 @@ describe('the marks', () => {
     const lesson = builtInLesson('always')!;
     const finished = new LessonCompletionTracker(storage);
     expect(finished.stepToResume(lesson)).toBe(0);
-    writeProgressMark(storage, OPENING_MARK);
+    writeProgressMark(storage, OPENING_FINISHED_MARK);
     expect(lesson.steps[finished.stepToResume(lesson)]!.caption).toBe('loseOne');
     for (const [stepIndex, { exercise }] of lesson.steps.entries())
       if (exercise) finished.recordSolved({ lesson, stepIndex }, 0);

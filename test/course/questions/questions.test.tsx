@@ -1,11 +1,11 @@
 import { act, screen } from '@testing-library/react';
 import { expect, it, onTestFinished } from 'vitest';
-import { currentLessonPlace } from '../../../src/app/player/guided.ts';
+import { currentLessonPosition } from '../../../src/app/player/guided.ts';
 import { scenesOf } from '../../../src/formats/lesson/scenes.ts';
 import type { Language } from '../../../src/engine/internal.ts';
 import { feature } from '../../../src/course/questions/feature.ts';
 import { en } from '../../../src/course/content/answers/text/questions/en.ts';
-import { loadQuestions } from '../../../src/course/content/answers/text/questions/load.ts';
+import { loadQuestionText } from '../../../src/course/content/answers/text/questions/load.ts';
 import { en as scenes } from '../../../src/course/content/answers/text/scenes/en.ts';
 import { en as share } from '../../../src/ui/share/text/en.ts';
 import { lessonAt } from '../content/answers/played.ts';
@@ -89,12 +89,12 @@ it('Try it yourself makes the last run the user’s own, and takes the address a
 it('the last step leads to the lesson that goes deeper', async () => {
   const { ui, text } = await atDecisiveStep();
   click(text.lesson.deeper({ title: text.lessons['two-leaders'].title }));
-  expect(currentLessonPlace(ui.state())).toMatchObject({ source: 'two-leaders', step: 0 });
+  expect(currentLessonPosition(ui.state())).toMatchObject({ source: 'two-leaders', step: 0 });
   expect(location.search).toBe('');
 });
 
 it('a question that a lesson answers has the same frame, in the reader’s language', async () => {
-  const hindi = (await loadQuestions('hi')).paxos;
+  const hindi = (await loadQuestionText('hi')).paxos;
   await visit('paxos', 'hi');
   const title = await screen.findByRole('heading', { name: hindi.question });
   expect(title.parentElement).toHaveTextContent(hindi.answer);

@@ -6,7 +6,7 @@ import { lessonOfDemo } from '../../../src/course/model.ts';
 import { getProtocolWorkbench } from '../../../src/tools/code/workbench.ts';
 import { demoWorkContent } from '../../../src/course/record/demo-file.ts';
 import { demoOfRun } from '../../../src/course/record/steps.ts';
-import { workForm } from '../../../src/course/record/work-form.ts';
+import { demoWorkItemOpener } from '../../../src/course/record/work-form.ts';
 import { ms, pay, runOf } from '../../ui/shell/runs.ts';
 import { renderLessonApp } from '../learn/render-lesson.ts';
 
@@ -26,7 +26,7 @@ it.each(['lesson', 'recording'])(
       fireEvent.change(await screen.findByLabelText('Open a lesson file'), {
         target: { files: [file] },
       });
-    } else act(() => void workForm.open(app, app.work.add(demoWorkContent(demo))));
+    } else act(() => void demoWorkItemOpener.open(app, app.work.add(demoWorkContent(demo))));
     await waitFor(() => expect(ui.state().notice?.heldCode?.sources).toEqual([source]));
     act(() => workbench.openHeld(ui.state().notice!.heldCode!));
     expect(ui.state()).toMatchObject({ guided: null, page: null });

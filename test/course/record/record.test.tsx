@@ -4,11 +4,11 @@ import { expect, it } from 'vitest';
 import { parseLesson, evaluateLessonSteps } from '../../../src/course/model.ts';
 import { scenesOf } from '../../../src/formats/lesson/scenes.ts';
 import type { Lesson } from '../../../src/formats/lesson/types.ts';
-import { isRecording } from '../../../src/app/player/guided.ts';
+import { isPlayingRecording } from '../../../src/app/player/guided.ts';
 import { parseDemoFile } from '../../../src/course/record/demo-file.ts';
 import { recorderOf } from '../../../src/course/record/recorder.ts';
 import { EMPTY_STEP, mergeSteps, stepOfInterventions } from '../../../src/course/record/steps.ts';
-import { workForm } from '../../../src/course/record/work-form.ts';
+import { demoWorkItemOpener } from '../../../src/course/record/work-form.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import releasedLesson from '../../released/edbeb77c/lesson.json' with { type: 'json' };
 import storage from '../../released/edbeb77c/storage.json' with { type: 'json' };
@@ -194,12 +194,12 @@ it('a released draft opens with its texts, question, reply and task, and makes t
   draft.acts['6500002'].bet.replies['ravi.says,is,failed'] = 'He has three of five.';
   const { fragment } = JSON.parse(storage['cap-local']);
   const open = (file: object) =>
-    workForm.open(app, app.work.add(workForm.readFile(JSON.stringify(file))!));
+    demoWorkItemOpener.open(app, app.work.add(demoWorkItemOpener.readFile(JSON.stringify(file))!));
   expect(open({ of, draft })).toBe('noRun');
   expect(open({ of, draft, fragment })).toBeNull();
   await waitFor(async () => {
     await settle();
-    expect(isRecording(ui.state())).toBe(true);
+    expect(isPlayingRecording(ui.state())).toBe(true);
     get.button('Share demo');
   });
   const lesson = await sharedLesson();

@@ -1,6 +1,6 @@
 /** What a system's figures and controls do after actions that its demos never take. */
 import { expect, test } from 'vitest';
-import { disableBugsChanges } from '../../../src/app/run/bugs.ts';
+import { changesToDisableBugs } from '../../../src/app/run/bugs.ts';
 import { enabledBugs } from '../../../src/app/run/fault-status.ts';
 import { applySettingChanges } from '../../../src/app/run/tuning.ts';
 import { BUILT_IN_SYSTEMS } from '../../../src/course/content/systems/index.ts';
@@ -31,7 +31,7 @@ test('a bug that a strategy brings can be removed, and the rest of the strategy 
   expect(enabledBugs(resolved(run))).toHaveLength(1);
   const repaired = applySettingChanges(
     { run, savedTunableSettings: [] },
-    disableBugsChanges(run),
+    changesToDisableBugs(run),
     undefined,
   ).run;
   expect(resolved(repaired).services).toEqual(resolved(under('upi', 'saga')).services);

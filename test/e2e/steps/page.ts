@@ -16,7 +16,7 @@ import {
 } from '../../../src/ui/text/names.ts';
 import { dialog } from './elements.ts';
 import { CATALOGUES, presetLanguage } from './languages.ts';
-import { loadHomework } from '../../../src/course/homework/text/load.ts';
+import { loadHomeworkText } from '../../../src/course/homework/text/load.ts';
 import { PAGE_RECORDS, pageTitles } from './features.ts';
 import type { PanelId } from '../../../src/app/state/panels.ts';
 import { PLAYGROUNDS, pageQueryParameter } from '../../../src/app/state/destinations.ts';
@@ -176,7 +176,7 @@ export async function goTo(on: On, target: PanelId): Promise<Locator> {
   const parent = PAGE_RECORDS.find(({ id }) => id === listed)?.parent;
   if (parent === 'tools' && !isFolded) await button(on, titles[parent]!).click();
   else if (parent) await follow(titles[parent]!);
-  if (target === 'homework') await button(on, (await loadHomework(language)).open).click();
+  if (target === 'homework') await button(on, (await loadHomeworkText(language)).open).click();
   else if (target === 'ask')
     await page.getByRole('link', { name: titles[target]!, exact: true }).click();
   else if (target === 'interview') {

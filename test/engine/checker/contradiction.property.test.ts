@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
-  contradictionOf,
-  findContradictionAmong,
+  findContradictionInEdges,
+  findContradictionInOperations,
   explainViolation,
 } from '../../../src/engine/checker/contradiction.ts';
 import { toOperationRecords } from '../../../src/engine/checker/imported.ts';
@@ -168,7 +168,7 @@ test('a violation is explained even when the explanation needs operations that t
     .flatMap((event) => checker.push(event) ?? [])
     .filter(({ kind }) => kind !== 'thin-air');
   const alone = found.filter(({ operations, blame }) =>
-    findContradictionAmong(
+    findContradictionInOperations(
       operations.flatMap((id) => recordOf(id) ?? []),
       blame,
     ),
@@ -212,16 +212,21 @@ test('if there are several ordering cycles, `contradictionOf` picks the one that
   const seen = step(2, 0, 'reads-from');
   const other = [step(3, 4, 'real-time'), step(4, 3, 'overwrite')];
   const edges = [past, old, seen, ...other];
-  expect(contradictionOf(edges, 4)).toEqual({ before: [other[1]], after: [other[0]] });
-  expect(contradictionOf(edges, 2)).toEqual({ before: [seen, past], after: [old] });
-  // Operation 9 is in no cycle, so `contradictionOf` returns the first cycle in `edges`.
-  expect(contradictionOf(edges, 9)).toEqual({ before: [old, seen], after: [past] });
-  expect(contradictionOf([past, old], 0)).toBeNull();
+  expect(findContradictionInEdges(edges, 4)).toEqual({ before: [other[1]], after: [other[0]] });
+  expect(findContradictionInEdges(edges, 2)).toEqual({ before: [seen, past], after: [old] });
+  // Operation 9 is in no cycle, so `findContradictionInEdges` returns the first cycle in `edges`.
+  expect(findContradictionInEdges(edges, 9)).toEqual({ before: [old, seen], after: [past] });
+  expect(findContradictionInEdges([past, old], 0)).toBeNull();
   // Operation 7 points into a cycle but is not part of it, so the result is the same as for an unrelated operation.
-  expect(contradictionOf([...edges, step(7, 0, 'session')], 7)).toEqual(contradictionOf(edges, 9));
+  expect(findContradictionInEdges([...edges, step(7, 0, 'session')], 7)).toEqual(
+    findContradictionInEdges(edges, 9),
+  );
   // If a cycle has two `overwrite` edges in a row, the explanation starts at the first of them.
   const older = step(2, 0, 'overwrite');
-  expect(contradictionOf([older, past, old], 9)).toEqual({ before: [old, older], after: [past] });
+  expect(findContradictionInEdges([older, past, old], 9)).toEqual({
+    before: [old, older],
+    after: [past],
+  });
 });
 
 test.each<[string, Mode]>([

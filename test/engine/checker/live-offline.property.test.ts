@@ -6,7 +6,7 @@ import { LinearizabilityChecker } from '../../../src/engine/checker/linearizabil
 import { eventsOf } from '../../../src/engine/history/recorder.ts';
 import { judgeLinearizable } from '../../../src/engine/internal.ts';
 import type { Intervention, Mode, Simulation } from '../../../src/engine/internal.ts';
-import { runHistories } from '../../../src/formats/history/run-histories.ts';
+import { historiesOfRun } from '../../../src/formats/history/run-histories.ts';
 import { forAll } from '../../for-all.ts';
 import { sized } from '../../tiers.ts';
 
@@ -59,7 +59,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
       const interventions = faults.flat().sort((a, b) => a.at - b.at);
       const simulation = begin(mode, seed, interventions);
       simulation.runUntil(until);
-      const history = runHistories(simulation)[0]!;
+      const history = historiesOfRun(simulation)[0]!;
       const { verdict, firstBad } = judgeLinearizable(history, { explained: false });
       expect(firstBad).toBe(foundLive(simulation));
       expect(verdict).toBe(firstBad === null ? 'ok' : 'violated');

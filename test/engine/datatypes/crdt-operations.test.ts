@@ -12,7 +12,7 @@ import type {
 import { countMissingCrdtUpdates } from '../../../src/engine/money/missing.ts';
 import { MERGING_SYSTEM } from '../../../src/course/content/systems/merging/index.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
-import { judgeRecord, recordVerdict } from '../../../src/tools/histories/formats/check.ts';
+import { judgeRecord, verdictOfRecord } from '../../../src/tools/histories/formats/check.ts';
 import { serializeRunHistories } from '../../../src/formats/history/run-histories.ts';
 import { read } from '../../tools/histories/formats/history-files.ts';
 import { ms, partition, runOf, simulated, switchTo, update } from '../runs.ts';
@@ -211,7 +211,7 @@ test('an exported history marks CRDT keys as unchecked and still includes the re
     expect(
       judged.map(
         (one) =>
-          one.kind === 'history' && [one.judgement.model, recordVerdict(one), one.unknownBecause],
+          one.kind === 'history' && [one.judgement.model, verdictOfRecord(one), one.unknownBecause],
       ),
     ).toEqual([
       [format === 'edn' ? 'rw-register' : 'update-register', 'ok', null],

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import * as counter from '../../../src/engine/datatypes/counter/state.ts';
 import { DATA_KINDS } from '../../../src/engine/datatypes/index.ts';
-import { setWithSiblings } from '../../../src/engine/datatypes/set/siblings.ts';
+import { siblingSetVariant } from '../../../src/engine/datatypes/set/siblings.ts';
 import * as set from '../../../src/engine/datatypes/set/state.ts';
 import type { ChangeTag } from '../../../src/engine/datatypes/record.ts';
 import * as text from '../../../src/engine/datatypes/text/state.ts';
@@ -53,14 +53,14 @@ const pages: Crdt<text.TextCharacters> = {
 
 /** A list that retains concurrent versions as siblings until the next write. */
 const versions: Crdt<Content> = {
-  empty: setWithSiblings.initial!(0),
-  join: setWithSiblings.join,
+  empty: siblingSetVariant.initial!(0),
+  join: siblingSetVariant.join,
   act: (state, [replica], draw) => {
     const item = ITEMS[draw % ITEMS.length]!;
     const name = draw % 5 < 3 ? 'add' : 'remove';
-    return setWithSiblings.change!(state, { kind: 'act', name, fields: { item } }, { replica })!;
+    return siblingSetVariant.change!(state, { kind: 'act', name, fields: { item } }, { replica })!;
   },
-  shown: (state) => setWithSiblings.show!(state),
+  shown: (state) => siblingSetVariant.show!(state),
 };
 
 /** Replica `by` makes a local change (`from` is null) or merges the state of replica `from`. */

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { createSimulation, identifyMessage } from '../../../src/engine/internal.ts';
+import { createSimulation, toUniqueMessageSelector } from '../../../src/engine/internal.ts';
 import type {
   Flight,
   Intervention,
@@ -50,7 +50,7 @@ function interveneOnMessage(
     });
     const message = all.find(({ id }) => id === flight?.id);
     if (!message) continue;
-    const made = act(at + 1, action, identifyMessage(simulation.scenario, message, all));
+    const made = act(at + 1, action, toUniqueMessageSelector(simulation.scenario, message, all));
     expect(simulation.intervene(made)).toBeNull();
     simulation.runUntil(made.at);
     return made;
@@ -129,7 +129,11 @@ describe.each<Mode>(['cp', 'ap'])(
       const simulation = begun();
       const all = messagesInFlight(simulation);
       const request = all.find(({ from }) => from === -1)!;
-      const hold = act(PAID_AT + 1, 'hold', identifyMessage(simulation.scenario, request, all));
+      const hold = act(
+        PAID_AT + 1,
+        'hold',
+        toUniqueMessageSelector(simulation.scenario, request, all),
+      );
       expect(simulation.intervene({ ...hold, duration: ms(300) })).toBeNull();
       simulation.runUntil(hold.at + ms(300) - 1);
       expect(balances(simulation)).not.toContain(500);
@@ -177,7 +181,7 @@ test('a message sent before a mode switch is discarded, and so is its duplicate'
   while (copies().length === 0) simulation.runUntil(simulation.now + ms(1));
   const all = messagesInFlight(simulation);
   const copy = all.find(({ id }) => id === copies()[0]!.id)!;
-  const message = identifyMessage(simulation.scenario, copy, all);
+  const message = toUniqueMessageSelector(simulation.scenario, copy, all);
   const at = simulation.now + 1;
   simulation.intervene({ kind: 'switch', at, service: 'main', mode: 'cp' });
   simulation.runUntil(at);
@@ -237,7 +241,7 @@ test('a run with random message interventions has the same hash when cloned or r
       const made = act(
         simulation.now + 1,
         action,
-        identifyMessage(simulation.scenario, message, all),
+        toUniqueMessageSelector(simulation.scenario, message, all),
       );
       const duration = action === 'hold' && lasts !== undefined ? { duration: lasts } : {};
       const refusal = simulation.intervene({ ...made, ...duration });

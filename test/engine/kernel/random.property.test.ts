@@ -7,7 +7,7 @@ import {
   uniformInteger,
   KeyedRandom,
   mixHash,
-  randomPurpose,
+  createRandomPurpose,
 } from '../../../src/engine/kernel/random.ts';
 import { exp, ln, power } from '../../../src/engine/kernel/exact-math.ts';
 import { forAll } from '../../for-all.ts';
@@ -78,19 +78,19 @@ test('`ln` and `exp` return exactly the recorded bit patterns, so results are th
 
 test('a keyed random draw depends on the seed and on every argument, but not on earlier draws', () => {
   const key: [number, number, number, number, number, number] = [1, 2, 3, 4, 5, 6];
-  const fresh = new KeyedRandom(7).uniform(randomPurpose('p'), ...key);
+  const fresh = new KeyedRandom(7).uniform(createRandomPurpose('p'), ...key);
   const draws = new KeyedRandom(7);
-  for (let i = 0; i < 100; i++) draws.uniform(randomPurpose('p'), i, 0, 0, 0, 0, 0);
-  expect(draws.uniform(randomPurpose('p'), ...key)).toBe(fresh);
+  for (let i = 0; i < 100; i++) draws.uniform(createRandomPurpose('p'), i, 0, 0, 0, 0, 0);
+  expect(draws.uniform(createRandomPurpose('p'), ...key)).toBe(fresh);
   const others = key.map((_, i) => {
     const [entity, a, b, c, cause, index] = key.with(i, 9);
-    return draws.uniform(randomPurpose('p'), entity!, a!, b!, c!, cause!, index!);
+    return draws.uniform(createRandomPurpose('p'), entity!, a!, b!, c!, cause!, index!);
   });
-  others.push(draws.uniform(randomPurpose('q'), ...key));
-  others.push(new KeyedRandom(8).uniform(randomPurpose('p'), ...key));
+  others.push(draws.uniform(createRandomPurpose('q'), ...key));
+  others.push(new KeyedRandom(8).uniform(createRandomPurpose('p'), ...key));
   // Arguments and seeds that differ only above their low 32 bits must also give different draws.
-  others.push(draws.uniform(randomPurpose('p'), 1, 2, 3, 4, 5 + 2 ** 32, 6));
-  others.push(new KeyedRandom(7 + 2 ** 32).uniform(randomPurpose('p'), ...key));
+  others.push(draws.uniform(createRandomPurpose('p'), 1, 2, 3, 4, 5 + 2 ** 32, 6));
+  others.push(new KeyedRandom(7 + 2 ** 32).uniform(createRandomPurpose('p'), ...key));
   expect(new Set([fresh, ...others]).size).toBe(others.length + 1);
 });
 
@@ -100,7 +100,7 @@ test('draws for adjacent keys are uniform and independent', () => {
   const cells = new Array<number>(256).fill(0);
   let previous = 0.5;
   for (let i = 0; i < count; i++) {
-    const value = draws.uniform(randomPurpose('p'), 3, 0, 1, 2, i, 0);
+    const value = draws.uniform(createRandomPurpose('p'), 3, 0, 1, 2, i, 0);
     expect(value >= 0 && value < 1).toBe(true);
     cells[Math.floor(value * 16) * 16 + Math.floor(previous * 16)]!++;
     previous = value;
@@ -171,7 +171,7 @@ test('for each kind of delay distribution, the mean of many samples is close to 
   for (const delay of delays) {
     let sum = 0;
     for (let i = 0; i < 20_000; i++) {
-      sum += sampleDelay(delay, draws.uniform(randomPurpose('p'), 0, 0, 0, 0, i, 0));
+      sum += sampleDelay(delay, draws.uniform(createRandomPurpose('p'), 0, 0, 0, 0, i, 0));
     }
     expect(relative(sum / 20_000, expectedDelay(delay))).toBeLessThan(0.03);
   }

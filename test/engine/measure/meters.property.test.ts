@@ -7,7 +7,7 @@ import { ExactQuantiles } from '../../../src/engine/measure/quantiles.ts';
 import { latencies, nearestRankQuantile } from '../../../src/engine/measure/latency.ts';
 import { OPERATION_FLAG } from '../../../src/engine/measure/measures.ts';
 import type { LatencySummary } from '../../../src/engine/measure/measures.ts';
-import { Sampler, SAMPLES_MAX } from '../../../src/engine/measure/sampler.ts';
+import { Sampler, MAX_METER_SAMPLES } from '../../../src/engine/measure/sampler.ts';
 import type { OperationId, Request } from '../../../src/engine/model.ts';
 import { createSimulation } from '../../../src/engine/run/create.ts';
 import type { Simulation } from '../../../src/engine/simulation/simulation.ts';
@@ -242,7 +242,7 @@ test('the metrics sampler keeps a bounded number of evenly spaced samples, and s
     for (let n = 1; n <= more; n++) copy.takeSample({ ...counters, sent: copy.nextAt });
     expect(sampler.samples).toEqual(before);
     for (const { every, list } of [before, copy.samples]) {
-      expect(list.length).toBeLessThanOrEqual(SAMPLES_MAX);
+      expect(list.length).toBeLessThanOrEqual(MAX_METER_SAMPLES);
       list.forEach(({ at, sent }, index) => {
         expect(at).toBe((index + 1) * every);
         expect(sent).toBe(at);

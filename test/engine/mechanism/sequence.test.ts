@@ -12,7 +12,7 @@ import type {
   TermsSnapshot,
 } from '../../../src/engine/internal.ts';
 import { HOSTS_NORTH_TO_SOUTH } from '../../../src/course/content/classics/builders.ts';
-import { mechanismAt } from '../../../src/course/lesson/lesson-steps.ts';
+import { mechanismViewAtStep } from '../../../src/course/lesson/lesson-steps.ts';
 import { displayedDataOf } from '../../../src/worker/shared/focus.ts';
 
 /** Like the worker, this tells a replayed simulation of each intervention only once it is due. */
@@ -39,7 +39,7 @@ const lessonOf = (id: string) => CLASSIC_SCENES.find((scene) => scene.id === id)
 
 function step(id: string, index: number, change: Partial<Run> = {}, view?: Mechanism) {
   const { run, from, until } = scenesOf(lessonOf(id))[index]!;
-  const at = watch({ ...run, ...change }, view ?? mechanismAt(lessonOf(id), index)!);
+  const at = watch({ ...run, ...change }, view ?? mechanismViewAtStep(lessonOf(id), index)!);
   return { run, from, until, at, end: at(until) as DiagramSnapshot & Omit<TermsSnapshot, 'view'> };
 }
 

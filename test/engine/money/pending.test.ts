@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { blockage, check, outage, partition, runOf, SECOND, update } from '../runs.ts';
 import {
-  oneWayCutBlock,
+  oneWayBlockIntervention,
   createSimulation,
   parseScenario,
   resolveScenario,
@@ -238,7 +238,7 @@ const trouble = fc
     const to = s(22);
     const host = upiScenario.hosts[which % upiScenario.hosts.length]!.id;
     const fibres = [upiScenario.fibres[which % upiScenario.fibres.length]!.id];
-    const { pairs } = oneWayCutBlock(upiScenario, LOST_REPLIES_PARTITION);
+    const { pairs } = oneWayBlockIntervention(upiScenario, LOST_REPLIES_PARTITION);
     return [
       outage(host, from, from + s(2)),
       partition(fibres, from, to),
@@ -283,7 +283,7 @@ describe('the payment properties that the randomized (swarm) tests check', () =>
   });
 
   test('a payment that was both credited and refunded violates the money conservation and atomicity properties', () => {
-    const { pairs } = oneWayCutBlock(upiScenario, LOST_REPLIES_PARTITION);
+    const { pairs } = oneWayBlockIntervention(upiScenario, LOST_REPLIES_PARTITION);
     const run = begun(
       [{ kind: 'block', at: s(2), pairs }, pay(3)],
       [{ path: 'strategy', value: 'hasty' }],
@@ -294,7 +294,7 @@ describe('the payment properties that the randomized (swarm) tests check', () =>
 });
 
 test('the simulator tracks a bank’s debit and refund of a payment even when the bank’s replies are lost', () => {
-  const { pairs } = oneWayCutBlock(upiScenario, LOST_REPLIES_PARTITION);
+  const { pairs } = oneWayBlockIntervention(upiScenario, LOST_REPLIES_PARTITION);
   const run = begun([{ kind: 'block', at: s(2), pairs }, pay(3, 'divya', 'meera')]);
   const changes = [5, 25].map((time) => at(run, time) && moneyTotalsOf(run)!.change(ADDRESS.divya));
   expect(changes).toEqual([-300, 0]);

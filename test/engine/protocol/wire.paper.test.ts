@@ -32,7 +32,14 @@ test('Raft: an overloaded host still handles heartbeats and votes, and refuses o
   const vote: RaftMessage = { kind: 'request-vote-reply', term: 1, granted: true };
   const lost: RaftMessage = { kind: 'not-leader', id: 5 };
   const all = [append(0), vote, append(1), forward, answer, lost];
-  expect(all.map((one) => raft.serviceMicros(one, WORK))).toEqual([0, 0, WORK, WORK, WORK, WORK]);
+  expect(all.map((one) => raft.processingTimeOf(one, WORK))).toEqual([
+    0,
+    0,
+    WORK,
+    WORK,
+    WORK,
+    WORK,
+  ]);
   expect(all.map(raft.mustNotBeDuplicated)).toEqual([false, false, false, true, true, true]);
   expect(raft.overloadReplyTo(append(1))).toBeNull();
   expect(raft.overloadReplyTo(forward)).toEqual({ kind: 'forward-reply', id: 5, reply: overload });
@@ -56,7 +63,7 @@ test('Dynamo: a message’s kind determines its processing time, and whether an 
   const back: DynamoMessage = { kind: 'pass-back', id: 5, reply };
   const ack: DynamoMessage = { kind: 'copy-ack', operation: 5 };
   const all: DynamoMessage[] = [HEARTBEAT, ack, on, back];
-  expect(all.map((one) => dynamo.serviceMicros(one, WORK))).toEqual([0, WORK, WORK, WORK]);
+  expect(all.map((one) => dynamo.processingTimeOf(one, WORK))).toEqual([0, WORK, WORK, WORK]);
   expect(all.map(dynamo.mustNotBeDuplicated)).toEqual([false, false, true, true]);
   expect(all.map(dynamo.servedOperationId)).toEqual([0, 5, 5, 5]);
   expect(dynamo.overloadReplyTo(ack)).toBeNull();

@@ -5,7 +5,7 @@ import type { Intervention, Run } from '../../../src/library.ts';
 import { saferSettingsOf } from '../../../src/tools/model/survival/safer-settings.ts';
 import { SAFEGUARDS } from '../../../src/engine/safeguards/list.ts';
 import {
-  transfersToKeepLeaders,
+  leaderPreservingTransfers,
   createSafeguardMeasurer,
   withSeedOffset,
 } from '../../../src/engine/safeguards/measure.ts';
@@ -196,7 +196,7 @@ test('ReadIndex can be switched on where the scenario itself has the bug', () =>
 test('in drawn runs, a credited safeguard also matters on most of five seeds that were not tried', () => {
   const claims = Array.from({ length: sized(3, 200) }, (_, at) => drawnRun(at + 1)).flatMap((run) =>
     credited(run).map(({ id, alsoOff, harms, now }) => {
-      const transfers = transfersToKeepLeaders(run, service, now);
+      const transfers = leaderPreservingTransfers(run, service, now);
       const repeats = [1000, 2000, 3000, 4000, 5000].filter((offset) => {
         const without = (ids: typeof alsoOff) =>
           outcomeOf(withSeedOffset(withSafeguards(run, scope, ids, false), offset, transfers), END);

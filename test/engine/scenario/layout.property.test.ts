@@ -5,7 +5,7 @@ import { layoutChanges, offeredLayouts } from '../../../src/app/run/layouts.ts';
 import { applySettingChanges } from '../../../src/app/run/tuning.ts';
 import { builtIn, replicaLayoutOf } from '../../../src/engine/internal.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
-import { createLayoutMeasurer } from '../../../src/worker/run/layout-rows.ts';
+import { createLayoutReplayTask } from '../../../src/worker/run/layout-rows.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { PLACES, drawnCounts, onLayout } from '../layouts.ts';
 import { SECOND, simulated, valueOf } from '../runs.ts';
@@ -88,7 +88,7 @@ test('each row, measured in two goes, equals the run that its link opens', async
         (layout) =>
           applySettingChanges({ run, savedTunableSettings: [] }, layoutChanges(run, layout)).run,
       );
-      const measure = createLayoutMeasurer();
+      const measure = createLayoutReplayTask();
       const uncut = runs.map((one) => ({ ...one, interventions: [] }));
       Array.from(measure({ runs: uncut, seenHosts: [], until: CUT - 1 }));
       const rows = [...measure({ runs, seenHosts: [], until: SETTLED })].flatMap(

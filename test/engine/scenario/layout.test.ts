@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { syncComparedRun } from '../../../src/app/compare/sync-run.ts';
 import { draftFromRun } from '../../../src/app/my-work/draft.ts';
-import { resolveScenario, findEscapedFault } from '../../../src/engine/internal.ts';
+import { resolveScenario, findFaultLayoutMismatch } from '../../../src/engine/internal.ts';
 import { packRun } from '../../../src/formats/link/runs.ts';
 import { command } from '../../cli/command.ts';
 import { PLACES, onLayout } from '../layouts.ts';
@@ -116,7 +116,7 @@ test.each([
 ])('the fault that a layout escapes if it %s', (_, layout, interventions, escaped) => {
   const run = onLayout(layout, { interventions });
   expect(
-    findEscapedFault({ played: run, scenario: resolved(run), now: END }, at, PLACES.mumbai),
+    findFaultLayoutMismatch({ played: run, scenario: resolved(run), now: END }, at, PLACES.mumbai),
   ).toEqual(escaped);
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { builtIn, nameProblem, parseScenario } from '../../../src/engine/internal.ts';
+import { builtIn, findNameProblem, parseScenario } from '../../../src/engine/internal.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { draftProblems } from '../../../src/app/my-work/draft.ts';
 import { newRunOf } from '../../../src/formats/scenario/run-file.ts';
@@ -8,7 +8,7 @@ import { simulated } from '../runs.ts';
 
 test.each(['Head Office', 'मुंबई सेंट्रल', 'Café 2', 'bkc', 'worli-2_a', 'क्\u200dष'])(
   'scenario validation allows spaces, hyphens and letters of any script in a name: %s',
-  (text) => expect(nameProblem(text, 'id')).toBeNull(),
+  (text) => expect(findNameProblem(text, 'id')).toBeNull(),
 );
 
 test.each([
@@ -26,7 +26,7 @@ test.each([
   'x'.repeat(41),
 ])(
   'scenario validation rejects a name that is empty, too long or has a misplaced or forbidden character: %j',
-  (text) => expect(nameProblem(text, 'id')).not.toBeNull(),
+  (text) => expect(findNameProblem(text, 'id')).not.toBeNull(),
 );
 
 test('giving sites and clients names with Unicode or spaces keeps a scenario shareable and its trace hash unchanged', () => {

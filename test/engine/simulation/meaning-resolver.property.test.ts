@@ -9,7 +9,7 @@ import {
   replicaLayoutOf,
 } from '../../../src/engine/internal.ts';
 import type { Run, Simulation } from '../../../src/engine/internal.ts';
-import { createLayoutMeasurer } from '../../../src/worker/run/layout-rows.ts';
+import { createLayoutReplayTask } from '../../../src/worker/run/layout-rows.ts';
 import { ISLAND, SECOND, ms, pay, simulated, valueOf } from '../runs.ts';
 import {
   CRASH_LEADER,
@@ -210,7 +210,7 @@ test(
       fc.property(plays, (play) => {
         const { run, end } = played(play);
         const runs = layoutsOf(throughLink(run));
-        const measure = createLayoutMeasurer();
+        const measure = createLayoutReplayTask();
         Array.from(measure({ runs, seenHosts: [], until: 3 * SECOND }));
         const rows = [...measure({ runs, seenHosts: [], until: end })].flatMap(
           ({ measured }) => measured?.[1] ?? [],

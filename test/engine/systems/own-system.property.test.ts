@@ -14,7 +14,10 @@ import { serializeSystemFile } from '../../../src/formats/scenario/system-file.t
 import { playableRun } from '../../../src/engine/systems/playable-run.ts';
 import { encodeLink } from '../../../src/formats/link/link.ts';
 import { draftFromRun, draftText } from '../../../src/app/my-work/draft.ts';
-import { draftLink, prunedSystemFields } from '../../../src/playground/editor/draft/draft.ts';
+import {
+  draftLinkFragment,
+  prunedSystemFields,
+} from '../../../src/playground/editor/draft/draft.ts';
 import { removeEntity } from '../../../src/playground/editor/draft/edits.ts';
 import { withEntityName } from '../../../src/playground/editor/state/names.ts';
 import {
@@ -46,7 +49,7 @@ test('a system is unchanged after it is saved and reopened as a run file, an edi
   expect(RECORD.text?.en?.['name']).toBe('Cricket score');
   expect(recordIn(parseRunFileText(runFileText(RUN, 1)))).toEqual(RECORD);
   expect(recordIn(parseRunFileText(draftText(DRAFT)))).toEqual(RECORD);
-  expect(recordIn(decodeFragment(draftLink(DRAFT)))).toEqual(RECORD);
+  expect(recordIn(decodeFragment(draftLinkFragment(DRAFT)))).toEqual(RECORD);
 });
 
 test('the system data embedded in a scenario does not affect the simulation', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { operationsOf } from '../../../src/engine/internal.ts';
 import type { Witness } from '../../../src/engine/internal.ts';
-import { explainHistory, explainUnproven } from '../../../src/formats/history/explain.ts';
+import { explainHistory, explainUnprovenViolation } from '../../../src/formats/history/explain.ts';
 import { judgeRecord } from '../../../src/tools/histories/formats/check.ts';
 import { loadHistoryIoMessages } from '../../../src/ui/text/history-io/load.ts';
 import { LANGUAGE_CHOICES } from '../../../src/ui/text/load.ts';
@@ -109,7 +109,7 @@ describe('the explanation of a violation without a cycle', () => {
   });
 
   it('names the violating operation even if the proof is too long to show', () => {
-    expect(explanationSentences(words, explainUnproven(3, STALE))).toEqual([
+    expect(explanationSentences(words, explainUnprovenViolation(3, STALE))).toEqual([
       'A is read → 0 by process 1, events 2 to 3.',
       'One order explains the history until A ends, and none after that. The proof has too many operations to show.',
     ]);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createSimulation, mumbai } from '../../../src/library.ts';
 import { RunLog } from '../../../src/engine/diagram/run-log.ts';
-import { SHIVIZ_PARSER, shivizLog } from '../../../src/formats/history/shiviz.ts';
+import { SHIVIZ_PARSER, formatShivizLog } from '../../../src/formats/history/shiviz.ts';
 import { ms, pay, runOf, simulated } from '../../engine/runs.ts';
 
 interface Event {
@@ -29,7 +29,7 @@ test('ShiViz vector clocks count each host’s events and propagate with message
   const simulation = simulated(run, ms(1050), { observers: () => [log] });
   log.begin(simulation);
   simulation.runUntil(ms(1300));
-  const events = eventsIn(shivizLog(log, simulation));
+  const events = eventsIn(formatShivizLog(log, simulation));
   const counts = new Map<string, number>();
   for (const { host, clock } of events) {
     counts.set(host, (counts.get(host) ?? 0) + 1);
@@ -67,7 +67,7 @@ test('ShiViz process names stay distinct when ids contain spaces or would collid
   log.begin(simulation);
   simulation.runUntil(ms(1300));
   const counts = new Map<string, number>();
-  for (const { host, clock } of eventsIn(shivizLog(log, simulation))) {
+  for (const { host, clock } of eventsIn(formatShivizLog(log, simulation))) {
     counts.set(host, (counts.get(host) ?? 0) + 1);
     expect(clock[host], host).toBe(counts.get(host));
   }

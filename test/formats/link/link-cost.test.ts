@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import { expect, test, vi } from 'vitest';
 import { mumbai } from '../../../src/library.ts';
 import type { Run, Scenario } from '../../../src/library.ts';
-import { BRANCHES_MAX, MAX_COMPARED_RUNS } from '../../../src/formats/link/others.ts';
+import { MAX_LINK_BRANCHES, MAX_COMPARED_RUNS } from '../../../src/formats/link/others.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import type { LinkContent } from '../../../src/formats/link/link.ts';
 import { branchTree } from '../../../src/app/run/branch-tree.ts';
@@ -34,7 +34,7 @@ function longLink(name: string, others: boolean): string {
   };
   const run: Run = { scenario, settings: [], seed: 1, interventions: [], engineRevision: 1 };
   const runs = (n: number): Run[] => Array.from({ length: n }, (_, i) => ({ ...run, seed: i + 2 }));
-  const branches = runs(BRANCHES_MAX).map((one) => ({
+  const branches = runs(MAX_LINK_BRANCHES).map((one) => ({
     name: null,
     run: one,
     leftAt: 1,
@@ -82,7 +82,7 @@ test('decoding a share link does not revalidate a scenario for each run that use
   const all = countValidations(() => decoded(many));
   expect(one.times).toBeGreaterThan(0);
   expect(all.times).toBe(one.times);
-  expect(all.value.branches).toHaveLength(BRANCHES_MAX);
+  expect(all.value.branches).toHaveLength(MAX_LINK_BRANCHES);
 });
 
 test('encoding a share link or listing its branches does not serialize the same scenario object twice', () => {
@@ -104,6 +104,6 @@ test('encoding a share link or listing its branches does not serialize the same 
   const compared = countSerializations(
     () => (lines = branchTree(held.run, 5_000_000, apart).length),
   );
-  expect(lines).toBe(BRANCHES_MAX + 1);
-  expect(compared).toBeLessThanOrEqual(BRANCHES_MAX + 1);
+  expect(lines).toBe(MAX_LINK_BRANCHES + 1);
+  expect(compared).toBeLessThanOrEqual(MAX_LINK_BRANCHES + 1);
 });

@@ -11,7 +11,7 @@ import { resolveScenario } from '../../../src/engine/run/resolve.ts';
 import { ENGINE_REVISION } from '../../../src/engine/scenario/types.ts';
 import type { Intervention, Run, Scenario } from '../../../src/engine/scenario/types.ts';
 import { toBase64Url } from '../../../src/formats/link/bytes.ts';
-import { BRANCHES_MAX, MAX_COMPARED_RUNS } from '../../../src/formats/link/others.ts';
+import { MAX_LINK_BRANCHES, MAX_COMPARED_RUNS } from '../../../src/formats/link/others.ts';
 import {
   LINK_LENGTH_MAX,
   LINK_DEFAULTS,
@@ -372,7 +372,7 @@ describe('decoding a corrupt share link', () => {
     [
       other(
         'branches',
-        `[${Array<string>(BRANCHES_MAX + 1)
+        `[${Array<string>(MAX_LINK_BRANCHES + 1)
           .fill('[]')
           .join()}]`,
       ),

@@ -5,7 +5,7 @@ import { builtIn, scenarioAsSaved } from '../../../src/engine/internal.ts';
 import type { Scenario } from '../../../src/engine/internal.ts';
 import { scenarioWarnings } from '../../../src/formats/scenario/warnings.ts';
 import { readRunFile } from '../../../src/formats/scenario/run-file.ts';
-import { citiesDraft, smallDraft } from '../../../src/playground/editor/draft/draft.ts';
+import { threeCityDraft, twoSiteDraft } from '../../../src/playground/editor/draft/draft.ts';
 import { loadProblemMessages } from '../../../src/ui/text/problems/load.ts';
 import { fileWarningText } from '../../../src/ui/text/problems.ts';
 import { RICH } from '../../formats/link/rich.ts';
@@ -21,7 +21,7 @@ const published = readdirSync(FOLDER).map((name): Scenario => {
 });
 
 test.each(
-  [...BUILT_IN, RICH, smallDraft(), citiesDraft(), ...published].map(
+  [...BUILT_IN, RICH, twoSiteDraft(), threeCityDraft(), ...published].map(
     (each) => [each.name, each] as const,
   ),
 )('the scenario “%s” triggers no validation warning', (_, scenario) => {
@@ -29,7 +29,7 @@ test.each(
 });
 
 const cities = (change: (draft: Scenario) => void): Scenario => {
-  const draft = citiesDraft();
+  const draft = threeCityDraft();
   draft.services['main']!.mode = 'cp';
   change(draft);
   return draft;

@@ -2,7 +2,7 @@ import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { draftText } from '../../../src/app/my-work/draft.ts';
 import { hi } from '../../../src/ui/text/page/places/hi.ts';
-import { citiesDraft, readDraft } from '../../../src/playground/editor/draft/draft.ts';
+import { threeCityDraft, readDraft } from '../../../src/playground/editor/draft/draft.ts';
 import { renameEntity, withValue } from '../../../src/playground/editor/draft/edits.ts';
 import { en } from '../../../src/ui/text/editor/en.ts';
 import { en as words } from '../../../src/ui/text/en.ts';
@@ -11,7 +11,7 @@ import { renderEditor } from './editor-harness.tsx';
 
 it('Build shows the timeouts and the other values that a verdict uses', async () => {
   const { panel, editor, field, draft } = await renderEditor();
-  const given = citiesDraft();
+  const given = threeCityDraft();
   const main = { ...given.services['main']!, serviceMicros: 777, raft: {} };
   act(() => {
     editor.replace({ ...given, services: { main } });
@@ -46,7 +46,7 @@ it('an empty map says what it lacks, runs after one place, and gives way to the 
 
 it('the mode switch says why it cannot change a service that is not switchable', async () => {
   const { ui, panel, editor } = await renderEditor();
-  act(() => editor.replace(withValue(citiesDraft(), ['services', 'main', 'switchable'], false)));
+  act(() => editor.replace(withValue(threeCityDraft(), ['services', 'main', 'switchable'], false)));
   fireEvent.click(get.button(en.run, panel));
   act(() => void ui.harness.until(({ scenario }) => scenario.name === 'three-cities'));
   expect(await screen.findByText(words.tunable.fixedMode)).toBeVisible();
@@ -55,14 +55,14 @@ it('the mode switch says why it cannot change a service that is not switchable',
 
 it('a place cannot be given a name that reads like another’s', async () => {
   const { editor, draft } = await renderEditor();
-  act(() => editor.replace(citiesDraft()));
+  act(() => editor.replace(threeCityDraft()));
   for (const name of ['Mumbai', 'MUMBAI', 'मुंबई']) {
     act(() => editor.rename({ kind: 'site', id: 'delhi' }, name, hi.places));
     expect(screen.getAllByText(new RegExp(`“${name}” is used twice`))).not.toHaveLength(0);
   }
   act(() => editor.rename({ kind: 'site', id: 'delhi' }, 'Delhi', hi.places));
   expect(draft().sites.map(({ id }) => id)).toContain('Delhi');
-  const stored = renameEntity(citiesDraft(), 'site', 'delhi', 'Mumbai');
+  const stored = renameEntity(threeCityDraft(), 'site', 'delhi', 'Mumbai');
   expect(await readDraft(new Blob([draftText(stored)]))).toEqual({ ok: true, draft: stored });
 });
 

@@ -1,6 +1,6 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { citiesDraft } from '../../../src/playground/editor/draft/draft.ts';
+import { threeCityDraft } from '../../../src/playground/editor/draft/draft.ts';
 import { en } from '../../../src/ui/text/editor/en.ts';
 import { openEditorPanel } from './editor-harness.tsx';
 import { renderFreePlay } from '../../ui/shell/render-app.tsx';
@@ -8,7 +8,7 @@ import { get } from '../../ui/shell/user.ts';
 
 it('a scenario with a faster-than-light network link gets a warning but still runs', async () => {
   const ui = await renderFreePlay();
-  const draft = citiesDraft();
+  const draft = threeCityDraft();
   const [first, second] = draft.fibres;
   first!.latency = { kind: 'constant', micros: 15 };
   second!.latency = { kind: 'constant', micros: 12 };

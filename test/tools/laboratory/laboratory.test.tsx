@@ -5,7 +5,7 @@ import { laboratoryOf } from '../../../src/tools/laboratory/state.ts';
 import { publishedValueText, experimentRowLabel } from '../../../src/tools/laboratory/texts.ts';
 import { measureExperiment } from '../../../src/tools/laboratory/task.ts';
 import { en as says } from '../../../src/tools/laboratory/text/en.ts';
-import { loadLaboratory } from '../../../src/tools/laboratory/text/load.ts';
+import { loadLaboratoryText } from '../../../src/tools/laboratory/text/load.ts';
 import { LANGUAGE_CHOICES } from '../../../src/ui/text/load.ts';
 import { renderApp, type RenderedApp } from '../../ui/shell/render-app.tsx';
 import { change, get, textsByRole } from '../../ui/shell/user.ts';
@@ -22,7 +22,7 @@ const open = (title: string): void => void fireEvent.click(screen.getByText(titl
 
 it('each published result in the experiments panel has a complete, unique label in every language', async () => {
   for (const { id } of LANGUAGE_CHOICES) {
-    const words = await loadLaboratory(id);
+    const words = await loadLaboratoryText(id);
     expect(Object.keys(words.experiments)).toEqual(EXPERIMENTS.map((experiment) => experiment.id));
     for (const { published } of EXPERIMENTS) {
       const output = published.map((row) => [

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mechanismAt } from '../../../src/course/lesson/lesson-steps.ts';
+import { mechanismViewAtStep } from '../../../src/course/lesson/lesson-steps.ts';
 import { CLASSIC_SCENES } from '../../../src/course/content/classics/index.ts';
 import { MechanismReader, replayFromStart } from '../../../src/engine/internal.ts';
 import { scenesOf } from '../../../src/formats/lesson/scenes.ts';
@@ -11,7 +11,7 @@ import { displayedDataOf } from '../../../src/worker/shared/focus.ts';
 
 const SNAPSHOTS = CLASSIC_SCENES.flatMap((lesson) =>
   scenesOf(lesson).flatMap(({ run, until }, step) => {
-    const mechanism = mechanismAt(lesson, step);
+    const mechanism = mechanismViewAtStep(lesson, step);
     if (mechanism?.view !== 'sequence') return [];
     const replay = replayFromStart(run);
     const simulation = replay.simulationAt(until);

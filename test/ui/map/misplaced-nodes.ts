@@ -1,4 +1,4 @@
-import { insidePolygon, nearestOnSegment } from '../../../src/ui/map/render/geometry.ts';
+import { isInsidePolygon, nearestOnSegment } from '../../../src/ui/map/render/geometry.ts';
 import { hullsOf } from '../../../src/ui/map/render/hulls.ts';
 import type { HullSide } from '../../../src/ui/map/render/hulls.ts';
 import type { MapLayout } from '../../../src/ui/map/render/layout.ts';
@@ -10,7 +10,7 @@ export function misplacedNodes(layout: MapLayout, sides: readonly HullSide[]): s
     sides.flatMap(({ hosts }, side) => {
       const { polygon, lines, radius } = hulls[side]!;
       const isCovered =
-        insidePolygon(at, polygon) ||
+        isInsidePolygon(at, polygon) ||
         [[...polygon, ...polygon.slice(0, 1)], ...lines].some((line) =>
           line.slice(1).some((p, i) => nearestOnSegment(at, line[i]!, p).distance < radius),
         );

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { Intervention, Mode, OperationRecord } from '../../../src/engine/internal.ts';
 import { MUMBAI_CUTS } from '../../../src/engine/scenario/library/mumbai.ts';
 import { chooseExplanationSubject, findDivergedBalances } from '../../../src/ui/proof/explained.ts';
-import { explainOverwrite, explainSplit } from '../../../src/ui/proof/balances.ts';
+import { explainOverwrite, explainDivergedBalances } from '../../../src/ui/proof/balances.ts';
 import { traceOverwrite } from '../../../src/ui/proof/overwrite.ts';
 import { TwoBalancesPicture } from '../../../src/ui/proof/two-balances.tsx';
 import type { TwoBalancesData } from '../../../src/ui/proof/two-balances.tsx';
@@ -132,7 +132,7 @@ test('the sums of See why add up, during a cut and after its repair', async () =
             expect(explained.violation?.cause.kind).not.toBe('cut');
           continue;
         }
-        const { headline, cause, balances } = explainSplit(text, evidence, split);
+        const { headline, cause, balances } = explainDivergedBalances(text, evidence, split);
         const drawn = expectSums(text, balances);
         const unheard = balances.startBalance - balances.columns[0].balance;
         expect([...drawn, unheard]).toEqual(

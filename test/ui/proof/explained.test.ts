@@ -4,11 +4,11 @@ import { expect, test } from 'vitest';
 import type { Intervention, Mode } from '../../../src/engine/internal.ts';
 import { chooseExplanationSubject } from '../../../src/ui/proof/explained.ts';
 import { traceOverwrite } from '../../../src/ui/proof/overwrite.ts';
-import { runProof } from '../../../src/playground/inspect/why/proof/run-proof.ts';
+import { buildRunProof } from '../../../src/playground/inspect/why/proof/run-proof.ts';
 import { evidenceContext } from '../../../src/ui/wording/evidence.ts';
 import type { EvidenceContext } from '../../../src/ui/wording/evidence.ts';
 import { requestedAmountOf } from '../../../src/ui/wording/phone-text.ts';
-import { runCaption } from '../../../src/ui/wording/run-caption.ts';
+import { captionOfRun } from '../../../src/ui/wording/run-caption.ts';
 import type { CaptionedRun } from '../../../src/ui/wording/caption-facts.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { EN, HI, HI_LATN, ISLAND, check, ms, pay, runOf, simulated } from '../shell/runs.ts';
@@ -62,10 +62,13 @@ function stateAt(play: Play, [mode, read, write]: (typeof SETTINGS)[number], tim
 const rupeesIn = (text: string): number[] =>
   Array.from(text.matchAll(/₹([\d,]*\d)/g), ([, digits]) => Number(digits!.replaceAll(',', '')));
 
-function expectProofToAgree(state: CaptionedRun, violation: Parameters<typeof runProof>[2]): void {
+function expectProofToAgree(
+  state: CaptionedRun,
+  violation: Parameters<typeof buildRunProof>[2],
+): void {
   for (const { words, text } of [EN, HI_LATN, HI]) {
     const evidence = evidenceContext(words, state.scenario, state.summary.operations);
-    const proof = runProof(text, evidence, violation, state.run.interventions);
+    const proof = buildRunProof(text, evidence, violation, state.run.interventions);
     const { headline, cause, orderSentences, diagram, operations } = proof;
     expect(orderSentences).not.toBeNull();
     expect(diagram.bars.map(({ role }) => role)).not.toContain('origin');
@@ -92,7 +95,7 @@ test('See why explains what the headline announces, with the user’s own reques
     const { summary, scenario } = state;
     const evidence = evidenceContext(EN.words, scenario, summary.operations);
     const isOwn = (id: number | undefined) => evidence.operations.get(id ?? -1)?.byHand === true;
-    const [headline] = runCaption(EN.words, state);
+    const [headline] = captionOfRun(EN.words, state);
     const { lost, violation, unproved } = chooseExplanationSubject(state);
     // The user's own answer is explained even if it lacks a payment in a way that no short proof shows.
     if (unproved) {

@@ -4,13 +4,13 @@ import { judgeLinearizable } from '../../../src/engine/internal.ts';
 import type { FoundViolation, OperationRecord, Simulation } from '../../../src/engine/internal.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { judgeRecord } from '../../../src/tools/histories/formats/check.ts';
-import { runHistories } from '../../../src/formats/history/run-histories.ts';
-import { validVersion } from '../../../src/playground/inspect/why/proof/valid-reply-text.ts';
+import { historiesOfRun } from '../../../src/formats/history/run-histories.ts';
+import { findExpectedUpdate } from '../../../src/playground/inspect/why/proof/valid-reply-text.ts';
 import { buildProofDiagram } from '../../../src/ui/proof/picture.ts';
 import type { ProofDiagramModel } from '../../../src/ui/proof/picture.ts';
 import { ProofPicture } from '../../../src/ui/proof/proof-picture.tsx';
 import { buildViolationDiagram } from '../../../src/tools/histories/record-picture.tsx';
-import { runProof } from '../../../src/playground/inspect/why/proof/run-proof.ts';
+import { buildRunProof } from '../../../src/playground/inspect/why/proof/run-proof.ts';
 import { evidenceContext } from '../../../src/ui/wording/evidence.ts';
 import { layOutProof } from '../../../src/ui/map/render/proof-layout.ts';
 import { textWidth } from '../../../src/ui/map/render/text-width.ts';
@@ -72,7 +72,7 @@ const proofOf = (
 ) => {
   const { scenario, run, history } = simulation;
   const interventions = [...scenario.timeline, ...run.interventions];
-  return runProof(text, evidenceContext(words, scenario, history), violation, interventions);
+  return buildRunProof(text, evidenceContext(words, scenario, history), violation, interventions);
 };
 
 describe('the diagram that proves a linearizability violation in a simulated run', () => {
@@ -113,7 +113,7 @@ describe('the diagram that proves a linearizability violation in a simulated run
     stage.complete(look, { seen: { id: 999, data: 7 }, answeredBy: [1] });
     const [violation] = stage.measures().violations;
     const all = evidenceContext(EN.words, mumbai, stage.history.records);
-    const { diagram, orderSentences } = runProof(EN.text, all, violation!, []);
+    const { diagram, orderSentences } = buildRunProof(EN.text, all, violation!, []);
     expect(orderSentences).toBeNull();
     expect(diagram.bars).toMatchObject([{ role: 'misled', text: 'reads: ₹7' }]);
     expect(diagram.arrows).toEqual([]);
@@ -128,7 +128,7 @@ function historyWith(simulation: Simulation, { key, at }: FoundViolation, told: 
     .map((one) => (one.id === told.id ? told : one))
     .map((one) => (one.finishedIndex > at ? { ...one, outcome: null } : one));
   const { scenario, run } = simulation;
-  return runHistories({ scenario, run, history })[0]!;
+  return historiesOfRun({ scenario, run, history })[0]!;
 }
 
 it('a violating history becomes linearizable if the faulty reply is replaced by the value that the explanation suggests', () => {
@@ -142,7 +142,7 @@ it('a violating history becomes linearizable if the faulty reply is replaced by 
       // Check only the first violation of each key, because one corrected reply cannot fix several violations.
       if (broken.has(violation.key)) continue;
       broken.add(violation.key);
-      const version = validVersion(all.operations, violation);
+      const version = findExpectedUpdate(all.operations, violation);
       if (!version) continue;
       const misled = all.operations.get(violation.blame)!;
       const seen = { id: version.id, data: version.data ?? 0 };

@@ -1,5 +1,5 @@
 import type { Simulation } from '../../../src/library.ts';
-import { runProof } from '../../../src/playground/inspect/why/proof/run-proof.ts';
+import { buildRunProof } from '../../../src/playground/inspect/why/proof/run-proof.ts';
 import type { RunProof } from '../../../src/playground/inspect/why/proof/run-proof.ts';
 import { evidenceContext } from '../../../src/ui/wording/evidence.ts';
 import { en } from '../../../src/ui/text/en.ts';
@@ -37,5 +37,5 @@ export function violationProofs(
   const interventions = [...scenario.timeline, ...run.interventions];
   return simulation
     .measures()
-    .violations.map((violation) => runProof(text, all, violation, interventions));
+    .violations.map((violation) => buildRunProof(text, all, violation, interventions));
 }

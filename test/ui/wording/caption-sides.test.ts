@@ -9,7 +9,7 @@ import { captionText } from '../../../src/ui/wording/run-caption.ts';
 import { buildCountryAtlas } from '../../../src/ui/map/components/country-atlas.ts';
 import { mergeCitySigns } from '../../../src/ui/map/components/city-signs.ts';
 import { buildMapModel } from '../../../src/ui/map/run/map-model.ts';
-import { stableMapSummary } from '../../../src/ui/map/run/stable-summary.ts';
+import { createMapSummarySelector } from '../../../src/ui/map/run/stable-summary.ts';
 import { buildCityAtlas } from '../../../src/ui/map/components/scenario-atlas.ts';
 import {
   withJunctionsInSideLabels,
@@ -183,7 +183,7 @@ test('on the map, a host that no service uses is labelled as having no replica',
 
 test('the map is redrawn when only a replica’s role or lag has changed', () => {
   const { summary } = pageOf(mumbai, []).state;
-  const stable = stableMapSummary();
+  const stable = createMapSummarySelector();
   stable({ ...summary, replication: { bkc: { role: 'primary', primaryCount: 2 } } });
   const after = { ...summary, replication: { bkc: { role: 'primary', primaryCount: 1 } } } as const;
   expect(stable(after)).toBe(after);

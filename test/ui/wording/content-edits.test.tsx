@@ -2,7 +2,7 @@ import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest';
 import type { Language } from '../../../src/engine/internal.ts';
 import { buildMapModel } from '../../../src/ui/map/run/map-model.ts';
-import { stableMapSummary } from '../../../src/ui/map/run/stable-summary.ts';
+import { createMapSummarySelector } from '../../../src/ui/map/run/stable-summary.ts';
 import { renderStage } from '../shell/render-app.tsx';
 import type { RenderedApp } from '../shell/render-app.tsx';
 import { change, click, find, get, undo } from '../shell/user.ts';
@@ -32,7 +32,7 @@ function send(sheet: HTMLElement, label: string, text: string): void {
 
 test('a list item removed during a partition is removed on all replicas after the partition heals', async () => {
   const ui = await lookAt('list');
-  const steady = stableMapSummary();
+  const steady = createMapSummarySelector();
   const empty = steady(ui.state().summary);
   const meera = await sheetOf('Meera');
   const kabir = await sheetOf('Kabir');

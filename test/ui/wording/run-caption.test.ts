@@ -7,7 +7,7 @@ import { hiLatn } from '../../../src/ui/text/hi-latn.ts';
 import { hi } from '../../../src/ui/text/hi.ts';
 import { DEFAULT_PREFERENCES } from '../../../src/app/persistence/saved.ts';
 import { initialState } from '../../../src/app/run/initial.ts';
-import { captionText, runCaption } from '../../../src/ui/wording/run-caption.ts';
+import { captionText, captionOfRun } from '../../../src/ui/wording/run-caption.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import {
   ISLAND,
@@ -45,11 +45,11 @@ function play(
     const summary = takeSummary(simulation);
     const state = { scenario, run, mode, summary, playhead, lock: 'none', showWholeRun } as const;
     for (const words of [en, hiLatn, hi]) {
-      const [headline, line] = runCaption(words, state);
+      const [headline, line] = captionOfRun(words, state);
       expect(headline.length, headline).toBeLessThanOrEqual(CHARACTERS.headline);
       expect(line.length, line).toBeLessThanOrEqual(CHARACTERS.captionLine);
     }
-    const [headline, line] = runCaption(en, state);
+    const [headline, line] = captionOfRun(en, state);
     return { headline, line, slice: summary, outcomes: summary.outcomes };
   };
 }
@@ -351,7 +351,7 @@ test('a machine outside the service does not speak for its side', () => {
   const { run } = simulation;
   const summary = takeSummary(simulation);
   const state = { run, summary, scenario: simulation.scenario, mode: 'tunable', lock: 'none' };
-  expect(runCaption(en, state)[0]).toBe('Only the north reads and pays.');
+  expect(captionOfRun(en, state)[0]).toBe('Only the north reads and pays.');
 });
 
 test('a crashed machine that stores nothing is not called a replica', () => {

@@ -19,7 +19,7 @@ import type {
 import { linkTo } from '../../../src/formats/link/link-to.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import { createBoardViewer } from '../../../src/whiteboard/model/viewer.ts';
-import { checkModelsOfRecords } from '../../../src/tools/model.ts';
+import { checkSimulatedHistoryModels } from '../../../src/tools/model.ts';
 import { forAll } from '../../for-all.ts';
 import { sized } from '../../tiers.ts';
 import { exampleProtocol } from './staging.ts';
@@ -90,7 +90,7 @@ describe.each(MODES)('over drawn actions under %s', (mode) => {
     await forAll(RUNS, settings, choices, (given, picks) => {
       const board = drawn(emptyBoard({ ...given, mode }), picks);
       const { isLinearizable, violation } = boardVerdicts(board).consistency;
-      const { ladder } = checkModelsOfRecords(
+      const { ladder } = checkSimulatedHistoryModels(
         board.simulation.history,
         ({ id }) => violation?.wrongValue !== undefined && violation.blame === id,
       );

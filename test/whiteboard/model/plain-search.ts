@@ -4,7 +4,7 @@
  */
 import { boardFromRun, boardRequests } from '../../../src/whiteboard/model.ts';
 import type { Simulation } from '../../../src/engine/internal.ts';
-import type { BoardAction, BoardSearch } from '../../../src/whiteboard/model.ts';
+import type { BoardAction, BoardSearchInput } from '../../../src/whiteboard/model.ts';
 import { performStep } from '../../../src/whiteboard/model/actions.ts';
 import type { BoardSimulation } from '../../../src/whiteboard/model/actions.ts';
 import { startSimulation } from '../../../src/whiteboard/model/board.ts';
@@ -28,7 +28,7 @@ export const historyText = ({ history }: Simulation): string =>
     .join();
 
 function actionsAfter(
-  search: Required<Pick<BoardSearch, 'requests' | 'allows'>>,
+  search: Required<Pick<BoardSearchInput, 'requests' | 'allows'>>,
   { simulation }: BoardSimulation,
   done: readonly BoardAction[],
 ): BoardAction[] {
@@ -82,7 +82,7 @@ function actionsAfter(
 
 /** Yields the stage after every story of 1 to `steps` steps, depth first. The board's own steps must only set clocks. */
 export function* plainSearch(
-  search: BoardSearch,
+  search: BoardSearchInput,
   steps: number,
   measured = false,
 ): Generator<BoardSimulation> {

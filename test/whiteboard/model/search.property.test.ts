@@ -8,7 +8,11 @@ import {
   meetsGoal,
   replayActions,
 } from '../../../src/whiteboard/model.ts';
-import type { BoardAction, BoardSearch, BoardSettings } from '../../../src/whiteboard/model.ts';
+import type {
+  BoardAction,
+  BoardSearchInput,
+  BoardSettings,
+} from '../../../src/whiteboard/model.ts';
 import { breadthFirstSearch } from '../../../src/whiteboard/model/search/breadth-first.ts';
 import {
   pathToActions,
@@ -79,7 +83,7 @@ function searches(protocol: fc.Arbitrary<Partial<BoardSettings>>) {
   );
 }
 
-type Drawn = Required<Pick<BoardSearch, 'run' | 'requests' | 'allows'>>;
+type Drawn = Required<Pick<BoardSearchInput, 'run' | 'requests' | 'allows'>>;
 
 /** The most steps that the plain search can try within its budget, and what it finds in them. */
 function plainly<Found>(

@@ -10,8 +10,8 @@ import {
   meetsGoal,
   searchBoard,
 } from '../../../src/whiteboard/model.ts';
-import type { BoardSearch } from '../../../src/whiteboard/model.ts';
-import { runHistories } from '../../../src/formats/history/run-histories.ts';
+import type { BoardSearchInput } from '../../../src/whiteboard/model.ts';
+import { historiesOfRun } from '../../../src/formats/history/run-histories.ts';
 import { sample, sized } from '../../tiers.ts';
 import {
   ONE_WRITE_TWO_READS,
@@ -29,7 +29,7 @@ import { all, cut, exampleProtocol, press, read, set, staged, write } from './st
 const SLOW = 300_000;
 
 /** Returns the kinds of the story's actions, once it has replayed and met its goal. */
-function storyOf(search: BoardSearch): string[] {
+function storyOf(search: BoardSearchInput): string[] {
   const result = resultOf(search);
   if (result.kind !== 'found') throw new Error(result.kind);
   const { board, skipped } = boardFromRun(result.run)!;
@@ -39,7 +39,9 @@ function storyOf(search: BoardSearch): string[] {
   if (!boardVerdicts(board).consistency.isLinearizable) {
     const simulation = createSimulation(result.run);
     simulation.runUntil(board.simulation.now);
-    const verdicts = runHistories(simulation).map((history) => judgeLinearizable(history).verdict);
+    const verdicts = historiesOfRun(simulation).map(
+      (history) => judgeLinearizable(history).verdict,
+    );
     expect(verdicts).toContain('violated');
   }
   return result.actions.map(({ kind }) => kind);

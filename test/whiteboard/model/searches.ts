@@ -3,7 +3,7 @@ import { emptyBoard, searchBoard } from '../../../src/whiteboard/model.ts';
 import type { ClientRequest } from '../../../src/engine/internal.ts';
 import type {
   ActionOf,
-  BoardSearch,
+  BoardSearchInput,
   BoardSearchResult,
   BoardSettings,
 } from '../../../src/whiteboard/model.ts';
@@ -32,10 +32,10 @@ export const ONE_WRITE_TWO_READS = [
 export const searchOf = (
   settings: Partial<BoardSettings>,
   requests = ONE_WRITE_TWO_READS,
-  more: Partial<BoardSearch> = {},
-): BoardSearch => ({ run: emptyBoard(settings).run, requests, ...more });
+  more: Partial<BoardSearchInput> = {},
+): BoardSearchInput => ({ run: emptyBoard(settings).run, requests, ...more });
 
-export const resultOf = (search: BoardSearch) =>
+export const resultOf = (search: BoardSearchInput) =>
   [...searchBoard(search)].at(-1) as BoardSearchResult;
 
 export const VIOLATIONS = {

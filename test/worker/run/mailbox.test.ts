@@ -4,7 +4,7 @@ import type { Intervention, Run } from '../../../src/library.ts';
 import { EngineClient } from '../../../src/worker/client/client.ts';
 import { NOOP_ENGINE_LISTENER } from '../../../src/worker/client/listener.ts';
 import type { EngineListener } from '../../../src/worker/client/listener.ts';
-import { createMailbox } from '../../../src/worker/run/mailbox.ts';
+import { createRunMessageDispatcher } from '../../../src/worker/run/mailbox.ts';
 import type {
   FromWorkerMessage,
   UntimedIntervention,
@@ -62,7 +62,7 @@ function wire() {
 function opened() {
   const line = wire();
   const posted: FromWorkerMessage[] = [];
-  const hear = createMailbox({
+  const hear = createRunMessageDispatcher({
     loadFullEngine: line.loadFullEngine,
     wallMs: () => 0,
     post: (message) => posted.push(message),
@@ -226,7 +226,7 @@ describe('the page’s `EngineClient`, while its worker is downloading the lazy-
     };
     const page = new EngineClient((hear) => {
       lines++;
-      const post = createMailbox({
+      const post = createRunMessageDispatcher({
         loadFullEngine: line.loadFullEngine,
         wallMs: () => 0,
         post: hear,
@@ -269,7 +269,7 @@ describe('the page’s `EngineClient`, while its worker is downloading the lazy-
 test('the built-in systems are fetched once, and only for a run on another scenario than Mumbai', async () => {
   const posted: FromWorkerMessage[] = [];
   let fetches = 0;
-  const hear = createMailbox({
+  const hear = createRunMessageDispatcher({
     loadFullEngine: async () => createSimulation,
     loadSystems: async () => fetches++,
     wallMs: () => 0,

@@ -42,7 +42,9 @@ function excerptOf(
  * Indexes the passages and returns a search function. The function finds the passages that contain
  * every word of a query, best first. A query word may be incomplete or contain a typo.
  */
-export function createFinder(passages: readonly Passage[]): (query: string) => ManualSearchHit[] {
+export function createManualSearch(
+  passages: readonly Passage[],
+): (query: string) => ManualSearchHit[] {
   const index = new MiniSearch<Passage & { id: number }>({
     fields: ['title', 'heading', 'text', 'page'],
     extractField: (passage, field) =>

@@ -4,7 +4,7 @@
  */
 // oxlint-disable-next-line typescript/triple-slash-reference -- The rest of this folder runs in Node.
 /// <reference lib="dom" />
-import { createFinder } from './finder.ts';
+import { createManualSearch } from './finder.ts';
 import type { ManualSearchHit } from './finder.ts';
 import { passagesOf } from './passages.ts';
 
@@ -17,7 +17,7 @@ const status = box.querySelector('[role="status"]')!;
 const list = box.querySelector('ul')!;
 
 interface Finder {
-  readonly find: ReturnType<typeof createFinder>;
+  readonly find: ReturnType<typeof createManualSearch>;
   /**
    * The number of pages that could not be fetched. This happens offline, because some pages are
    * cached only after the user has opened them.
@@ -43,7 +43,10 @@ function loadFinder() {
       result.status === 'fulfilled' ? [result.value] : [],
     );
     if (pages.length > 0)
-      return { find: createFinder(pages.flat()), missingPageCount: links.length - pages.length };
+      return {
+        find: createManualSearch(pages.flat()),
+        missingPageCount: links.length - pages.length,
+      };
     finder = undefined;
     return null;
   });

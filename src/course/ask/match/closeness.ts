@@ -9,7 +9,7 @@
  */
 import { max, sum } from 'd3-array';
 import { DATABASE_IDS } from '../../content/answers/databases.ts';
-import { isConcept, indexTermsOfText } from './terms.ts';
+import { isConceptTerm, indexTermsOfText } from './terms.ts';
 
 /**
  * Concepts that occur in questions about any aspect of running a database. They are weak evidence
@@ -68,16 +68,18 @@ export function isQuestionCovered(evidence: Evidence): boolean {
   // the question well. They do if one of them is a concept, or if there are at least half as many
   // terms as words. Without this condition, a long question with just one or two terms could match
   // by chance.
-  const isMostlyTerms = terms.some(isConcept) || 2 * terms.length >= words.length;
+  const isMostlyTerms = terms.some(isConceptTerm) || 2 * terms.length >= words.length;
   if (matchedCount === terms.length && isMostlyTerms && !hasOtherSubject) return matchedCount > 0;
   const isHindi = words.some((word) => HINDI_WORD.test(word));
   const isUnknown = (term: string): boolean => !isHindi && !isKnown(term);
-  const isSpecificConcept = (term: string): boolean => isConcept(term) && !EVERYDAY_TERMS.has(term);
+  const isSpecificConcept = (term: string): boolean =>
+    isConceptTerm(term) && !EVERYDAY_TERMS.has(term);
   // If the question has an unknown word but neither a symptom nor a specific concept, the unknown
   // word is probably its real subject. Report such a question as not covered.
   if (!hasSymptom && !terms.some(isSpecificConcept) && terms.some(isUnknown)) return false;
   const pointsOf = (term: string): number => {
-    if (isConcept(term)) return isSpecificConcept(term) ? POINTS.concept : POINTS.everydayConcept;
+    if (isConceptTerm(term))
+      return isSpecificConcept(term) ? POINTS.concept : POINTS.everydayConcept;
     return isUnknown(term) ? POINTS.unknownWord : 0;
   };
   const points =

@@ -26,7 +26,7 @@ import {
 } from '../symptoms/recognize.ts';
 import { isQuestionCovered } from './closeness.ts';
 import { SpellingCorrector } from './spelling.ts';
-import { isConcept, indexTermsOfWords, indexTermsOfText, splitSearchWords } from './terms.ts';
+import { isConceptTerm, indexTermsOfWords, indexTermsOfText, splitSearchWords } from './terms.ts';
 
 export const MAX_QUERY_LENGTH = 500;
 const MAX_HITS = 8;
@@ -158,7 +158,7 @@ function fittingStep(
 ) {
   // Match a step by terms only if the question has enough of them. Require more terms if all of
   // them are concepts, because many steps mention the same few concepts.
-  const isSpecific = terms.length >= (terms.every(isConcept) ? MIN_CONCEPTS_FOR_STEP : 2);
+  const isSpecific = terms.length >= (terms.every(isConceptTerm) ? MIN_CONCEPTS_FOR_STEP : 2);
   const quotation = ` ${words.join(' ')}`;
   const steps = documents.flatMap((document) =>
     document.stepTexts.flatMap((text, part) => {
@@ -252,7 +252,7 @@ export class SearchIndex {
     );
     const found = this.index.search(terms.join(SEPARATOR));
     const isOfOurField =
-      terms.some((term) => isConcept(term) || this.subjects.has(term)) ||
+      terms.some((term) => isConceptTerm(term) || this.subjects.has(term)) ||
       terms.every((term) => found.some(({ match }) => Object.hasOwn(match, term)));
     const matches = isOfOurField ? found : [];
     const explanations = findSymptomExplanations({ words, terms });
@@ -282,7 +282,7 @@ export class SearchIndex {
         words,
         terms,
         matched: matches.map(({ queryTerms }) => queryTerms),
-        isKnown: (term) => isConcept(term) || this.subjects.has(term),
+        isKnown: (term) => isConceptTerm(term) || this.subjects.has(term),
         hasSymptom: explanations.size > 0,
         hasOtherSubject: mentionsUncoveredSubject({ words, terms }),
       });

@@ -88,7 +88,7 @@ const stemsOf = (text: string): string[] => splitSearchWords(text).map(stemOf);
  */
 export const termOfConcept = (concept: string): string => `#${concept}`;
 
-export const isConcept = (term: string): boolean => term.startsWith('#');
+export const isConceptTerm = (term: string): boolean => term.startsWith('#');
 
 const CONCEPT_PHRASES = Object.entries(CONCEPT_SYNONYMS).flatMap(([concept, synonyms]) =>
   [concept, ...synonyms.split(', ')]

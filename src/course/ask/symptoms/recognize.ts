@@ -6,7 +6,7 @@
  * was saved" or "it is not seen", from the cue words in signs.ts. A symptom (see list.ts) is a
  * combination of signs, which may appear in any order and in any of the three languages.
  */
-import { isConcept, stemOf, splitSearchWords } from '../match/terms.ts';
+import { isConceptTerm, stemOf, splitSearchWords } from '../match/terms.ts';
 import { SYMPTOMS } from './list.ts';
 import { UNCOVERED_SUBJECTS, SYMPTOM_SIGNS } from './signs.ts';
 import type { SymptomSign } from './signs.ts';
@@ -46,7 +46,7 @@ export interface TokenizedQuestion {
  */
 function testFor(list: string): (question: TokenizedQuestion) => boolean {
   const cues = list.split(/,\s+/);
-  const concepts = cues.filter(isConcept);
+  const concepts = cues.filter(isConceptTerm);
   const phrasesOf = (some: string[]): string[] =>
     some.map((cue) => phraseOf(splitSearchWords(cue)));
   const negated = phrasesOf(cues.filter((cue) => cue.startsWith('!')));

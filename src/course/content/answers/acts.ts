@@ -68,14 +68,14 @@ export const moveClientAt = (time: number, client: string, host: string): Interv
   host,
 });
 
-export const crash = (time: number, ...hosts: string[]): Intervention[] =>
+export const crashAt = (time: number, ...hosts: string[]): Intervention[] =>
   hosts.map((host) => ({ kind: 'crash', at: secondsToMicros(time), host }));
 
-export const restart = (time: number, ...hosts: string[]): Intervention[] =>
+export const restartAt = (time: number, ...hosts: string[]): Intervention[] =>
   hosts.map((host) => ({ kind: 'restart', at: secondsToMicros(time), host }));
 
 /** Cuts or repairs all cables between `sites` and the other sites. */
-export const cablesAround = (
+export const cutOrHealAround = (
   kind: 'cut' | 'heal',
   time: number,
   ...sites: string[]
@@ -91,7 +91,7 @@ export const cablesAround = (
  * Cuts or repairs the cables across Mumbai's creek. The cut leaves the client Asha with two
  * replicas and the client Ravi with three.
  */
-export const creekCables = (kind: 'cut' | 'heal', time: number): Intervention => ({
+export const cutOrHealCreekCables = (kind: 'cut' | 'heal', time: number): Intervention => ({
   kind,
   at: secondsToMicros(time),
   fibres: MUMBAI_CUTS[0]!.fibres,
@@ -119,7 +119,7 @@ export const blockMessagesBetween = (
 });
 
 /** Makes each fsync on `host` take `seconds`, from `time` on. */
-export const slowDisk = (time: number, host: string, seconds: number): Intervention => ({
+export const slowDownDiskAt = (time: number, host: string, seconds: number): Intervention => ({
   kind: 'set',
   at: secondsToMicros(time),
   path: `hosts.${host}.disk`,

@@ -11,16 +11,16 @@ import {
   HOSTS,
   NARIMAN_POINT,
   SOUTH_HOSTS,
-  cablesAround,
+  cutOrHealAround,
   readBalanceAt,
-  crash,
-  creekCables,
+  crashAt,
+  cutOrHealCreekCables,
   fixedElectionTimeouts,
   makeAllVotersAt,
   secondsToMicros,
   payAt,
-  restart,
-  slowDisk,
+  restartAt,
+  slowDownDiskAt,
 } from './acts.ts';
 import {
   HAS_STALE_READ,
@@ -58,19 +58,19 @@ export const BUG_SCENES = {
       // Vashi.
       mapOnlyStep(
         0.59,
-        [cablesAround('cut', 0.4, 'andheri', 'vashi'), crash(0.55, 'bkc')],
+        [cutOrHealAround('cut', 0.4, 'andheri', 'vashi'), crashAt(0.55, 'bkc')],
         hostIsLeader(NARIMAN_POINT),
       ),
       scriptStep(
         1.4,
         [
-          creekCables('cut', 0.6),
+          cutOrHealCreekCables('cut', 0.6),
           {
             kind: 'heal',
             at: secondsToMicros(0.6),
             fibres: ['western-line', 'sion-panvel-bridge'],
           },
-          restart(1, 'bkc'),
+          restartAt(1, 'bkc'),
         ],
         metricIs('vashi.refusedVotes', 1),
         metricIs('leaders', 1),
@@ -92,11 +92,11 @@ export const BUG_SCENES = {
       scriptStep(
         3.7,
         [
-          FOLLOWERS.map((host) => slowDisk(2, host, 0.5)),
+          FOLLOWERS.map((host) => slowDownDiskAt(2, host, 0.5)),
           payAt(2.1, 'asha'),
-          crash(2.3, ...HOSTS),
-          FOLLOWERS.map((host) => slowDisk(2.5, host, 0)),
-          restart(2.5, ...FOLLOWERS),
+          crashAt(2.3, ...HOSTS),
+          FOLLOWERS.map((host) => slowDownDiskAt(2.5, host, 0)),
+          restartAt(2.5, ...FOLLOWERS),
           readBalanceAt(3.5, 'ravi'),
         ],
         lastWriteUnanswered('asha'),
@@ -135,15 +135,15 @@ export const BUG_SCENES = {
         ...scriptStep(
           2.1,
           [
-            creekCables('cut', 0.615),
+            cutOrHealCreekCables('cut', 0.615),
             payAt(0.7, 'asha'),
-            crash(0.8, NARIMAN_POINT),
+            crashAt(0.8, NARIMAN_POINT),
             // Cut off each of the next two leaders before its no-op entry reaches the followers.
-            cablesAround('cut', 1.182, 'andheri'),
-            crash(1.182, 'andheri'),
-            creekCables('heal', 1.3),
-            restart(1.3, NARIMAN_POINT),
-            creekCables('cut', 2.029),
+            cutOrHealAround('cut', 1.182, 'andheri'),
+            crashAt(1.182, 'andheri'),
+            cutOrHealCreekCables('heal', 1.3),
+            restartAt(1.3, NARIMAN_POINT),
+            cutOrHealCreekCables('cut', 2.029),
           ],
           metricIs(`${NARIMAN_POINT}.term`, 3),
           metricIs('bkc.lastIndex', 2),
@@ -153,7 +153,11 @@ export const BUG_SCENES = {
       },
       scriptStep(
         3.5,
-        [cablesAround('heal', 2.2, 'andheri'), restart(2.2, 'andheri'), readBalanceAt(3.4, 'ravi')],
+        [
+          cutOrHealAround('heal', 2.2, 'andheri'),
+          restartAt(2.2, 'andheri'),
+          readBalanceAt(3.4, 'ravi'),
+        ],
         hostIsLeader('andheri'),
         lastWriteUnanswered('asha'),
         lastReadIs('ravi', 600),
@@ -175,7 +179,7 @@ export const BUG_SCENES = {
     steps: [
       mapOnlyStep(
         2.9,
-        [creekCables('cut', 1.6)],
+        [cutOrHealCreekCables('cut', 1.6)],
         metricIs('leaders', 2),
         hostIsLeader(NARIMAN_POINT),
       ),
@@ -219,7 +223,7 @@ export const BUG_SCENES = {
     steps: [
       mapOnlyStep(
         4.3,
-        [cablesAround('cut', 2, 'andheri')],
+        [cutOrHealAround('cut', 2, 'andheri')],
         hostIsLeader('andheri'),
         hostIsLeader('bkc'),
       ),
@@ -249,10 +253,10 @@ export const BUG_SCENES = {
       mapOnlyStep(
         3.4,
         [
-          creekCables('cut', 2),
-          crash(2, ...SOUTH_HOSTS),
+          cutOrHealCreekCables('cut', 2),
+          crashAt(2, ...SOUTH_HOSTS),
           makeAllVotersAt(2.01),
-          restart(2.02, ...SOUTH_HOSTS),
+          restartAt(2.02, ...SOUTH_HOSTS),
         ],
         metricIs('largestSide', 3),
       ),
@@ -279,7 +283,7 @@ export const BUG_SCENES = {
     steps: [
       scriptStep(
         3.6,
-        [creekCables('cut', 2), payAt(3, 'asha'), readBalanceAt(3.5, 'ravi')],
+        [cutOrHealCreekCables('cut', 2), payAt(3, 'asha'), readBalanceAt(3.5, 'ravi')],
         lastWriteUnanswered('asha'),
         lastReadIs('ravi', 600),
         metricIs('stale', 0),

@@ -8,7 +8,7 @@ import { SECOND } from '../../../engine/model.ts';
 import {
   NARIMAN_POINT,
   readBalanceAt,
-  creekCables,
+  cutOrHealCreekCables,
   makeAllVotersAt,
   payAt,
   promoteAt,
@@ -48,7 +48,7 @@ interface DatabaseModel {
 
 const MAJORITY_HOST = 'bkc';
 
-const CUT = mapOnlyStep(2.9, [creekCables('cut', 2)], metricIs('largestSide', 3));
+const CUT = mapOnlyStep(2.9, [cutOrHealCreekCables('cut', 2)], metricIs('largestSide', 3));
 /**
  * The requests during the partition. Ravi pays on the majority side. Then Asha, whose side has
  * missed that payment, reads and pays.
@@ -69,7 +69,7 @@ const cutOff = (...assertions: ReadingCondition[]) => [
 ];
 const afterRace = (...assertions: ReadingCondition[]) => [
   scriptStep(1.9, [payAt(1, 'asha', 50), payAt(1, 'ravi', 20)], metricIs('paid', 2)),
-  scriptStep(4.8, [creekCables('cut', 2), REQUESTS], ...REFUSES, ...assertions),
+  scriptStep(4.8, [cutOrHealCreekCables('cut', 2), REQUESTS], ...REFUSES, ...assertions),
 ];
 
 /**
@@ -149,7 +149,7 @@ export const DATABASE_MODELS = {
         CUT,
         scriptStep(
           6.7,
-          [FAILOVER, REQUESTS, creekCables('heal', 5.5)],
+          [FAILOVER, REQUESTS, cutOrHealCreekCables('heal', 5.5)],
           metricIs('paid', 2),
           HAS_LOST_WRITE,
           metricIs('worli.value', 500),
@@ -170,7 +170,13 @@ export const DATABASE_MODELS = {
         // primary then reaches too few voters to confirm a write.
         scriptStep(
           7.7,
-          [FAILOVER, REQUESTS, makeAllVotersAt(5), payAt(6, 'asha', 50), creekCables('heal', 6.5)],
+          [
+            FAILOVER,
+            REQUESTS,
+            makeAllVotersAt(5),
+            payAt(6, 'asha', 50),
+            cutOrHealCreekCables('heal', 6.5),
+          ],
           metricIs('asha.confirmed', 200),
           lastWriteUnanswered('asha'),
           HAS_LOST_WRITE,
@@ -190,7 +196,7 @@ export const DATABASE_MODELS = {
         CUT,
         scriptStep(
           6.7,
-          [REQUESTS, creekCables('heal', 5.5)],
+          [REQUESTS, cutOrHealCreekCables('heal', 5.5)],
           metricIs('paid', 2),
           HAS_LOST_WRITE,
           metricIs('andheri.value', 400),

@@ -5,13 +5,13 @@
 import {
   SOUTH_HOSTS,
   blockMessagesBetween,
-  cablesAround,
-  crash,
+  cutOrHealAround,
+  crashAt,
   fixedElectionTimeouts,
   secondsToMicros,
   payAt,
   promoteAt,
-  slowDisk,
+  slowDownDiskAt,
 } from './acts.ts';
 import {
   metricAtLeast,
@@ -46,7 +46,7 @@ export const ELECTION_SCENES = {
     steps: [
       mapOnlyStep(
         2.15,
-        [crash(2, 'bkc'), payAt(2.02, 'asha')],
+        [crashAt(2, 'bkc'), payAt(2.02, 'asha')],
         metricIs('leaders', 0),
         metricIs('paid', 0),
       ),
@@ -65,7 +65,12 @@ export const ELECTION_SCENES = {
     shows: ['elections', 'defeats', 'times'],
     deeper: 'election',
     steps: [
-      scriptStep(3, [crash(2, 'bkc')], metricIs('leaders', 1), metricAtMost('electedAfterMs', 600)),
+      scriptStep(
+        3,
+        [crashAt(2, 'bkc')],
+        metricIs('leaders', 1),
+        metricAtMost('electedAfterMs', 600),
+      ),
       replayStep(
         { service: timeouts(2), until: 4.5 },
         metricIs('leaders', 1),
@@ -85,7 +90,7 @@ export const ELECTION_SCENES = {
     steps: [
       scriptStep(
         3.2,
-        [crash(2, 'vashi'), payAt(2.1, 'asha')],
+        [crashAt(2, 'vashi'), payAt(2.1, 'asha')],
         lastWriteUnanswered('asha'),
         metricAtLeast('electedAfterMs', 150),
       ),
@@ -104,7 +109,7 @@ export const ELECTION_SCENES = {
     steps: [
       mapOnlyStep(
         1.3,
-        [slowDisk(1, 'bkc', 2), payAt(1.1, 'asha')],
+        [slowDownDiskAt(1, 'bkc', 2), payAt(1.1, 'asha')],
         hostIsLeader('bkc'),
         metricIs('largestSide', 5),
       ),
@@ -116,9 +121,9 @@ export const ELECTION_SCENES = {
     shows: ['elections', 'times'],
     deeper: 'down',
     steps: [
-      scriptStep(1.6, [crash(1, 'bkc')], hostIsLeader('andheri'), metricIs('bkc.value', null)),
+      scriptStep(1.6, [crashAt(1, 'bkc')], hostIsLeader('andheri'), metricIs('bkc.value', null)),
       replayStep(
-        { interventions: [cablesAround('cut', 1, 'bkc')] },
+        { interventions: [cutOrHealAround('cut', 1, 'bkc')] },
         hostIsLeader('andheri'),
         metricIs('bkc.value', 600),
       ),

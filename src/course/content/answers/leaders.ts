@@ -4,15 +4,15 @@
 import {
   NARIMAN_POINT,
   SOUTH_HOSTS,
-  cablesAround,
+  cutOrHealAround,
   readBalanceAt,
-  crash,
-  creekCables,
+  crashAt,
+  cutOrHealCreekCables,
   fixedElectionTimeouts,
   secondsToMicros,
   payAt,
   promoteAt,
-  restart,
+  restartAt,
 } from './acts.ts';
 import {
   LINEARIZABLE,
@@ -51,15 +51,15 @@ export const LEADER_SCENES = {
     steps: [
       scriptStep(
         1.3,
-        [crash(0.9, 'andheri', 'vashi'), payAt(1, 'asha')],
+        [crashAt(0.9, 'andheri', 'vashi'), payAt(1, 'asha')],
         lastWriteSucceeded('asha'),
         writeHasCopies('asha', 3),
       ),
       scriptStep(
         2.3,
         [
-          crash(1.35, ...SOUTH_HOSTS),
-          restart(1.35, 'andheri', 'vashi'),
+          crashAt(1.35, ...SOUTH_HOSTS),
+          restartAt(1.35, 'andheri', 'vashi'),
           readBalanceAt(2.1, 'ravi'),
         ],
         hostIsLeader('bkc'),
@@ -82,10 +82,10 @@ export const LEADER_SCENES = {
         ...scriptStep(
           1.78,
           [
-            cablesAround('cut', 0.9, NARIMAN_POINT),
+            cutOrHealAround('cut', 0.9, NARIMAN_POINT),
             [0.91, 0.93, 0.95].map((time) => payAt(time, 'asha')),
-            crash(1, NARIMAN_POINT),
-            cablesAround('heal', 1.5, NARIMAN_POINT),
+            crashAt(1, NARIMAN_POINT),
+            cutOrHealAround('heal', 1.5, NARIMAN_POINT),
             payAt(1.55, 'ravi'),
           ],
           hostIsLeader('bkc'),
@@ -94,7 +94,7 @@ export const LEADER_SCENES = {
       },
       scriptStep(
         2.15,
-        [crash(1.8, 'bkc'), restart(1.8, NARIMAN_POINT)],
+        [crashAt(1.8, 'bkc'), restartAt(1.8, NARIMAN_POINT)],
         metricIs(`${NARIMAN_POINT}.refusedVotes`, 3),
         metricIs(`${NARIMAN_POINT}.lastIndex`, 4),
         metricIs('andheri.lastIndex', 3),
@@ -152,10 +152,10 @@ export const LEADER_SCENES = {
       mapOnlyStep(
         1.15,
         [
-          creekCables('cut', 0.99),
+          cutOrHealCreekCables('cut', 0.99),
           payAt(1, 'asha'),
-          crash(1.05, NARIMAN_POINT),
-          creekCables('heal', 1.1),
+          crashAt(1.05, NARIMAN_POINT),
+          cutOrHealCreekCables('heal', 1.1),
         ],
         writeHasCopies('asha', 2),
       ),
@@ -182,13 +182,13 @@ export const LEADER_SCENES = {
     steps: [
       scriptStep(
         2.3,
-        [crash(2, NARIMAN_POINT), payAt(2.1, 'ravi')],
+        [crashAt(2, NARIMAN_POINT), payAt(2.1, 'ravi')],
         lastWriteSucceeded('ravi'),
         writeHasCopies('ravi', 3),
       ),
       scriptStep(
         3.3,
-        [crash(2.4, 'worli'), payAt(3.1, 'ravi')],
+        [crashAt(2.4, 'worli'), payAt(3.1, 'ravi')],
         metricIs('largestSide', 2),
         lastWriteUnanswered('ravi'),
       ),
@@ -196,9 +196,9 @@ export const LEADER_SCENES = {
         {
           settings: { replicas: 3 },
           interventions: [
-            crash(2, NARIMAN_POINT),
+            crashAt(2, NARIMAN_POINT),
             payAt(2.1, 'ravi'),
-            crash(2.4, 'vashi'),
+            crashAt(2.4, 'vashi'),
             payAt(3.1, 'ravi'),
           ],
         },
@@ -216,7 +216,7 @@ export const LEADER_SCENES = {
     steps: [
       scriptStep(
         2.9,
-        [crash(2, ...SOUTH_HOSTS), payAt(2.7, 'ravi')],
+        [crashAt(2, ...SOUTH_HOSTS), payAt(2.7, 'ravi')],
         metricIs('largestSide', 2),
         lastWriteUnanswered('ravi'),
       ),
@@ -254,7 +254,7 @@ export const LEADER_SCENES = {
     steps: [
       scriptStep(
         2.8,
-        [crash(2, 'bkc', 'vashi', 'worli'), payAt(2.6, 'asha'), readBalanceAt(2.6, 'ravi')],
+        [crashAt(2, 'bkc', 'vashi', 'worli'), payAt(2.6, 'asha'), readBalanceAt(2.6, 'ravi')],
         lastWriteUnanswered('asha'),
         lastReadIs('ravi', null),
       ),
@@ -272,15 +272,15 @@ export const LEADER_SCENES = {
     steps: [
       scriptStep(
         2.3,
-        [crash(2, 'andheri', 'vashi'), payAt(2.1, 'asha')],
+        [crashAt(2, 'andheri', 'vashi'), payAt(2.1, 'asha')],
         lastWriteSucceeded('asha'),
         writeHasCopies('asha', 3),
       ),
       scriptStep(
         3.2,
         [
-          crash(2.4, 'bkc', ...SOUTH_HOSTS),
-          restart(2.4, 'andheri', 'vashi'),
+          crashAt(2.4, 'bkc', ...SOUTH_HOSTS),
+          restartAt(2.4, 'andheri', 'vashi'),
           readBalanceAt(3, 'ravi'),
         ],
         metricIs('leaders', 0),
@@ -302,7 +302,7 @@ export const LEADER_SCENES = {
     steps: [
       scriptStep(
         2.4,
-        [cablesAround('cut', 2, NARIMAN_POINT), payAt(2.2, 'asha', 400)],
+        [cutOrHealAround('cut', 2, NARIMAN_POINT), payAt(2.2, 'asha', 400)],
         lastWriteSucceeded('asha'),
         writeHasCopies('asha', 1),
       ),
@@ -314,7 +314,7 @@ export const LEADER_SCENES = {
       ),
       scriptStep(
         3.6,
-        [cablesAround('heal', 3, NARIMAN_POINT)],
+        [cutOrHealAround('heal', 3, NARIMAN_POINT)],
         HAS_LOST_WRITE,
         metricIs(`${NARIMAN_POINT}.value`, 600),
       ),
@@ -327,7 +327,7 @@ export const LEADER_SCENES = {
     steps: [
       scriptStep(
         3.4,
-        [cablesAround('cut', 2, NARIMAN_POINT), payAt(2.8, 'asha'), readBalanceAt(3.2, 'ravi')],
+        [cutOrHealAround('cut', 2, NARIMAN_POINT), payAt(2.8, 'asha'), readBalanceAt(3.2, 'ravi')],
         lastWriteUnanswered('asha'),
         LINEARIZABLE,
       ),

@@ -17,7 +17,7 @@ import { LESSON_EXCERPTS, lessonOfExcerpt } from './excerpts.ts';
 import type { LessonExcerpt } from './excerpts.ts';
 import { LEADER_SCENES } from './leaders.ts';
 import { LOCK_SCENES } from './locks.ts';
-import { ANSWER_PREFIX } from '../../../formats/lesson/answer-prefix.ts';
+import { ANSWER_LESSON_ID_PREFIX } from '../../../formats/lesson/answer-prefix.ts';
 import { SCENE_BY_QUESTION, QUESTION_IDS } from './questions.ts';
 import type { QuestionId } from './questions.ts';
 import { QUORUM_SCENES } from './quorums.ts';
@@ -88,15 +88,15 @@ export const sceneOfAnswer = ({ subject, scene }: Answer): SceneScript | LessonE
 export const findAnswerById = (id: string): Answer | undefined =>
   ANSWERS.find((candidate) => candidate.id === id);
 
-export const lessonIdOfAnswer = ({ id }: Answer): string => ANSWER_PREFIX + id;
+export const lessonIdOfAnswer = ({ id }: Answer): string => ANSWER_LESSON_ID_PREFIX + id;
 
 /**
  * Returns the answer that the lesson with this id plays, or undefined if the lesson is not an
  * answer.
  */
 export const findAnswerByLessonId = (lessonId: string): Answer | undefined =>
-  lessonId.startsWith(ANSWER_PREFIX)
-    ? findAnswerById(lessonId.slice(ANSWER_PREFIX.length))
+  lessonId.startsWith(ANSWER_LESSON_ID_PREFIX)
+    ? findAnswerById(lessonId.slice(ANSWER_LESSON_ID_PREFIX.length))
     : undefined;
 
 /**

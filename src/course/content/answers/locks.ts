@@ -3,7 +3,7 @@
  * lock is modelled as paying the wallet's whole balance, which only one client should be able to
  * do.
  */
-import { NARIMAN_POINT, cablesAround, secondsToMicros, payAt, promoteAt } from './acts.ts';
+import { NARIMAN_POINT, cutOrHealAround, secondsToMicros, payAt, promoteAt } from './acts.ts';
 import {
   LINEARIZABLE,
   metricIs,
@@ -15,7 +15,7 @@ import {
 import { replayStep, scriptStep } from './script.ts';
 import type { SceneScript } from './script.ts';
 
-const ASHA_LOCKS = [cablesAround('cut', 2, NARIMAN_POINT), payAt(2.2, 'asha', 600)];
+const ASHA_LOCKS = [cutOrHealAround('cut', 2, NARIMAN_POINT), payAt(2.2, 'asha', 600)];
 const RAVI_LOCKS = payAt(3.7, 'ravi', 600);
 
 export const LOCK_SCENES = {
@@ -51,7 +51,7 @@ export const LOCK_SCENES = {
         mechanism: { view: 'terms', moments: [secondsToMicros(4)] },
         ...scriptStep(
           4.5,
-          [cablesAround('heal', 4.1, NARIMAN_POINT)],
+          [cutOrHealAround('heal', 4.1, NARIMAN_POINT)],
           metricIs('leaders', 1),
           metricIs(`${NARIMAN_POINT}.leads`, false),
           metricIs('paid', 1),

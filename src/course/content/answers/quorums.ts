@@ -5,12 +5,12 @@
 import {
   HOSTS,
   SOUTH_HOSTS,
-  cablesAround,
+  cutOrHealAround,
   readBalanceAt,
-  crash,
-  creekCables,
+  crashAt,
+  cutOrHealCreekCables,
   payAt,
-  restart,
+  restartAt,
 } from './acts.ts';
 import {
   HAS_STALE_READ,
@@ -29,7 +29,7 @@ const atLevel = (level: string) => ({ service: { read: level, write: level } });
  * Interventions that leave a payment stored on only one replica, Andheri. The payment first reads
  * from a quorum. Andheri is then cut off before the payment's write reaches the other replicas.
  */
-export const PAYMENT_ON_ONE_REPLICA = [payAt(1, 'ravi'), cablesAround('cut', 1.06, 'andheri')];
+export const PAYMENT_ON_ONE_REPLICA = [payAt(1, 'ravi'), cutOrHealAround('cut', 1.06, 'andheri')];
 
 export const QUORUM_SCENES = {
   'replicas-down': {
@@ -41,7 +41,7 @@ export const QUORUM_SCENES = {
     steps: [
       scriptStep(
         2.1,
-        [crash(1, 'andheri', 'vashi'), payAt(1.8, 'asha')],
+        [crashAt(1, 'andheri', 'vashi'), payAt(1.8, 'asha')],
         lastWriteSucceeded('asha'),
         writeHasCopies('asha', 3),
       ),
@@ -61,7 +61,7 @@ export const QUORUM_SCENES = {
       ),
       scriptStep(
         3.2,
-        [cablesAround('heal', 2.2, 'andheri'), readBalanceAt(3, 'ravi')],
+        [cutOrHealAround('heal', 2.2, 'andheri'), readBalanceAt(3, 'ravi')],
         lastReadIs('ravi', 500),
       ),
     ],
@@ -74,13 +74,13 @@ export const QUORUM_SCENES = {
     steps: [
       scriptStep(
         2.1,
-        [crash(1, 'andheri'), payAt(1.8, 'asha')],
+        [crashAt(1, 'andheri'), payAt(1.8, 'asha')],
         lastWriteSucceeded('asha'),
         metricIs('andheri.value', null),
       ),
       scriptStep(
         2.3,
-        [restart(2.2, 'andheri'), readBalanceAt(2.205, 'ravi')],
+        [restartAt(2.2, 'andheri'), readBalanceAt(2.205, 'ravi')],
         lastReadIs('ravi', 600),
         HAS_STALE_READ,
       ),
@@ -96,13 +96,17 @@ export const QUORUM_SCENES = {
     steps: [
       scriptStep(
         1.3,
-        [cablesAround('cut', 1, 'andheri'), payAt(1.1, 'ravi')],
+        [cutOrHealAround('cut', 1, 'andheri'), payAt(1.1, 'ravi')],
         lastWriteSucceeded('ravi'),
         writeHasCopies('ravi', 1),
       ),
       scriptStep(
         2.6,
-        [crash(1.4, 'andheri'), restart(1.7, 'andheri'), cablesAround('heal', 1.7, 'andheri')],
+        [
+          crashAt(1.4, 'andheri'),
+          restartAt(1.7, 'andheri'),
+          cutOrHealAround('heal', 1.7, 'andheri'),
+        ],
         metricIs('lost', 1),
         metricIs('andheri.value', 600),
         metricIs('agree', true),
@@ -120,7 +124,7 @@ export const QUORUM_SCENES = {
     steps: [
       scriptStep(
         2.3,
-        [creekCables('cut', 1), payAt(1.8, 'asha'), payAt(2, 'ravi')],
+        [cutOrHealCreekCables('cut', 1), payAt(1.8, 'asha'), payAt(2, 'ravi')],
         lastWriteSucceeded('asha'),
         lastWriteSucceeded('ravi'),
       ),

@@ -2,7 +2,7 @@
 import { SECOND } from '../../../engine/model.ts';
 import {
   NARIMAN_POINT,
-  cablesAround,
+  cutOrHealAround,
   readBalanceAt,
   fixedElectionTimeouts,
   moveClientAt,
@@ -47,14 +47,14 @@ export const READ_SCENES = {
     steps: [
       scriptStep(
         1.125,
-        [cablesAround('cut', 0.99, 'andheri'), payAt(1, 'asha'), readBalanceAt(1.1, 'asha')],
+        [cutOrHealAround('cut', 0.99, 'andheri'), payAt(1, 'asha'), readBalanceAt(1.1, 'asha')],
         lastWriteSucceeded('asha'),
         lastReadIs('asha', 500),
       ),
       scriptStep(
         1.3,
         [
-          cablesAround('heal', 1.13, 'andheri'),
+          cutOrHealAround('heal', 1.13, 'andheri'),
           moveClientAt(1.13, 'asha', 'andheri'),
           readBalanceAt(1.135, 'asha'),
         ],
@@ -72,7 +72,7 @@ export const READ_SCENES = {
     steps: [
       scriptStep(
         2.6,
-        [cablesAround('cut', 2, 'andheri'), payAt(2.2, 'asha'), readBalanceAt(2.5, 'ravi')],
+        [cutOrHealAround('cut', 2, 'andheri'), payAt(2.2, 'asha'), readBalanceAt(2.5, 'ravi')],
         lastWriteSucceeded('asha'),
         lastReadIs('ravi', 600),
         HAS_STALE_READ,

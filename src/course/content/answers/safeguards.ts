@@ -7,12 +7,12 @@ import { SECOND } from '../../../engine/model.ts';
 import type { SafeguardId } from '../../../engine/safeguards/list.ts';
 import {
   HOSTS,
-  cablesAround,
+  cutOrHealAround,
   blockMessagesTo,
   readBalanceAt,
-  crash,
+  crashAt,
   payAt,
-  restart,
+  restartAt,
 } from './acts.ts';
 import {
   HAS_LOST_WRITE,
@@ -31,9 +31,9 @@ import type { SceneScript } from './script.ts';
 
 /** A payment that the replica at Andheri misses, because it is cut off at the time. */
 export const PAYMENT_MISSED_BY_REPLICA = [
-  cablesAround('cut', 2, 'andheri'),
+  cutOrHealAround('cut', 2, 'andheri'),
   payAt(3, 'asha'),
-  cablesAround('heal', 4, 'andheri'),
+  cutOrHealAround('heal', 4, 'andheri'),
 ];
 
 const without = (id: SafeguardId, ...assertions: ReadingCondition[]) =>
@@ -80,7 +80,7 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
     steps: [
       scriptStep(
         4.6,
-        [cablesAround('cut', 2, 'andheri'), payAt(3, 'asha'), readBalanceAt(3.5, 'ravi')],
+        [cutOrHealAround('cut', 2, 'andheri'), payAt(3, 'asha'), readBalanceAt(3.5, 'ravi')],
         metricIs('leaders', 2),
         lastWriteSucceeded('asha'),
         lastReadIs('ravi', null),
@@ -96,7 +96,7 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
     shows: ['elections', 'defeats'],
     deeper: 'split-vote',
     steps: [
-      scriptStep(3.5, [crash(2, 'bkc')], metricIs('leaders', 1)),
+      scriptStep(3.5, [crashAt(2, 'bkc')], metricIs('leaders', 1)),
       without('randomTimeouts', metricIs('leaders', 0), metricAtLeast('andheri.term', 5)),
     ],
   },
@@ -134,7 +134,7 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
         3.7,
         [
           PAYMENT_ON_ONE_REPLICA,
-          cablesAround('heal', 2.5, 'andheri'),
+          cutOrHealAround('heal', 2.5, 'andheri'),
           readBalanceAt(3.2, 'ravi'),
           readBalanceAt(3.5, 'asha'),
         ],
@@ -180,7 +180,7 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
     shows: ['times'],
     deeper: 'quorum',
     steps: [
-      scriptStep(3.2, [crash(2, 'worli'), readBalanceAt(2.1, 'asha')], lastReadIs('asha', 600)),
+      scriptStep(3.2, [crashAt(2, 'worli'), readBalanceAt(2.1, 'asha')], lastReadIs('asha', 600)),
       without('hedgedRequests', lastReadIs('asha', null), metricIs('largestSide', 4)),
     ],
   },
@@ -191,7 +191,12 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
     steps: [
       scriptStep(
         3.2,
-        [payAt(1, 'asha'), crash(1.5, ...HOSTS), restart(2, ...HOSTS), readBalanceAt(3, 'ravi')],
+        [
+          payAt(1, 'asha'),
+          crashAt(1.5, ...HOSTS),
+          restartAt(2, ...HOSTS),
+          readBalanceAt(3, 'ravi'),
+        ],
         lastWriteSucceeded('asha'),
         lastReadIs('ravi', 500),
       ),

@@ -12,7 +12,7 @@ import type { LessonIntervention, LessonStep } from '../../../formats/lesson/typ
  * Returns the timing of a step that covers `millis` of simulated time and takes `seconds` of real
  * time to play.
  */
-export const playedInSeconds = (
+export const playbackTiming = (
   millis: number,
   seconds: number,
 ): Pick<LessonStep, 'duration' | 'speed'> => ({
@@ -24,24 +24,24 @@ export const playedInSeconds = (
 const KEY = 'x';
 
 /** Returns the service fields that define a single register with the initial value 0. */
-export const singleRegister = (unit?: 'score') => ({
+export const singleRegisterFields = (unit?: 'score') => ({
   initial: { [KEY]: 0 },
   keys: { [KEY]: { kind: 'board' as const, ...(unit && { unit }) } },
 });
 
-export const registerWrite = (client: string, amount: number): LessonIntervention => ({
+export const writeToRegister = (client: string, amount: number): LessonIntervention => ({
   kind: 'invoke',
   client,
   request: { kind: 'change', key: KEY, change: { kind: 'set', amount } },
 });
 
-export const registerRead = (client: string): LessonIntervention => ({
+export const readFromRegister = (client: string): LessonIntervention => ({
   kind: 'invoke',
   client,
   request: { kind: 'check', key: KEY },
 });
 
-export const registerClient = (id: string, host: string, accessMillis: number) => ({
+export const clientOfRegister = (id: string, host: string, accessMillis: number) => ({
   id,
   site: host,
   service: 'main',
@@ -86,6 +86,6 @@ export const raftInMumbai = (name: string, { start }: { readonly start: Starts }
 });
 
 /** An initial timer state with which a Raft replica's election timeout expires immediately. */
-export const TIMES_OUT_FIRST = { elapsed: ms(300) };
+export const EXPIRED_ELECTION_TIMER = { elapsed: ms(300) };
 
 export const HOSTS_NORTH_TO_SOUTH = ['andheri', 'bkc', 'vashi', 'worli', 'nariman-point'];

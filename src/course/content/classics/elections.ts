@@ -4,8 +4,8 @@ import { LESSON_SEED, afterMs } from '../../../formats/lesson/builders.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
 import {
   HOSTS_NORTH_TO_SOUTH,
-  TIMES_OUT_FIRST,
-  playedInSeconds,
+  EXPIRED_ELECTION_TIMER,
+  playbackTiming,
   raftInMumbai,
 } from './builders.ts';
 
@@ -26,19 +26,19 @@ export const electionLesson: Lesson = {
   version: 1,
   id: 'election',
   run: {
-    scenario: raftInMumbai('election', { start: { bkc: TIMES_OUT_FIRST } }),
+    scenario: raftInMumbai('election', { start: { bkc: EXPIRED_ELECTION_TIMER } }),
     seed: LESSON_SEED,
   },
   startsAt: ms(1000),
   steps: [
-    { caption: 'heartbeats', mechanism: votes(1000, 360), ...playedInSeconds(100, 3) },
+    { caption: 'heartbeats', mechanism: votes(1000, 360), ...playbackTiming(100, 3) },
     {
       caption: 'crash',
       interventions: [afterMs(0, { kind: 'crash', host: 'bkc' })],
-      ...playedInSeconds(170, 4),
+      ...playbackTiming(170, 4),
     },
-    { caption: 'candidate', ...playedInSeconds(33, 3) },
-    { caption: 'majority', mechanism: votes(1275, 75), ...playedInSeconds(36, 3), decisive: true },
+    { caption: 'candidate', ...playbackTiming(33, 3) },
+    { caption: 'majority', mechanism: votes(1275, 75), ...playbackTiming(36, 3), decisive: true },
     { caption: 'afterwards' },
   ],
 };
@@ -48,16 +48,16 @@ export const splitVoteLesson: Lesson = {
   id: 'split-vote',
   run: {
     scenario: raftInMumbai('split-vote', {
-      start: { andheri: TIMES_OUT_FIRST, worli: TIMES_OUT_FIRST },
+      start: { andheri: EXPIRED_ELECTION_TIMER, worli: EXPIRED_ELECTION_TIMER },
     }),
     seed: LESSON_SEED,
     interventions: [{ kind: 'crash', at: 1, host: 'bkc' }],
   },
   startsAt: 1,
   steps: [
-    { caption: 'two', mechanism: votes(0, 100), ...playedInSeconds(10, 1.5) },
-    { caption: 'split', ...playedInSeconds(85, 5), decisive: true },
-    { caption: 'again', mechanism: votes(0, 280), ...playedInSeconds(150, 5) },
+    { caption: 'two', mechanism: votes(0, 100), ...playbackTiming(10, 1.5) },
+    { caption: 'split', ...playbackTiming(85, 5), decisive: true },
+    { caption: 'again', mechanism: votes(0, 280), ...playbackTiming(150, 5) },
     { caption: 'afterwards' },
   ],
 };

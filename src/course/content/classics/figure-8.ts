@@ -9,9 +9,9 @@ import { LESSON_SEED, afterMs } from '../../../formats/lesson/builders.ts';
 import type { Lesson, LessonIntervention } from '../../../formats/lesson/types.ts';
 import {
   ORIGINAL_RAFT_SETTINGS,
-  playedInSeconds,
+  playbackTiming,
   fibreBetween,
-  singleRegister,
+  singleRegisterFields,
   baseScenario,
 } from './builders.ts';
 
@@ -35,7 +35,7 @@ const scenario: Scenario = {
     main: {
       mode: 'cp',
       hosts: HOSTS,
-      ...singleRegister(),
+      ...singleRegisterFields(),
       raft: {
         ...ORIGINAL_RAFT_SETTINGS,
         // Send one entry per message. Otherwise S3 would receive the entries of terms 2 and 4
@@ -88,7 +88,7 @@ export const raftFigure8Lesson: Lesson = {
         afterMs(35, block('S1', 'S3', 'S4', 'S5')),
         afterMs(65, unblock('S1', 'S3', 'S4', 'S5')),
       ],
-      ...playedInSeconds(70, 3),
+      ...playbackTiming(70, 3),
     },
     {
       caption: 'b',
@@ -97,7 +97,7 @@ export const raftFigure8Lesson: Lesson = {
         afterMs(275, block('S5', 'S2', 'S3', 'S4')),
         afterMs(295, unblock('S5', 'S2', 'S3', 'S4')),
       ],
-      ...playedInSeconds(300, 4),
+      ...playbackTiming(300, 4),
     },
     {
       caption: 'c',
@@ -109,7 +109,7 @@ export const raftFigure8Lesson: Lesson = {
         afterMs(485, unblock('S1', 'S2', 'S4')),
         afterMs(494, unblock('S1', 'S3')),
       ],
-      ...playedInSeconds(495, 5),
+      ...playbackTiming(495, 5),
     },
     {
       caption: 'd',
@@ -118,10 +118,10 @@ export const raftFigure8Lesson: Lesson = {
         afterMs(10, restart('S5')),
         afterMs(625, restart('S1')),
       ],
-      ...playedInSeconds(665, 6),
+      ...playbackTiming(665, 6),
       decisive: true,
     },
     { caption: 'rule' },
-    { caption: 'afterwards', ...playedInSeconds(120, 2) },
+    { caption: 'afterwards', ...playbackTiming(120, 2) },
   ],
 };

@@ -7,13 +7,13 @@ import type { Scenario } from '../../../engine/scenario/types.ts';
 import { LESSON_SEED, afterMs } from '../../../formats/lesson/builders.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
 import {
-  registerClient,
-  playedInSeconds,
+  clientOfRegister,
+  playbackTiming,
   fibreBetween,
-  registerRead,
-  singleRegister,
+  readFromRegister,
+  singleRegisterFields,
   baseScenario,
-  registerWrite,
+  writeToRegister,
 } from './builders.ts';
 
 const HOSTS = ['replica-1', 'replica-2', 'replica-3'];
@@ -34,7 +34,7 @@ const scenario: Scenario = {
     main: {
       mode: 'cp',
       hosts: HOSTS,
-      ...singleRegister('score'),
+      ...singleRegisterFields('score'),
       raft: {
         reads: 'local',
         // Use long election timeouts, so that the lagging follower does not conclude that the
@@ -46,7 +46,7 @@ const scenario: Scenario = {
       },
     },
   },
-  clients: ['referee', 'alice', 'bob'].map((id, index) => registerClient(id, HOSTS[index]!, 20)),
+  clients: ['referee', 'alice', 'bob'].map((id, index) => clientOfRegister(id, HOSTS[index]!, 20)),
 };
 
 export const matchResultLesson: Lesson = {
@@ -66,9 +66,9 @@ export const matchResultLesson: Lesson = {
       },
       interventions: [
         afterMs(0, { kind: 'set', path: 'fibres.replica-1-replica-3.extra', value: ms(300) }),
-        afterMs(20, registerWrite('referee', ONE_NIL)),
+        afterMs(20, writeToRegister('referee', ONE_NIL)),
       ],
-      ...playedInSeconds(115, 4),
+      ...playbackTiming(115, 4),
       assertions: [
         ['referee.outcome', 'is', 'ok'],
         ['replica-2.value', 'is', ONE_NIL],
@@ -77,14 +77,14 @@ export const matchResultLesson: Lesson = {
     },
     {
       caption: 'alice',
-      interventions: [afterMs(20, registerRead('alice'))],
-      ...playedInSeconds(75, 2.5),
+      interventions: [afterMs(20, readFromRegister('alice'))],
+      ...playbackTiming(75, 2.5),
       assertions: [['alice.lastRead', 'is', ONE_NIL]],
     },
     {
       caption: 'bob',
-      interventions: [afterMs(20, registerRead('bob'))],
-      ...playedInSeconds(80, 2.5),
+      interventions: [afterMs(20, readFromRegister('bob'))],
+      ...playbackTiming(80, 2.5),
       decisive: true,
       assertions: [
         ['bob.lastRead', 'is', 0],
@@ -93,7 +93,7 @@ export const matchResultLesson: Lesson = {
     },
     {
       caption: 'tooLate',
-      ...playedInSeconds(140, 2.5),
+      ...playbackTiming(140, 2.5),
       assertions: [['replica-3.value', 'is', ONE_NIL]],
     },
     { caption: 'afterwards' },

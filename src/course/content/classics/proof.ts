@@ -7,13 +7,13 @@ import type { Scenario } from '../../../engine/scenario/types.ts';
 import { LESSON_SEED, afterMs, cutFibres } from '../../../formats/lesson/builders.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
 import {
-  registerClient,
-  playedInSeconds,
+  clientOfRegister,
+  playbackTiming,
   fibreBetween,
-  registerRead,
-  singleRegister,
+  readFromRegister,
+  singleRegisterFields,
   baseScenario,
-  registerWrite,
+  writeToRegister,
 } from './builders.ts';
 
 const scenario: Scenario = {
@@ -25,8 +25,8 @@ const scenario: Scenario = {
     ],
     [fibreBetween('G1', 'G2', 30)],
   ),
-  services: { main: { mode: 'ap', hosts: ['G1', 'G2'], ...singleRegister() } },
-  clients: [registerClient('writer', 'G1', 20), registerClient('bob', 'G2', 20)],
+  services: { main: { mode: 'ap', hosts: ['G1', 'G2'], ...singleRegisterFields() } },
+  clients: [clientOfRegister('writer', 'G1', 20), clientOfRegister('bob', 'G2', 20)],
 };
 
 export const capProofLesson: Lesson = {
@@ -46,12 +46,12 @@ export const capProofLesson: Lesson = {
         without: 'writer',
       },
       interventions: [afterMs(0, cutFibres(['G1-G2']))],
-      ...playedInSeconds(20, 1),
+      ...playbackTiming(20, 1),
     },
     {
       caption: 'write',
-      interventions: [afterMs(5, registerWrite('writer', 1))],
-      ...playedInSeconds(65, 3),
+      interventions: [afterMs(5, writeToRegister('writer', 1))],
+      ...playbackTiming(65, 3),
       assertions: [
         ['writer.outcome', 'is', 'ok'],
         ['G2.value', 'is', 0],
@@ -59,8 +59,8 @@ export const capProofLesson: Lesson = {
     },
     {
       caption: 'read',
-      interventions: [afterMs(15, registerRead('bob'))],
-      ...playedInSeconds(85, 3),
+      interventions: [afterMs(15, readFromRegister('bob'))],
+      ...playbackTiming(85, 3),
       decisive: true,
       assertions: [
         ['bob.lastRead', 'is', 0],

@@ -7,13 +7,13 @@ import type { Scenario } from '../../../engine/scenario/types.ts';
 import { LESSON_SEED, afterMs } from '../../../formats/lesson/builders.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
 import {
-  registerClient,
-  playedInSeconds,
+  clientOfRegister,
+  playbackTiming,
   fibreBetween,
-  registerRead,
-  singleRegister,
+  readFromRegister,
+  singleRegisterFields,
   baseScenario,
-  registerWrite,
+  writeToRegister,
 } from './builders.ts';
 
 const REPLICAS = ['replica-1', 'replica-2', 'replica-3'];
@@ -49,11 +49,11 @@ const scenario: Scenario = {
       read: 2,
       write: 3,
       readRepair: 'off',
-      ...singleRegister(),
+      ...singleRegisterFields(),
       dynamo: { n: 3, coordinator: 'outside', suspectAfter: ms(5000), antiEntropyInterval: 0 },
     },
   },
-  clients: CLIENTS.map((id) => registerClient(id, id, 1)),
+  clients: CLIENTS.map((id) => clientOfRegister(id, id, 1)),
 };
 
 /**
@@ -65,7 +65,7 @@ const slowWrite = [
   ...REPLICAS.slice(1).map((replica) =>
     afterMs(0, { kind: 'set', path: `fibres.writer-${replica}.extra`, value: ms(430) }),
   ),
-  afterMs(15, registerWrite('writer', 1)),
+  afterMs(15, writeToRegister('writer', 1)),
 ];
 
 export const strictQuorumLesson: Lesson = {
@@ -84,7 +84,7 @@ export const strictQuorumLesson: Lesson = {
         rows: ['writer', ...REPLICAS, 'alice', 'bob'],
       },
       interventions: slowWrite,
-      ...playedInSeconds(60, 2.5),
+      ...playbackTiming(60, 2.5),
       assertions: [
         ['replica-1.value', 'is', 1],
         ['replica-2.value', 'is', 0],
@@ -93,14 +93,14 @@ export const strictQuorumLesson: Lesson = {
     },
     {
       caption: 'alice',
-      interventions: [afterMs(10, registerRead('alice'))],
-      ...playedInSeconds(100, 3),
+      interventions: [afterMs(10, readFromRegister('alice'))],
+      ...playbackTiming(100, 3),
       assertions: [['alice.lastRead', 'is', 1]],
     },
     {
       caption: 'bob',
-      interventions: [afterMs(20, registerRead('bob'))],
-      ...playedInSeconds(120, 3),
+      interventions: [afterMs(20, readFromRegister('bob'))],
+      ...playbackTiming(120, 3),
       decisive: true,
       assertions: [
         ['bob.lastRead', 'is', 0],
@@ -111,8 +111,8 @@ export const strictQuorumLesson: Lesson = {
       caption: 'writeBack',
       restart: true,
       run: { settings: [{ path: 'services.main.readRepair', value: 'blocking' }] },
-      interventions: [...slowWrite, afterMs(70, registerRead('alice'))],
-      ...playedInSeconds(160, 5),
+      interventions: [...slowWrite, afterMs(70, readFromRegister('alice'))],
+      ...playbackTiming(160, 5),
       assertions: [
         ['alice.lastRead', 'is', 1],
         ['replica-2.value', 'is', 1],
@@ -120,8 +120,8 @@ export const strictQuorumLesson: Lesson = {
     },
     {
       caption: 'bobAgain',
-      interventions: [afterMs(20, registerRead('bob'))],
-      ...playedInSeconds(120, 3),
+      interventions: [afterMs(20, readFromRegister('bob'))],
+      ...playbackTiming(120, 3),
       decisive: true,
       assertions: [
         ['bob.lastRead', 'is', 1],

@@ -13,11 +13,11 @@ import {
   lastWriteSucceeded,
 } from '../../../formats/lesson/builders.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
-import { TIMES_OUT_FIRST, playedInSeconds, raftInMumbai } from './builders.ts';
+import { EXPIRED_ELECTION_TIMER, playbackTiming, raftInMumbai } from './builders.ts';
 
 const scenario = raftInMumbai('two-leaders', {
   start: {
-    worli: TIMES_OUT_FIRST,
+    worli: EXPIRED_ELECTION_TIMER,
     // Give BKC the shortest timeout, because the captions name it as the majority's new leader.
     bkc: { timeout: ms(200) },
     andheri: { timeout: ms(300) },
@@ -35,12 +35,12 @@ export const twoLeadersLesson: Lesson = {
       caption: 'cut',
       mechanism: null,
       interventions: [afterMs(0, cutFibres(ISLAND_FIBRES))],
-      ...playedInSeconds(100, 2),
+      ...playbackTiming(100, 2),
       figure: { kind: 'leaders', title: 'oneLeader' },
     },
     {
       caption: 'elected',
-      ...playedInSeconds(350, 4),
+      ...playbackTiming(350, 4),
       figure: { kind: 'leaders', title: 'twoAtOnce' },
     },
     {
@@ -49,7 +49,7 @@ export const twoLeadersLesson: Lesson = {
         afterMs(0, lessonPayment('asha', 400)),
         afterMs(20, lessonPayment('ravi', 300)),
       ],
-      ...playedInSeconds(250, 5),
+      ...playbackTiming(250, 5),
       figure: { kind: 'leaders', title: 'oneCommits' },
       decisive: true,
       assertions: [lastWriteSucceeded('ravi'), ['waiting', 'is', 1]],
@@ -57,7 +57,7 @@ export const twoLeadersLesson: Lesson = {
     {
       caption: 'replaced',
       interventions: [afterMs(0, healFibres(ISLAND_FIBRES))],
-      ...playedInSeconds(500, 5),
+      ...playbackTiming(500, 5),
       figure: { kind: 'leaders', title: 'repaired' },
       decisive: true,
       assertions: [

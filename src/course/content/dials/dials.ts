@@ -91,7 +91,7 @@ export const dialPositionKey = (id: DialId, position: AnyDialPosition): string =
     .join(' ');
 
 /** Returns every combination of the values of the dial's axes. */
-export const dialPositions = (id: DialId): AnyDialPosition[] =>
+export const allDialPositions = (id: DialId): AnyDialPosition[] =>
   Object.entries(dialAxes(id)).reduce<AnyDialPosition[]>(
     (partial, [axis, values]) =>
       partial.flatMap((position) => values.map((value) => ({ ...position, [axis]: value }))),

@@ -18,9 +18,9 @@ import type { TimedLessonIntervention } from '../../../formats/lesson/types.ts';
 import { ENGINE_REVISION } from '../../../engine/scenario/types.ts';
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Mode, Run, Setting } from '../../../engine/scenario/types.ts';
-import { dialPositionKey, dialPositions } from './dials.ts';
+import { dialPositionKey, allDialPositions } from './dials.ts';
 import type { AnyDialPosition, DialId, DialPosition } from './dials.ts';
-import { measureDialRun } from '../../model/dial/measure.ts';
+import { simulateDialRun } from '../../model/dial/measure.ts';
 import type { DialResult, DialRun } from '../../model/dial/measure.ts';
 import {
   THREE_REPLICA_SCENARIO,
@@ -74,7 +74,7 @@ function readAfterPayment(
   earliest: (paid: DialResult) => number = () => 0,
 ): DialRun {
   const payment = afterMs(0, RAVI_PAYS);
-  const paid = measureDialRun(buildRun(millis / 2, payment));
+  const paid = simulateDialRun(buildRun(millis / 2, payment));
   const after = Math.max(paid.requests[0]!.end + 1, earliest(paid));
   return buildRun(millis, payment, { ...ASHA_READS, after });
 }
@@ -190,17 +190,17 @@ const RUNS: { [Id in DialId]: (position: DialPosition<Id>) => DialRun[] } = {
 };
 
 /** Returns the runs that an interactive figure (a dial) shows for these parameter values. */
-export const dialRuns = (id: DialId, position: AnyDialPosition): DialRun[] =>
+export const runsAtDialPosition = (id: DialId, position: AnyDialPosition): DialRun[] =>
   RUNS[id](position as never);
 
 /** The results of a dial's runs at every position, keyed by `dialPositionKey`. */
 export type DialResultTable = Readonly<Record<string, readonly DialResult[]>>;
 
 /** Simulates an interactive figure (a dial) for every combination of its parameter values. */
-export const measureDial = (id: DialId): DialResultTable =>
+export const simulateAllDialPositions = (id: DialId): DialResultTable =>
   Object.fromEntries(
-    dialPositions(id).map((position) => [
+    allDialPositions(id).map((position) => [
       dialPositionKey(id, position),
-      dialRuns(id, position).map(measureDialRun),
+      runsAtDialPosition(id, position).map(simulateDialRun),
     ]),
   );

@@ -14,7 +14,7 @@ import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { DIALS } from '../../content/dials/dials.ts';
-import { measureDial } from '../../content/dials/runs.ts';
+import { simulateAllDialPositions } from '../../content/dials/runs.ts';
 import { createSimulation } from '../../../engine/internal.ts';
 import type { DialId } from '../../content/dials/dials.ts';
 import type { DialResultTable } from '../../content/dials/runs.ts';
@@ -30,7 +30,7 @@ import { QueryRunner } from '../../../worker/run/queries.ts';
 import { createRunHandler } from '../../../worker/run/serve.ts';
 import { isFigureDrawn } from './drawn.ts';
 import { EssayPage } from './essay-page.tsx';
-import { NOT_ANNOUNCED } from '../../../ui/kit/announced.ts';
+import { NOT_ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 
 /** The size of a figure's picture in px, at the full column width and on a phone. */
 const SIZES = { wide: { width: 678, height: 415 }, narrow: { width: 360, height: 289 } };
@@ -147,7 +147,7 @@ const tables: Partial<Record<DialId, DialResultTable>> = {};
  * shows that position. The second picture is for print, and for readers without JavaScript.
  */
 function dialStills(host: FigureHost, id: DialId) {
-  const table = (tables[id] ??= measureDial(id));
+  const table = (tables[id] ??= simulateAllDialPositions(id));
   return [...new Set([DIALS[id].printed, 0])].map((stop) => (
     <div key={stop} className={stop === 0 ? 'essay-still' : 'essay-printed'}>
       <div className="run-figure">
@@ -173,7 +173,7 @@ async function renderPage(language: Language) {
       renderFigure={(figure, id) => (
         <>
           {stills.get(id)}
-          <output {...NOT_ANNOUNCED} className="essay-waiting">
+          <output {...NOT_ANNOUNCED_PROPS} className="essay-waiting">
             <span>{host.dialText.gettingReady}</span>
           </output>
           <div className="essay-live" data-figure={JSON.stringify(figure)} />

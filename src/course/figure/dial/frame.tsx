@@ -8,7 +8,7 @@ import { runFragment } from '../run/essay-runs.ts';
 import { GradeMark } from '../../../ui/meters/grade-mark.tsx';
 import { OpenInAppLink } from '../open-link.tsx';
 import type { Dial, DialOutcome } from './dial.ts';
-import { ANNOUNCED } from '../../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 
 export function OutcomeBadge({ grade, text }: DialOutcome) {
   return (
@@ -44,7 +44,7 @@ export function DialFrame(props: {
   return (
     <div className="dial" data-dial={dial.id}>
       <div className="run-figure-picture">{props.children}</div>
-      <p className="run-figure-line" {...ANNOUNCED}>
+      <p className="run-figure-line" {...ANNOUNCED_PROPS}>
         {props.line}
       </p>
       <div className="run-figure-foot">

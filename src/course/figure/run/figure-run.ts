@@ -185,7 +185,7 @@ export class FigureRun {
   /** Resumes playback. If the run has already played out, restarts from its first intervention. */
   play(): void {
     const state = this.app.store.getState();
-    this.replay(isRunSettled(state) ? code.playbackStart(state) : state.playhead);
+    this.replay(isRunSettled(state) ? code.recipientStartTime(state) : state.playhead);
   }
 
   private replay(from: Micros): void {

@@ -4,7 +4,7 @@
  * Counting delimiters would not work, because cells may hold sentences with commas. So the text is
  * parsed with each candidate delimiter, quotes included, and the resulting tables are compared.
  */
-import { csvRows } from '../../../formats/scenario/csv-rows.ts';
+import { parseCsvRows } from '../../../formats/scenario/csv-rows.ts';
 
 const DELIMITERS = ['\t', ';', ',', '|'];
 
@@ -88,7 +88,7 @@ export function detectDelimiter(
   const marks = declared && DELIMITERS.includes(declared) ? [declared] : DELIMITERS;
   const candidates = marks.map((delimiter) => {
     const text = withNicknamesQuoted(withoutPadding(lines, delimiter), delimiter);
-    const rows = csvRows(text, delimiter, (row) =>
+    const rows = parseCsvRows(text, delimiter, (row) =>
       row.line <= SAMPLED_LINES || row.hasStrayQuote ? row : null,
     );
     const sample = rows.map(({ cells }) => cells);

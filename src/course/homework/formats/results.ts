@@ -58,7 +58,7 @@ export function gradedRows({ rows }: Submissions, grades: readonly Grade[]): Gra
  * Returns the verdicts for which the summary shows a count. `undecided` is included only if some
  * row has it, because only a task with a reduced test can produce that verdict.
  */
-export const verdictsToCount = (rows: readonly GradedRow[]): HomeworkVerdict[] =>
+export const verdictsShownInSummary = (rows: readonly GradedRow[]): HomeworkVerdict[] =>
   VERDICTS.filter(
     (candidate) => candidate !== 'undecided' || rows.some(({ verdict }) => verdict === candidate),
   );
@@ -119,12 +119,12 @@ export function identicalSubmittersText(
 }
 
 /** A function that describes a goal condition that the student's run did not meet. */
-export type DescribeMissedCondition = (miss: NonNullable<Grade['missed']>[number]) => string;
+export type MissedConditionFormatter = (miss: NonNullable<Grade['missed']>[number]) => string;
 
 export function gradeDetailsText(
   text: HomeworkMessages,
   row: Grade,
-  describe: DescribeMissedCondition,
+  describe: MissedConditionFormatter,
 ): string {
   const reason = text.reasons[row.reason];
   return [
@@ -146,7 +146,7 @@ export function resultsCsv(
   text: HomeworkMessages,
   { header }: Submissions,
   rows: readonly GradedRow[],
-  describe: DescribeMissedCondition,
+  describe: MissedConditionFormatter,
 ): string | null {
   const { name, link, verdict, details, identical } = text.results;
   const length = Math.max(header?.cells.length ?? 0, ...rows.map(({ cells }) => cells.length));

@@ -7,7 +7,7 @@
  * columns hold links, it reports a problem instead of guessing. Rows without a link are kept, so
  * that missing homework appears in the results.
  */
-import { csvRows } from '../../../formats/scenario/csv-rows.ts';
+import { parseCsvRows } from '../../../formats/scenario/csv-rows.ts';
 import { decodeFileText } from '../../../formats/scenario/decode.ts';
 import { detectDelimiter } from './delimited.ts';
 import { IDENTITY, NAME, findNameColumns } from './name-columns.ts';
@@ -109,7 +109,7 @@ const tidy = (cell: string): string =>
     .replace(/^'(?=[=+\-@])/, '');
 
 function rowsOf(text: string, delimiter: string): Row[] {
-  return csvRows(text, delimiter, ({ line, cells: written }) => {
+  return parseCsvRows(text, delimiter, ({ line, cells: written }) => {
     // Leave an oversized cell unchanged, so that the caller can refuse the list.
     const cells = written.map((cell) => (cell.length > SUBMISSION_LIMITS.cell ? cell : tidy(cell)));
     while (cells.at(-1) === '') cells.pop();

@@ -3,7 +3,7 @@
  * the result, and links to the closest simulated model.
  */
 import { DATABASES } from '../../content/answers/databases.ts';
-import { ANNOUNCED } from '../../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 import { Button, QuietButton } from '../../../ui/kit/buttons.tsx';
 import { useShell } from '../../../ui/kit/context.ts';
 import { findFeatureService } from '../../../ui/kit/registry.ts';
@@ -83,7 +83,11 @@ export function RecordingPage(props: RecordingProps) {
         )}
       </div>
       <HistoryLanes text={words.lanes} lanes={lanes} sides={sides} />
-      <p className="recording-headline" data-finding={resultColourKey(recording)} {...ANNOUNCED}>
+      <p
+        className="recording-headline"
+        data-finding={resultColourKey(recording)}
+        {...ANNOUNCED_PROPS}
+      >
         {recordingHeadline(words, recording)}
       </p>
       <p>{linkGlossaryTerms(explainResult(words, recording))}</p>

@@ -1,6 +1,6 @@
 /** The dialog for a clicked glossary term. It opens over the page and any panel, and pauses simulated time. */
 import { useEffect, useRef, useEffectEvent } from 'react';
-import { loadGlossary } from './text/load.ts';
+import { loadGlossaryText } from './text/load.ts';
 import type { Language } from '../../../ui/text/load.ts';
 import { enterOverlay, leaveOverlay } from '../../../ui/kit/back.ts';
 import { useShell } from '../../../ui/kit/context.ts';
@@ -12,7 +12,7 @@ import type { GlossaryEntryProps } from './entry.tsx';
 
 export const loadTermDialog = async (language: Language) => ({
   TermDialog,
-  text: await loadGlossary(language),
+  text: await loadGlossaryText(language),
 });
 
 function TermDialog({ text, term }: GlossaryEntryProps) {

@@ -4,7 +4,7 @@
  */
 import { answerPlayedBy, builtInLesson } from '../../lesson/talks.ts';
 import { sceneOfAnswer } from '../../content/answers/list.ts';
-import { ANNOUNCED } from '../../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 import { LinkButton } from '../../../ui/kit/buttons.tsx';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
 import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
@@ -16,7 +16,10 @@ export function AnswerText({ textContext, progress, lesson }: LessonStepProps) {
   // After the first step, hide the answer on narrow screens. It has been read by then, and the
   // diagram needs the space.
   return (
-    <p className={`lesson-answer ${progress.stepIndex > 0 ? 'only-wide' : ''}`} {...ANNOUNCED}>
+    <p
+      className={`lesson-answer ${progress.stepIndex > 0 ? 'only-wide' : ''}`}
+      {...ANNOUNCED_PROPS}
+    >
       {linkGlossaryTerms(lessonTextOf(textContext, lesson, 'answer'))}
     </p>
   );

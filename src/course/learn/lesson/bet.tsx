@@ -6,14 +6,14 @@ import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { Question, QuestionResult } from '../../../ui/story/question.tsx';
 import {
-  betQuestionText,
+  predictionQuestionText,
   stepActionLabel,
-  betOptionText,
+  predictionOptionText,
   readingText,
   lessonTextOf,
 } from '../../lesson/views/lesson-text.ts';
 import type { LessonStepProps } from './step.ts';
-import { NOT_ANNOUNCED } from '../../../ui/kit/announced.ts';
+import { NOT_ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 
 /**
  * The step is simulated again with other seeds, to see whether it has the same outcome. The results
@@ -28,8 +28,8 @@ export function PredictionOptions({ textContext, progress, lesson, step }: Lesso
   const bet = step.bet!;
   return (
     <Question
-      question={betQuestionText(textContext, lesson, bet)}
-      options={bet.options.map((option) => betOptionText(textContext, lesson, option))}
+      question={predictionQuestionText(textContext, lesson, bet)}
+      options={bet.options.map((option) => predictionOptionText(textContext, lesson, option))}
       chosen={progress.chosenOption}
       onChoose={(index) => player.choose(index)}
       confirmLabel={step.gate ? stepActionLabel(textContext, scenario, step) : text.show}
@@ -62,10 +62,10 @@ export function PredictionResult({ textContext, progress, lesson, step }: Lesson
   );
   return (
     <QuestionResult
-      question={betQuestionText(textContext, lesson, step.bet!)}
-      chosen={own && betOptionText(textContext, lesson, own)}
+      question={predictionQuestionText(textContext, lesson, step.bet!)}
+      chosen={own && predictionOptionText(textContext, lesson, own)}
       isRight={own === right}
-      answer={`${source}: ${betOptionText(textContext, lesson, right)}`}
+      answer={`${source}: ${predictionOptionText(textContext, lesson, right)}`}
     >
       {reply && <p className="lesson-reply">{linkGlossaryTerms(reply, isBuiltIn)}</p>}
       {answer === undefined && (
@@ -84,7 +84,7 @@ export function PredictionResult({ textContext, progress, lesson, step }: Lesson
            * Report how the step turns out with other seeds. This text changes as each result
            * arrives, so screen readers are told not to announce it.
            */}
-          <p className="lesson-seeds" {...NOT_ANNOUNCED}>
+          <p className="lesson-seeds" {...NOT_ANNOUNCED_PROPS}>
             {otherSeedResults &&
               otherSeedResults.runs >= MIN_RUNS_SHOWN &&
               text.seeds(otherSeedResults)}

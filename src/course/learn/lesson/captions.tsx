@@ -13,7 +13,7 @@ import {
 } from '../../lesson/views/lesson-text.ts';
 import { Conclusion, CurrentStep, EarlierSteps } from '../../../ui/story/steps.tsx';
 import { PredictionResult } from './bet.tsx';
-import { stepContentKind, hasDial, stepCounterPosition } from './step.ts';
+import { sideColumnContentKind, hasDial, stepCounterPosition } from './step.ts';
 import type { LessonStepProps } from './step.ts';
 
 /**
@@ -52,7 +52,7 @@ export function StepCaption(props: LessonStepProps) {
   const scenario = useApp((state) => state.scenario);
   const { latestJudgement, stepResults, stepIndex } = progress;
   const result = stepResults[stepIndex];
-  const content = stepContentKind(props);
+  const content = sideColumnContentKind(props);
   const isDone = progress.phase === 'done';
   const note = exerciseFeedbackOf(progress);
   const pause = useApp((state) => exercisePauseAtPlayhead(progress, state)?.caption);

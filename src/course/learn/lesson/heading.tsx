@@ -5,7 +5,7 @@ import { displayedDataOf } from '../../../app/run/focus.ts';
 import { currentMode, isTunableMode } from '../../../app/run/main-service.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
-import { useScreenSubject } from '../../../ui/kit/use-subject.ts';
+import { useReportScreenSubject } from '../../../ui/kit/use-subject.ts';
 import { useLessonController } from '../../lesson/views/kit.ts';
 import { lessonTextOf, lessonTitle } from '../../lesson/views/lesson-text.ts';
 import { quorumLevelsOfMode } from '../../../ui/wording/caption-text.ts';
@@ -23,7 +23,7 @@ export function LessonHeading(props: LessonStepProps) {
   const scenario = useApp((state) => state.scenario);
   const title = lessonTitle(textContext, lesson);
   const { stops, index } = stepCounterPosition(lesson, progress);
-  useScreenSubject(`${title} (${progress.stepIndex + 1})`);
+  useReportScreenSubject(`${title} (${progress.stepIndex + 1})`);
   const { technicalName, plainName } = words.rules[mode];
   const { write } = displayedDataOf(scenario).settings;
   const { writes, reads } = quorumLevelsOfMode(scenario, mode);

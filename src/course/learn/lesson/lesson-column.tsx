@@ -27,7 +27,7 @@ import { useLessonMainAction } from './main-action.ts';
 import { CapProofExercise } from './reply-exercise.tsx';
 import { SkipToExerciseLink } from './skip-opening.tsx';
 import { StaleReplicaNote } from './stale-note.tsx';
-import { stepContentKind, hasDial, stepShowsDiagram, currentMechanismView } from './step.ts';
+import { sideColumnContentKind, hasDial, stepShowsDiagram, currentMechanismView } from './step.ts';
 import type { LessonStepProps } from './step.ts';
 import { LessonExercise } from './task.tsx';
 import { TryOnWhiteboardLink } from './try-link.tsx';
@@ -87,7 +87,7 @@ export function Column() {
       <StageColumn
         className="lesson"
         data-phase={progress.phase}
-        data-content={props && stepContentKind(props)}
+        data-content={props && sideColumnContentKind(props)}
         main={main}
         foot={props && <LessonMeters {...props} />}
       >
@@ -100,7 +100,7 @@ export function Column() {
 
 function Step(props: LessonStepProps) {
   const { textContext, progress, step } = props;
-  const content = stepContentKind(props);
+  const content = sideColumnContentKind(props);
   const isPresenterView = useScreen((screen) => screen.isPresenterView);
   // Cite a built-in lesson's source only at its last step, once the idea has been explained. In the
   // presenter view, also cite it at the key step, because a lecturer may stop there.

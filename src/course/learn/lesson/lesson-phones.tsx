@@ -9,7 +9,7 @@ import type { LessonTextProps } from '../../lesson/views/kit.ts';
 import { hasFlows } from '../../../ui/wording/has-flows.ts';
 import { isPhoneButton } from './step.ts';
 import type { LessonStepProps } from './step.ts';
-import { NOT_ANNOUNCED } from '../../../ui/kit/announced.ts';
+import { NOT_ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 
 /**
  * Shows the clients' phones during a lesson. Normally each client gets only a compact row with its
@@ -70,7 +70,7 @@ function LastAnswer({
       <section aria-label={label} style={style} data-result={ticket?.mark}>
         <ClientBadge client={phone.client} />
         <b>{name}</b>{' '}
-        <output {...NOT_ANNOUNCED}>
+        <output {...NOT_ANNOUNCED_PROPS}>
           {ticket && (
             <>
               <PhoneResultIcon phone={phone} mark={ticket.mark} /> <b>{ticket.headline}</b>{' '}

@@ -12,7 +12,7 @@ import { useLessonController } from '../../lesson/views/kit.ts';
 import { GoalStatusIcon } from '../../lesson/views/tick.tsx';
 import { useFocusOnMount } from './step.ts';
 import type { LessonStepProps } from './step.ts';
-import { ANNOUNCED } from '../../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 
 /**
  * Returns a sentence on whether an execution of the proof violates consistency, availability, both
@@ -95,7 +95,7 @@ export function CapProofExercise({ textContext, progress }: LessonStepProps) {
         row('replyValue', messages.tells(asker), (valueSeen) =>
           valueSeen === null ? messages.refuses : words.outcome.sees({ valueSeen }),
         )}
-      <div {...ANNOUNCED}>
+      <div {...ANNOUNCED_PROPS}>
         <div className="lesson-worlds" hidden={!exercise}>
           {[messages.pays(payer), messages.paysNot(payer)].map((name, index) => (
             <WorldButton

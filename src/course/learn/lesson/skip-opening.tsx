@@ -1,4 +1,4 @@
-import { OPENING_MARK, readProgressMark } from '../../../app/persistence/marks.ts';
+import { OPENING_FINISHED_MARK, readProgressMark } from '../../../app/persistence/marks.ts';
 import { SELF_STUDY_LESSONS } from '../../lesson/talks.ts';
 import { LinkButton } from '../../../ui/kit/buttons.tsx';
 import { useShell } from '../../../ui/kit/context.ts';
@@ -17,7 +17,7 @@ export function SkipToExerciseLink({ lesson, progress }: LessonStepProps) {
   const text = useLazy(loadCourseText);
   const isAtStart =
     lesson === SELF_STUDY_LESSONS[0] && progress.stepIndex === 0 && lessons.isSelfStudy();
-  if (!text || !isAtStart || !readProgressMark(storage, OPENING_MARK)) return null;
+  if (!text || !isAtStart || !readProgressMark(storage, OPENING_FINISHED_MARK)) return null;
   const skip = (): void => {
     const stepIndex = lesson.steps.findIndex(({ exercise }) => exercise);
     lessons.finished.recordSolved({ lesson, stepIndex: stepIndex - 1 }, 0);

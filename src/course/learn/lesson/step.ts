@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 import type { Lesson, LessonIntervention, LessonStep } from '../../../formats/lesson/types.ts';
 import { dialForStep } from '../../lesson/lesson-dials.ts';
-import { mechanismAt, showsDiagram } from '../../lesson/lesson-steps.ts';
+import { mechanismViewAtStep, showsDiagram } from '../../lesson/lesson-steps.ts';
 import type { LessonProgress } from '../../lesson/progress.ts';
 import {
   answerPlayedBy,
@@ -22,7 +22,10 @@ export interface LessonStepProps extends LessonTextProps {
  * Returns the kind of content that the lesson's side column currently shows: a prediction question
  * ('bet') or its 'result', an exercise ('task' or 'proof'), the 'conclusion', or a plain 'caption'.
  */
-export function stepContentKind({ step, progress: { phase, scenes, stepIndex } }: LessonStepProps) {
+export function sideColumnContentKind({
+  step,
+  progress: { phase, scenes, stepIndex },
+}: LessonStepProps) {
   if (step.bet && phase !== 'playing') return phase === 'waiting' ? 'bet' : 'result';
   if (step.exercise && phase === 'done') return step.exercise.capProof ? 'proof' : 'task';
   return scenes[stepIndex]?.part === 'say' && !step.duration && !step.result
@@ -42,7 +45,7 @@ export function isNewRun({ lesson, scenes, stepIndex }: LessonProgress): boolean
 
 /** Returns the view of the protocol's internals that the current step shows under the map. */
 export const currentMechanismView = ({ lesson, progress }: LessonStepProps) =>
-  mechanismAt(lesson, progress.stepIndex);
+  mechanismViewAtStep(lesson, progress.stepIndex);
 
 /**
  * Returns true if the exercise's button for `offer` belongs in the row that shows a client's phone.

@@ -31,7 +31,7 @@ import {
 } from '../../lesson/views/lesson-text.ts';
 import { isPhoneButton, useFocusOnMount } from './step.ts';
 import type { LessonStepProps } from './step.ts';
-import { ANNOUNCED } from '../../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 import { isTunableMode } from '../../../app/run/main-service.ts';
 
 const HINT_AFTER_MS = 60_000;
@@ -227,7 +227,7 @@ function Aids({
           <span aria-hidden="true">?</span>
         </button>
       </div>
-      <div className="lesson-aside" {...ANNOUNCED}>
+      <div className="lesson-aside" {...ANNOUNCED_PROPS}>
         {open === 'hint' && isOpen && <p>{lessonTextOf(textContext, lesson, hint)}</p>}
         {open === 'means' &&
           readingNamesIn(goal).map((name) => (
@@ -325,7 +325,7 @@ function TaskStatus({ textContext, progress }: LessonStepProps) {
   const foul = latestJudgement?.conduct.foul;
   const solvingCount = settingsOutcomes?.filter(({ solves }) => solves).length ?? 0;
   return (
-    <output {...ANNOUNCED} className="lesson-standing" data-solved={solution !== null}>
+    <output {...ANNOUNCED_PROPS} className="lesson-standing" data-solved={solution !== null}>
       {isChecking && text.checkingRun}
       {solution && progress.shownSolution && <b>{text.reachesGoal} </b>}
       {solution && progress.shownSolution && lacksTick && text.forTick}

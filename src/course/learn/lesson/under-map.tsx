@@ -5,7 +5,7 @@ import { StepFigureView } from '../../lesson/views/figure.tsx';
 import { defaultMechanism } from '../../../ui/mechanism/default-mechanism.ts';
 import { LazyMechanismView } from '../../../ui/mechanism/lazy-mechanism.tsx';
 import { WhiteboardFigure } from './board-figure.tsx';
-import { stepContentKind, stepShowsDiagram, currentMechanismView } from './step.ts';
+import { sideColumnContentKind, stepShowsDiagram, currentMechanismView } from './step.ts';
 import type { LessonStepProps } from './step.ts';
 
 /** Returns true if the view under the map would show something that the map does not. */
@@ -39,7 +39,8 @@ export function ViewUnderMap(props: LessonStepProps) {
   // is no room for both. The second is a step that would show only the default view, because the
   // lesson's author chose no `mechanism`.
   const hasControls =
-    step.exercise !== undefined || (stepContentKind(props) === 'bet' && !stepShowsDiagram(props));
+    step.exercise !== undefined ||
+    (sideColumnContentKind(props) === 'bet' && !stepShowsDiagram(props));
   if (!drawing && (!addsToMap || (isCompact && (hasControls || !mechanism)))) return null;
   return (
     <div

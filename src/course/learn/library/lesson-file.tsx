@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { Problem } from '../../../engine/internal.ts';
 import { readFileText } from '../../../app/persistence/documents.ts';
-import { readLessonText } from '../../lesson/links.ts';
+import { parseLessonFile } from '../../lesson/links.ts';
 import { loadProblemMessages } from '../../../ui/text/problems/load.ts';
 import { problemText } from '../../../ui/text/problems.ts';
 import { useShell } from '../../../ui/kit/context.ts';
@@ -23,7 +23,7 @@ export function OpenLessonFileButton({ textContext }: LessonTextProps) {
       store.setState({ notice: text.notice });
       return;
     }
-    const read = readLessonText(text);
+    const read = parseLessonFile(text);
     if (read.ok) lessons.startFromFile(read.value);
     else setProblem(read.problem);
   };

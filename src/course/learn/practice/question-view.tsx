@@ -13,7 +13,7 @@ import type { PageTaskRunner } from '../../../worker/tasks/client.ts';
 import { GoalStatusIcon } from '../../lesson/views/tick.tsx';
 import { UnreachedLessonNote, LessonLink } from './lesson-link.tsx';
 import { isSceneAtEnd } from './playback.ts';
-import { sceneBeforeAnswer, measurementTasksOf, rightOptions } from './question.ts';
+import { sceneBeforeAnswer, measurementInputsOf, correctOptions } from './question.ts';
 import type { QuestionOption, PracticeQuestion, QuestionTextContext } from './question.ts';
 import { QuestionSceneView, useQuestionPlayback } from './scene-view.tsx';
 import { drawQuestion } from './set.ts';
@@ -28,7 +28,7 @@ import type { PracticeMessages } from './text/en.ts';
 function useReadings(runner: PageTaskRunner, question: PracticeQuestion) {
   const [readings, setReadings] = useState<readonly ReadingValues[] | 'failed' | null>(null);
   useEffect(() => {
-    runner.collect('lessonReadings', measurementTasksOf(question)).then(
+    runner.collect('lessonReadings', measurementInputsOf(question)).then(
       (results) => setReadings(results.flat()),
       () => setReadings('failed'),
     );
@@ -66,7 +66,7 @@ export function PracticeQuestionView(props: {
   );
   const hasCrashed = useStore(playback.app.store, ({ fatalError }) => fatalError !== null);
   const measured = readings === 'failed' ? null : readings;
-  const right = measured ? rightOptions(question, measured)[0] : undefined;
+  const right = measured ? correctOptions(question, measured)[0] : undefined;
   const isJudged = hasEnded && right !== undefined;
   useEffect(() => {
     if (chosen && isJudged) sitting.answer({ option: chosen.id, isRight: chosen === right });

@@ -81,17 +81,17 @@ export type QuestionGenerator = (random: SeededRandom) => PracticeQuestion;
  * Returns one input for the worker task `lessonReadings` per option. That task simulates the
  * option's run and measures it.
  */
-export const measurementTasksOf = ({ options, measures = [] }: PracticeQuestion) =>
+export const measurementInputsOf = ({ options, measures = [] }: PracticeQuestion) =>
   options.map(({ scene }) => ({
     readingNames: [...readingNamesIn(options.flatMap((option) => option.if)), ...measures],
     moment: { run: runOfScene(scene), until: sceneEndTime(scene), shown: null },
     previousMoment: null,
   }));
 
-export const rightOptions = ({ options }: PracticeQuestion, readings: readonly ReadingValues[]) =>
+export const correctOptions = ({ options }: PracticeQuestion, readings: readonly ReadingValues[]) =>
   options.filter((option, index) => areAllConditionsMet(option.if, readings[index]!));
 
-export function shuffled<Item>(random: SeededRandom, items: readonly Item[]): Item[] {
+export function shuffledCopy<Item>(random: SeededRandom, items: readonly Item[]): Item[] {
   const left = [...items];
   return items.map(() => left.splice(random.integerBelow(left.length), 1)[0]!);
 }

@@ -15,7 +15,7 @@ import type { MapStageProps } from '../../../ui/map/components/map-stage.tsx';
 import { storyTagLayers } from '../../../ui/map/components/map-tags.tsx';
 import type { FrameSource } from '../../../ui/map/components/use-painter.ts';
 import type { MapModel, TagModel } from '../../../ui/map/render/map-model.ts';
-import { missedPayment } from '../../figure/line.ts';
+import { findPaymentMissedByRead } from '../../figure/line.ts';
 import { LiveMap } from '../../../ui/map/run/map-wiring.tsx';
 import { useRewordedShell } from '../../../ui/systems/about.ts';
 import { QuestionPlayback } from './playback.ts';
@@ -201,7 +201,7 @@ function replyOf(
   if (request.outcome !== 'ok')
     return { text: request.outcome === 'declined' ? tags.declined : tags.refused, isBad: true };
   if (act.kind === 'read') {
-    const isBad = missedPayment(request, operations) !== undefined;
+    const isBad = findPaymentMissedByRead(request, operations) !== undefined;
     return { text: tags[isBad ? 'stale' : 'sees']({ amount: request.seen?.data ?? 0 }), isBad };
   }
   if (data?.unit === 'seats') return { text: tags.seats, isBad: false };

@@ -3,7 +3,12 @@
  * scene has Mumbai's five replicas, a partition, a consistency mode, and the requests of the two
  * clients, Asha and Ravi.
  */
-import { ENGINE_REVISION, mumbai, partitionSidesOf, majorityOf } from '../../../engine/internal.ts';
+import {
+  ENGINE_REVISION,
+  mumbai,
+  partitionSidesOf,
+  majorityThreshold,
+} from '../../../engine/internal.ts';
 import type {
   Intervention,
   KeySettings,
@@ -16,7 +21,7 @@ export const PRACTICE_CLIENTS = ['asha', 'ravi'] as const;
 export type Person = (typeof PRACTICE_CLIENTS)[number];
 
 export const HOSTS = mumbai.hosts.map(({ id }) => id);
-export const MAJORITY_SIZE = majorityOf(HOSTS.length);
+export const MAJORITY_SIZE = majorityThreshold(HOSTS.length);
 
 export type ConsistencySetting =
   | { readonly mode: 'cp' | 'ap' }
@@ -158,7 +163,7 @@ export const requestsEndTime = ({ acts }: PracticeScene): Micros =>
 export const sceneEndTime = (scene: PracticeScene): Micros =>
   requestsEndTime(scene) + (scene.repairs || scene.cutAfter ? CONVERGENCE : 0);
 
-export const CLOCK_LEAD_MINUTES = 2;
+export const CLOCK_SKEW_MINUTES = 2;
 
 function interventionsOf(scene: PracticeScene): Intervention[] {
   const { layout, crashed = [], fastClock, acts, cutAfter } = scene;
@@ -171,7 +176,7 @@ function interventionsOf(scene: PracticeScene): Intervention[] {
   }
   if (fibres.length > 0 && !cutAfter) all.push({ kind: 'cut', at, fibres });
   for (const host of crashed) all.push({ kind: 'crash', at, host });
-  if (fastClock) all.push({ kind: 'skew', at, host: fastClock, offset: CLOCK_LEAD_MINUTES * 60e6 });
+  if (fastClock) all.push({ kind: 'skew', at, host: fastClock, offset: CLOCK_SKEW_MINUTES * 60e6 });
   for (const [index, act] of acts.entries())
     all.push({
       kind: 'invoke',

@@ -23,7 +23,7 @@ import {
   drawRepairQuestion,
 } from './kinds/repair.ts';
 import { drawRetryQuestion, drawTimeoutQuestion } from './kinds/timeouts.ts';
-import { sceneBeforeAnswer, shuffled } from './question.ts';
+import { sceneBeforeAnswer, shuffledCopy } from './question.ts';
 import type { QuestionGenerator, PracticeQuestion } from './question.ts';
 import { PRACTICE_CLIENTS, sideSizeOf } from './scene.ts';
 
@@ -94,7 +94,7 @@ function chooseKinds<Name extends string>(
   kinds: readonly (Name | NumberedKind)[],
   missed: typeof kinds = [],
 ): QuestionRef<Name | NumberedKind>[] {
-  const drawn = shuffled(new SeededRandom(seed), kinds);
+  const drawn = shuffledCopy(new SeededRandom(seed), kinds);
   const wanted = [...missed, ...ALWAYS_ASKED, ...drawn];
   const chosen = [...new Set(wanted)].slice(0, QUESTIONS_PER_SET);
   return [...new Set([...missed, ...kinds])]
@@ -106,7 +106,7 @@ function chooseKinds<Name extends string>(
  * Returns the functions that generate questions and sets from the generators in `draws`. Kinds that
  * are not in `NUMBERED_KINDS` appear only in a learner's personal sets.
  */
-export function questionBank<Name extends string>(
+export function createQuestionBank<Name extends string>(
   draws: Record<Name | NumberedKind, QuestionGenerator>,
 ) {
   const kinds = Object.keys(draws) as (keyof typeof draws)[];
@@ -117,7 +117,7 @@ export function questionBank<Name extends string>(
   const drawQuestion = ({ kind, seed }: QuestionRef<keyof typeof draws>): PracticeQuestion => {
     const random = new SeededRandom(seed, streams.indexOf(kind) + 1);
     const question = draws[kind](random);
-    return { ...question, options: shuffled(random, question.options) };
+    return { ...question, options: shuffledCopy(random, question.options) };
   };
 
   /** Returns the set for `?practice=NUMBER`, which is the same for every learner. */
@@ -136,7 +136,7 @@ export function questionBank<Name extends string>(
 }
 
 export const { drawQuestion, drawNumberedSet, drawSet } =
-  questionBank<QuestionKind>(QUESTION_GENERATORS);
+  createQuestionBank<QuestionKind>(QUESTION_GENERATORS);
 
 const MAX_SET_NUMBER = 999_999;
 
@@ -258,7 +258,7 @@ export function drawSetForLessons(
   const set = missed.slice(0, QUESTIONS_PER_SET);
   // Leave out the kind `repair`, because the kind `lost` asks the same question with more varied
   // answers.
-  const kinds = shuffled(new SeededRandom(seed), QUESTION_KINDS).filter(
+  const kinds = shuffledCopy(new SeededRandom(seed), QUESTION_KINDS).filter(
     (kind) => kind !== 'repair',
   );
   for (let turn = 0; set.length < QUESTIONS_PER_SET && turn < MOST_DRAWS; turn++) {

@@ -1,5 +1,5 @@
 import { Fragment } from 'react';
-import type { BoxRow, FigureData, FigureBox, QuorumRow } from '../../model.ts';
+import type { FigureBoxRow, FigureData, FigureBox, QuorumFigureRow } from '../../model.ts';
 import type { Lesson, LessonStep } from '../../../formats/lesson/types.ts';
 import { count, duration, simTimeToHundredths, rupees } from '../../../ui/text/format.ts';
 import { personName, shortPlaceName } from '../../../ui/text/names.ts';
@@ -97,7 +97,7 @@ function Box({
 
 function Boxes({ textContext, rows, runs }: DrawingProps<'boxes'>) {
   const { figures: messages } = textContext.text;
-  const labelOf = ({ payment }: BoxRow, index: number) =>
+  const labelOf = ({ payment }: FigureBoxRow, index: number) =>
     payment
       ? messages.payment({
           name: personName(textContext.words, payment.client),
@@ -135,7 +135,7 @@ function Boxes({ textContext, rows, runs }: DrawingProps<'boxes'>) {
 function Grid({ textContext, hosts, rows }: DrawingProps<'grid'>) {
   const { words } = textContext;
   const { figures: messages } = textContext.text;
-  const label = ({ client, did, value, hosts: own }: QuorumRow): string => {
+  const label = ({ client, did, value, hosts: own }: QuorumFigureRow): string => {
     const name = personName(words, client);
     return did === 'reached'
       ? messages.reached({ name, reachableCount: own.length, quorumSize: value })

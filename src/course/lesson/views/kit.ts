@@ -8,7 +8,7 @@ import { useShell, useApp } from '../../../ui/kit/context.ts';
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
 import type { LessonTextContext } from './lesson-text.ts';
 import { NO_LESSON_OPEN, combineLessonProgress } from '../progress.ts';
-import { useHeldDuringSeek } from '../../../ui/story/use-on-screen.ts';
+import { useValueHeldDuringSeek } from '../../../ui/story/use-on-screen.ts';
 
 export interface LessonTextProps {
   readonly textContext: LessonTextContext;
@@ -40,7 +40,7 @@ export function useLessonProgress(): LessonProgress {
   const grading = useStore(useLessonController().grader.store);
   const guided = useApp((state) => state.guided);
   const latest = useMemo(() => combineLessonProgress(grading, guided), [grading, guided]);
-  const shown = useHeldDuringSeek(latest) ?? NOT_SHOWN;
+  const shown = useValueHeldDuringSeek(latest) ?? NOT_SHOWN;
   // `shown` is frozen while a run is loading. Use it only if the step has changed. Within the same
   // step, return the latest state, so that the learner's answers appear at once.
   return shown.stepGeneration === latest.stepGeneration ? latest : shown;

@@ -109,14 +109,18 @@ export function requiredValueText(
   return is === '>=' ? values.atLeast({ value }) : values.atMost({ value });
 }
 
-export const betOptionText = (
+export const predictionOptionText = (
   context: LessonTextContext,
   lesson: Lesson,
   option: BetOption,
 ): string =>
   lessonTextOf(context, lesson, option.label) ?? requiredValueText(context, option.if[0]!);
 
-export const betQuestionText = (context: LessonTextContext, lesson: Lesson, bet: Bet): string =>
+export const predictionQuestionText = (
+  context: LessonTextContext,
+  lesson: Lesson,
+  bet: Bet,
+): string =>
   lessonTextOf(context, lesson, bet.question) ??
   `${readingName(context, bet.options[0]!.if[0]![0])}?`;
 
@@ -153,7 +157,7 @@ export function lessonActionText(
     : actionText.other;
 }
 
-export const replayText = (
+export const replayActionLabel = (
   { words, text }: LessonTextContext,
   { mode }: NonNullable<LessonStep['run']>,
 ): string =>
@@ -191,7 +195,7 @@ export function stepCaptionText(
       ?.map((intervention) => lessonActionText(context, scenario, intervention))
       .join(' · ');
     if (step.exercise) return context.text.task.yours;
-    return acts ?? (step.run ? replayText(context, step.run) : '');
+    return acts ?? (step.run ? replayActionLabel(context, step.run) : '');
   }
   return written.replaceAll(/\{([^{}]+)\}/g, (whole, name: string) => {
     if (!readingNamesIn(step.assertions ?? []).includes(name)) return whole;

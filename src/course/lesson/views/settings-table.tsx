@@ -6,7 +6,7 @@ import { useLessonProgress } from './kit.ts';
 import type { LessonTextProps } from './kit.ts';
 import { readingName, readingText, lessonTextOf, requiredValueText } from './lesson-text.ts';
 import { GoalStatusIcon } from './tick.tsx';
-import { ANNOUNCED } from '../../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 
 /**
  * Lists every combination of the open exercise's settings, and marks which of the goal's conditions
@@ -28,7 +28,7 @@ export function SettingsTable({ textContext: context }: LessonTextProps) {
   const solvingCount = settingsOutcomes?.filter(({ solves }) => solves).length ?? 0;
   return (
     <>
-      <output {...ANNOUNCED} className="panel-lead">
+      <output {...ANNOUNCED_PROPS} className="panel-lead">
         {hasTriedAllSettings(progress)
           ? text.tried({ settingCount: settingsOutcomes!.length, solvingCount })
           : text.trying}

@@ -9,7 +9,7 @@ import { violatingOperationIds, isUnanswered } from '../../../engine/mechanism/s
 import type { Micros } from '../../../engine/model.ts';
 import { walletPaymentAmount } from '../../../engine/reading/debits.ts';
 import { partitionSidesOfSimulation } from '../../../engine/reading/replica-view.ts';
-import { requestResultsOf } from '../../../engine/reading/results.ts';
+import { requestClassifierFor } from '../../../engine/reading/results.ts';
 import type { RequestResult } from '../../../engine/reading/results.ts';
 import type { Run } from '../../../engine/scenario/types.ts';
 import { promisesLinearizability } from '../../../engine/analysis/promises-linearizability.ts';
@@ -65,7 +65,7 @@ export interface DialResult extends DialRun {
 
 const WALLET = { service: 'main', key: 'wallet' };
 
-export function measureDialRun({ run, from, until }: DialRun): DialResult {
+export function simulateDialRun({ run, from, until }: DialRun): DialResult {
   const replay = replayFromStart(run);
   const simulation = replay.simulationAt(until);
   const { clients, services } = simulation.scenario;
@@ -81,7 +81,7 @@ export function measureDialRun({ run, from, until }: DialRun): DialResult {
   ];
   const diagram = diagramOf({ simulation, replay }, { ...WALLET, from, until, lanes });
   const blamed = violatingOperationIds(simulation);
-  const results = requestResultsOf(simulation);
+  const results = requestClassifierFor(simulation);
   return {
     run,
     from,

@@ -116,7 +116,7 @@ export const checkAllProofReplies = (setup: ProofSetup): readonly ProofAttempt[]
  * If `hears` is true, the replica that serves the read can learn of the payment. Its reply may then
  * differ between the two executions.
  */
-export function countSoundReplies(setup: ProofSetup, hears: boolean): number {
+export function countValidProofReplies(setup: ProofSetup, hears: boolean): number {
   const all = checkAllProofReplies(setup);
   const isSoundUnpaid = ({ worlds }: ProofAttempt): boolean => isConsistentAndAvailable(worlds[1]!);
   return all

@@ -20,9 +20,9 @@ import {
 } from '../../../engine/reading/replica-view.ts';
 import type { ObservedRun } from './short-forms.ts';
 import type { FigureKind } from '../../../formats/lesson/types.ts';
-import { majorityOf } from '../../../engine/quorum.ts';
+import { majorityThreshold } from '../../../engine/quorum.ts';
 import { leaderOf } from '../../../engine/simulation/leader.ts';
-import type { RunEvents } from './figures/events.ts';
+import type { EventsFigureData } from './figures/events.ts';
 import { quorumLevelsFigureData } from './figures/levels.ts';
 import type { QuorumLevelsCell } from './figures/levels.ts';
 import { manualPaymentsIn } from './figures/replay.ts';
@@ -48,12 +48,12 @@ export interface FigureBox {
   readonly link?: 'next' | 'whole' | 'cut' | 'out' | 'in' | 'plus' | 'equals';
 }
 
-export interface BoxRow {
+export interface FigureBoxRow {
   readonly payment?: { readonly client: string; readonly amount: number; readonly at: Micros };
   readonly boxes: readonly FigureBox[];
 }
 
-export interface QuorumRow {
+export interface QuorumFigureRow {
   readonly client: string;
   readonly did: 'read' | 'wrote' | 'reached';
   /** The value read or written. In a row that shows a quorum being reached, the quorum's size. */
@@ -65,12 +65,16 @@ export interface QuorumRow {
 }
 
 export type FigureData =
-  | { readonly as: 'events'; readonly rows: readonly RunEvents[] }
+  | { readonly as: 'events'; readonly rows: readonly EventsFigureData[] }
   | { readonly as: 'tries'; readonly rows: readonly PaymentAttemptsData[] }
   | ({ readonly as: 'silence' } & SilentLeaderData)
   | { readonly as: 'levels'; readonly rows: readonly (readonly QuorumLevelsCell[])[] }
-  | { readonly as: 'boxes'; readonly rows: readonly BoxRow[] }
-  | { readonly as: 'grid'; readonly hosts: readonly string[]; readonly rows: readonly QuorumRow[] }
+  | { readonly as: 'boxes'; readonly rows: readonly FigureBoxRow[] }
+  | {
+      readonly as: 'grid';
+      readonly hosts: readonly string[];
+      readonly rows: readonly QuorumFigureRow[];
+    }
   | {
       readonly as: 'bars';
       readonly rows: readonly {
@@ -119,7 +123,7 @@ const replicaBox = (seen: ObservedRun, host: string): FigureBox => ({
 function reachableReplicas(seen: ObservedRun): FigureData {
   const hosts = hostsOf(seen);
   const { read, write } = seen.simulation.scenario.services[seen.service]!;
-  const majority = majorityOf(hosts.length);
+  const majority = majorityThreshold(hosts.length);
   const mode = seen.simulation.mode(seen.service);
   const sizes = [read, write].map((level) => (typeof level === 'number' ? level : majority));
   const bft = Math.floor((2 * hosts.length) / 3) + 1;
@@ -164,11 +168,16 @@ function quorums(seen: ObservedRun): FigureData {
   const confirmed = requestsIn(seen).filter(
     (operation) => operation.byHand && operation.outcome === 'ok',
   );
-  const rows = confirmed.flatMap((operation): QuorumRow[] => {
+  const rows = confirmed.flatMap((operation): QuorumFigureRow[] => {
     const notes = noted.notes.filter(({ note }) => note['operation'] === operation.id);
     const writing = notes.find(({ note }) => note['phase'] === 'write');
     const acknowledged = notes.find(({ note }) => note.kind === 'acknowledged');
-    const row = (did: QuorumRow['did'], value: number, by: readonly number[], at: Micros) => ({
+    const row = (
+      did: QuorumFigureRow['did'],
+      value: number,
+      by: readonly number[],
+      at: Micros,
+    ) => ({
       client: clientOf(seen, operation),
       did,
       value,
@@ -195,7 +204,7 @@ function quorums(seen: ObservedRun): FigureData {
 function writes(seen: ObservedRun): FigureData {
   const { agree, lostWrites } = seen.measures;
   const confirmed = manualPaymentsIn(seen).filter(({ outcome }) => outcome === 'ok');
-  const rows = confirmed.map((payment): BoxRow => {
+  const rows = confirmed.map((payment): FigureBoxRow => {
     const client = clientOf(seen, payment);
     const of = hostOf(seen, payment);
     const isLost = lostWrites.some(({ version }) => version === payment.id);
@@ -261,7 +270,7 @@ function newest(seen: ObservedRun): FigureData {
 function paths(runs: readonly ObservedRun[]): FigureData {
   const [payer] = runs.flatMap(manualPaymentsIn);
   if (!payer) return { as: 'boxes', rows: [] };
-  const rows = runs.map((seen): BoxRow => {
+  const rows = runs.map((seen): FigureBoxRow => {
     const { simulation, measures } = seen;
     const reads = requestsIn(seen).filter(({ op }) => op.f === 'read');
     const read = reads.findLast(({ byHand }) => byHand);

@@ -40,7 +40,7 @@ import {
   LESSON_LIMITS as MOST,
 } from '../../../formats/lesson/types.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
-import { checkStep, within } from './step-checks.ts';
+import { checkStep, failureUnderPath } from './step-checks.ts';
 
 const optional = v.exactOptional;
 const time = microsInRange(0, LIMITS.played);
@@ -211,7 +211,7 @@ function parseNestedParts(shape: v.InferOutput<typeof lessonSchema>): Parsed<Les
     if (typeof written?.scenario !== 'object') continue;
     const scenario = parseScenario(written.scenario);
     const path = index === 0 ? 'run.scenario' : `steps.${index - 1}.run.scenario`;
-    if (!scenario.ok) return within(path, scenario.problem);
+    if (!scenario.ok) return failureUnderPath(path, scenario.problem);
     written.scenario = { ...scenario.value };
   }
   const lists = shape.steps.flatMap((lessonStep, index) => [
@@ -224,7 +224,7 @@ function parseNestedParts(shape: v.InferOutput<typeof lessonSchema>): Parsed<Les
   for (const { path, interventions = [] } of lists) {
     for (const [position, { after, ...fields }] of interventions.entries()) {
       const read = parseShape(untimedIntervention, fields);
-      if (!read.ok) return within(`${path}.interventions.${position}`, read.problem);
+      if (!read.ok) return failureUnderPath(`${path}.interventions.${position}`, read.problem);
       interventions[position] = { after, ...read.value };
     }
   }
@@ -239,7 +239,7 @@ export function parseLesson(data: unknown): Parsed<Lesson> {
   const scenes = scenesOf(lesson.value);
   for (const index of scenes.keys()) {
     const unfit = checkStep(lesson.value, index, scenes);
-    if (unfit) return within(`steps.${index}`, unfit.problem);
+    if (unfit) return failureUnderPath(`steps.${index}`, unfit.problem);
   }
   return lesson;
 }

@@ -3,7 +3,7 @@ import type { OperationRecord } from '../../../engine/history/history.ts';
 import { countInvariantBreaches } from '../../../engine/measure/invariants.ts';
 import type { InvariantName } from '../../../engine/measure/invariants.ts';
 import type { Measures } from '../../../engine/measure/measures.ts';
-import { countOlderThanStated } from '../../../engine/measure/read-back.ts';
+import { countStalenessBoundBreaches } from '../../../engine/measure/read-back.ts';
 import { evaluateReading } from '../../../engine/reading/evaluate.ts';
 import { partitionSidesOfSimulation } from '../../../engine/reading/replica-view.ts';
 import { selectOperations } from '../../../engine/reading/select.ts';
@@ -17,7 +17,7 @@ import type { ReadingKind } from './reading-names.ts';
 import { REPLICA_READINGS, isReplicaReading } from './replica-readings.ts';
 import type { RunMoment } from '../../../formats/lesson/scenes.ts';
 import type { ReadingValue, LessonReadings } from '../../../formats/lesson/types.ts';
-import { countSoundReplies, proofSetupIn } from './cap-proof.ts';
+import { countValidProofReplies, proofSetupIn } from './cap-proof.ts';
 import type { ProofSetup } from './cap-proof.ts';
 
 /**
@@ -139,7 +139,7 @@ function read(
     }
     case 'correctPairs': {
       const stakes = findProofSetup(seen, left);
-      return stakes && countSoundReplies(stakes, isWhole());
+      return stakes && countValidProofReplies(stakes, isWhole());
     }
     // Count the violations of the invariant `id`. `isWhole()` says whether the replicas must agree
     // by now. So when there is no partition, even a brief disagreement violates the convergence
@@ -150,7 +150,7 @@ function read(
         measures,
         isWhole(),
         () => countMissingCrdtUpdates(simulation),
-        () => countOlderThanStated(history),
+        () => countStalenessBoundBreaches(history),
         () => moneyTotalsOf(simulation)?.made ?? 0,
       );
   }

@@ -23,7 +23,7 @@ import { solutionScene } from '../../../formats/lesson/scenes.ts';
 import type { Scene } from '../../../formats/lesson/scenes.ts';
 import type { Bet, Lesson, LessonStep } from '../../../formats/lesson/types.ts';
 import { findProofRequests } from './proof-world.ts';
-import { checkMinNotAboveMax, unknownReference } from '../../../engine/validation/checks.ts';
+import { checkMinNotAboveMax, unknownReferenceFailure } from '../../../engine/validation/checks.ts';
 import type { ValidationFailure } from '../../../engine/validation/checks.ts';
 
 /** The intervention kinds that an exercise can allow. Client requests are allowed separately, per client. */
@@ -32,8 +32,10 @@ const ALLOWABLE_KINDS = plainInterventionSchema.options
   .filter((kind) => kind !== 'invoke');
 
 /** Returns `problem` as a failure, with `part` prefixed to its path. */
-export const within = (part: string, { kind, path, parameters }: Problem): ValidationFailure =>
-  validationFailure(kind, path === '' ? part : `${part}.${path}`, parameters);
+export const failureUnderPath = (
+  part: string,
+  { kind, path, parameters }: Problem,
+): ValidationFailure => validationFailure(kind, path === '' ? part : `${part}.${path}`, parameters);
 
 /** Returns the keys of all the texts that a step refers to. */
 export const textKeysOfStep = ({
@@ -117,9 +119,9 @@ function checkNames(
   scenario: Scenario,
 ): ValidationFailure | null {
   if (shown && !Object.hasOwn(scenario.services, shown.service))
-    return unknownReference('service', shown.service, 'shown');
+    return unknownReferenceFailure('service', shown.service, 'shown');
   if (shown && !Object.hasOwn(scenario.services[shown.service]!.initial, shown.key))
-    return unknownReference('key', shown.key, 'shown');
+    return unknownReferenceFailure('key', shown.key, 'shown');
   const window = checkMinNotAboveMax(shown?.window?.since, shown?.window?.until, 'shown.window', [
     'since',
     'until',
@@ -131,7 +133,7 @@ function checkNames(
     const reading = parseReadingName(name);
     return !reading || !readingSubjectExists(reading, scenario);
   });
-  return unread === undefined ? null : unknownReference('reading', unread, '');
+  return unread === undefined ? null : unknownReferenceFailure('reading', unread, '');
 }
 
 /**
@@ -145,7 +147,7 @@ function checkExerciseActions(
 ): ValidationFailure | null {
   const { allowed: free, buttons = [], pauses = [], capProof } = exercise ?? {};
   const stray = pauses.find(({ client }) => !clients.some((candidate) => candidate.id === client));
-  if (stray) return unknownReference('client', stray.client, 'exercise.pauses');
+  if (stray) return unknownReferenceFailure('client', stray.client, 'exercise.pauses');
   const names = ['changeMode', ...ALLOWABLE_KINDS, ...clients.map((client) => client.id)];
   const unknownName = free?.find((name) => !names.includes(name));
   if (unknownName !== undefined) {
@@ -186,7 +188,7 @@ function checkSolution({ exercise }: LessonStep, scene: Scene): ValidationFailur
   if (exercise.capProof) return validationFailure('contradicts', path, either('exercise.capProof'));
   const solved = solutionScene(exercise, scene)!.run;
   const checked = checkTimes(exercise.solution, scene.until) ?? resolveScenario(solved);
-  if (!checked.ok) return within(path, checked.problem);
+  if (!checked.ok) return failureUnderPath(path, checked.problem);
   const { foul } = checkExerciseRules(exercise, scene.run, solved);
   return (
     foul &&
@@ -228,5 +230,5 @@ export function checkStep(
     ? (checkNames(step, scene, scenario.value) ??
         checkExerciseActions(step, scene, scenario.value) ??
         checkSolution(step, scene))
-    : unknownReference('text', unsaid, '');
+    : unknownReferenceFailure('text', unsaid, '');
 }

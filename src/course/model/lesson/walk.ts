@@ -30,7 +30,7 @@ import type {
 } from '../../../formats/lesson/types.ts';
 import { checkAllProofReplies } from './cap-proof.ts';
 import type { ProofAttempt, ProofSetup } from './cap-proof.ts';
-import { simulationsIdenticalUntil } from '../../../engine/scenario/meaning.ts';
+import { lastTimeSimulationsMatch } from '../../../engine/scenario/meaning.ts';
 import { advanceSimulation } from '../../../engine/simulation/advance.ts';
 
 /** Simulates lesson runs, continuing the last simulation if the requested run only extends it. */
@@ -46,7 +46,7 @@ class LessonRunner {
       lastSimulated.simulation.now <=
         Math.min(
           until,
-          simulationsIdenticalUntil(lastSimulated.run.interventions, run.interventions),
+          lastTimeSimulationsMatch(lastSimulated.run.interventions, run.interventions),
         );
     const simulation = canContinue
       ? lastSimulated.simulation

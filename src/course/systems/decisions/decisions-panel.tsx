@@ -1,11 +1,20 @@
 /** Lists the operator decisions scripted in the scenario. Disabling or rescheduling one replays the run. */
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { pickReadings, readingsInTemplate, withResultParts } from '../../../engine/internal.ts';
+import {
+  pickReadings,
+  readingsInTemplate,
+  withResultBreakdowns,
+} from '../../../engine/internal.ts';
 import type { Micros } from '../../../engine/internal.ts';
-import { changeDecision, decisionsOf, resetDecisions, fullScenarioRunOf } from './decisions.ts';
+import {
+  settingChangeForDecision,
+  decisionsOf,
+  changesToResetDecisions,
+  fullScenarioRunOf,
+} from './decisions.ts';
 import type { Decision } from './decisions.ts';
-import { duration, wholeSeconds } from '../../../ui/text/format.ts';
-import { loadDecisions } from './text/load.ts';
+import { duration, formatWholeSeconds } from '../../../ui/text/format.ts';
+import { loadDecisionsPanelText } from './text/load.ts';
 import { loadFaultMessages } from '../../../ui/faults/text/load.ts';
 import type { DecisionMessages } from './text/en.ts';
 import { useActions, useApp, useShell } from '../../../ui/kit/context.ts';
@@ -23,7 +32,7 @@ import { useRunSummaryText } from '../use-ending.ts';
 import './decisions.css';
 
 export function DecisionsPanel() {
-  const text = usePanelChunk(loadDecisions);
+  const text = usePanelChunk(loadDecisionsPanelText);
   const faultText = usePanelChunk(loadFaultMessages);
   const shell = useShell();
   const { changeSettings, openRun, seekAndPause } = useActions();
@@ -36,14 +45,15 @@ export function DecisionsPanel() {
   if (!text || !faultText) return null;
   const clock = shell.system?.record.clock;
   const faultContext = faultTextContext(shell.words, faultText, scenario);
-  const reset = resetDecisions(run);
+  const reset = changesToResetDecisions(run);
   return (
     <Panel title={text.title}>
       <p className="decisions-lead">
         {decisions.length > 0 ? text.lead : text.none}{' '}
         {clock &&
           text.clock({
-            hour: clock.hour % 1_000_000 === 0 ? wholeSeconds(clock.hour) : duration(clock.hour),
+            hour:
+              clock.hour % 1_000_000 === 0 ? formatWholeSeconds(clock.hour) : duration(clock.hour),
           })}
       </p>
       <div className="decisions-ending">
@@ -72,7 +82,7 @@ export function DecisionsPanel() {
               capitalize(interventionPhrase({ faultContext }, decision))
             }
             seen={seen(decision)}
-            onChange={(to) => changeSettings([changeDecision(run, decision.id, to)])}
+            onChange={(to) => changeSettings([settingChangeForDecision(run, decision.id, to)])}
           />
         ))}
       </ol>
@@ -89,7 +99,7 @@ function useSeen(decisions: readonly Decision[]): (decision: Decision) => string
   const explained = decisions.filter(templateOf);
   const all = system?.record.readings ?? {};
   const names = explained.flatMap((decision) => readingsInTemplate(templateOf(decision)!));
-  const readings = withResultParts(pickReadings(all, names));
+  const readings = withResultBreakdowns(pickReadings(all, names));
   const times = explained.map(before).toSorted((a, b) => a - b);
   const { results } = useSampling('decisions', times.length > 0 ? [{ run, readings, times }] : []);
   return (decision) => {

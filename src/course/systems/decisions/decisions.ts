@@ -29,7 +29,7 @@ export function fullScenarioRunOf(run: Run): Run | null {
 const DECISION_PATH = /^timeline\.[^.]+\.(at|off)$/;
 
 /** Returns the setting changes that restore each scripted event's default time and on/off state. */
-export const resetDecisions = ({ settings }: Run): SettingChange[] =>
+export const changesToResetDecisions = ({ settings }: Run): SettingChange[] =>
   settings
     .filter(({ path }) => DECISION_PATH.test(path))
     .map(({ path }) => ({ path, value: null }));
@@ -38,7 +38,7 @@ export const resetDecisions = ({ settings }: Run): SettingChange[] =>
  * Returns a setting change that reschedules, enables or disables the timeline entry `id`. Going back to the default
  * removes the setting.
  */
-export function changeDecision(
+export function settingChangeForDecision(
   run: Run,
   id: string,
   to: { at: Micros } | { off: boolean },

@@ -6,7 +6,7 @@ import {
 import type { Demo } from '../../../engine/internal.ts';
 import { useApp } from '../../../ui/kit/context.ts';
 import { StrategyTable } from './strategy-table.tsx';
-import { useLiveRows } from './use-live-rows.ts';
+import { useReadingsAtPlayhead } from './use-live-rows.ts';
 import { useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
 import { isMainDemo } from './story-order.ts';
@@ -49,7 +49,7 @@ export function DemoTable({ text, chapter }: StoryProps & { readonly chapter: Ch
   const isFurther = !isAtSummary && latest !== null && !isMainDemo(system, latest);
   const demos = all.filter((demo) => isFurther || isMainDemo(system, demo) || watched.has(demo.id));
   const compared = current ? comparedIn(current.demo) : [];
-  const others = useLiveRows(
+  const others = useReadingsAtPlayhead(
     compared.map((strategy) =>
       runWithModeOrStrategy(
         { strategy },

@@ -10,7 +10,7 @@ import { GradeMark } from '../../../ui/meters/grade-mark.tsx';
 import { useSystemExercise } from './use-exercise.ts';
 import { useStory } from './use-story.ts';
 import type { StoryProps } from './use-story.ts';
-import { ANNOUNCED } from '../../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 import './exercise.css';
 
 export function ExercisePicture({ text }: StoryProps) {
@@ -71,7 +71,7 @@ export function ExerciseColumn({ text }: StoryProps) {
           );
         })}
       </fieldset>
-      <output {...ANNOUNCED} className="exercise-outcome">
+      <output {...ANNOUNCED_PROPS} className="exercise-outcome">
         {trial && (
           <>
             <b>{sentence(trial.passes ? 'pass' : 'fail')} </b>

@@ -1,7 +1,7 @@
 /** Preloads the system page's code and messages while the gallery is open, so that a system opens at once. */
 import type { Language } from '../../../engine/internal.ts';
 import { preload } from '../../../ui/kit/lazy.ts';
-import { loadFlows } from '../../../ui/wording/use-flows.ts';
+import { loadFlowTextAndFormatters } from '../../../ui/wording/use-flows.ts';
 import { loadSystemStage } from './load-stage.ts';
 
 /** Preloads the code for a system's page. Failures are ignored, since a chunk is fetched again when it is needed. */
@@ -13,7 +13,7 @@ export async function preloadSystemPage(language: Language): Promise<void> {
     import('../../../ui/mechanism/mechanism-view.tsx'),
     import('../../../ui/phones/flow-phone.tsx'),
     import('../../../ui/map/run/service-signs.ts'),
-    preload(loadFlows, language),
+    preload(loadFlowTextAndFormatters, language),
     import('../../../ui/systems/system-words.ts').then(({ loadSystemWords }) =>
       loadSystemWords(language),
     ),

@@ -3,7 +3,7 @@
  * start the run, and inject the fault that the demo showed.
  */
 import { useMemo } from 'react';
-import { freePlayRunOf, oneWayCutBlock } from '../../../engine/internal.ts';
+import { freePlayRunOf, oneWayBlockIntervention } from '../../../engine/internal.ts';
 import type { FreePlayRun, Scenario } from '../../../engine/internal.ts';
 import { hasAnyActiveFault } from '../../../ui/bar/bar.tsx';
 import { useAcrossRuns } from '../../../ui/compare/compared-apps.ts';
@@ -29,7 +29,7 @@ function faultLabel(
   const named = scenario.cuts.find(
     (cut) =>
       cut.groups.length === 2 &&
-      (cut.oneWay ? oneWayCutBlock(scenario, cut).pairs : cut.fibres)
+      (cut.oneWay ? oneWayBlockIntervention(scenario, cut).pairs : cut.fibres)
         .map(String)
         .toSorted()
         .join() === parts,

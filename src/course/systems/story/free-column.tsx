@@ -23,7 +23,7 @@ import { FreePlayActions } from './free-actions.tsx';
 import { VariantSelect } from './variant-select.tsx';
 import { StrategyTable } from './strategy-table.tsx';
 import type { StrategyRow } from './strategy-table.tsx';
-import { useLiveRows } from './use-live-rows.ts';
+import { useReadingsAtPlayhead } from './use-live-rows.ts';
 import { useStrategies } from './use-strategies.ts';
 import type { StoryProps } from './use-story.ts';
 
@@ -76,7 +76,7 @@ function LiveTable({ text, choices }: StoryProps & { readonly choices: ChoiceCon
   const strategies = useStrategies(text, choices);
   const others = strategies.filter(({ isCurrent }) => !isCurrent);
   const valid = others.filter(({ run }) => isValid(run));
-  const measured = useLiveRows(
+  const measured = useReadingsAtPlayhead(
     valid.map(({ run }) => run),
     pickReadings(record.readings, readingsOfColumns(columns)),
   );

@@ -24,7 +24,7 @@ const courseItemOf = ({ scenario }: Source): CourseItem | null =>
   typeof scenario === 'string' ? systemItem(scenario) : null;
 
 /** Returns true if the system is the item that the learner last opened from the course. */
-export function isOnCourse({ storage }: App, source: Source): boolean {
+export function wasOpenedFromCourse({ storage }: App, source: Source): boolean {
   const item = courseItemOf(source);
   return item !== null && isLastOpenedItem(storage, item);
 }

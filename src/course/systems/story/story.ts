@@ -48,7 +48,7 @@ import { requestedCourseItemStore } from '../../path/open-item.ts';
 import { focusOnDemo, focusOnQuestion } from './story-focus.ts';
 import {
   demosWatchedBefore,
-  isOnCourse,
+  wasOpenedFromCourse,
   recordPrediction,
   recordProgress,
 } from './story-progress.ts';
@@ -138,7 +138,7 @@ class Story {
       source.scenario === run.scenario;
     if (isUntouched && (isAtSystemStart(system, playhead) || (playing && !sharedRun)))
       this.showQuestion(first);
-    else if (!playing || isOnCourse(this.app, source)) this.resume(source);
+    else if (!playing || wasOpenedFromCourse(this.app, source)) this.resume(source);
     if (requestedCourseItemStore(this.app).getState()?.id === run.scenario)
       this.returnToPlace(system);
     const { requested } = this;
@@ -386,7 +386,7 @@ class Story {
         // Clamp the playhead, because the run may have played past the demo's end while the plan
         // was being computed.
         const playhead = playing ? Math.min(now, plan.end.at) : now;
-        const isInCourse = isOnCourse(this.app, this.store.getState().source!);
+        const isInCourse = wasOpenedFromCourse(this.app, this.store.getState().source!);
         if ((playing && !isInCourse) || guided || comparedRuns.length > 0) return;
         // Compare with `isEqualIgnoringKeyOrder`, because a link does not preserve the order of an intervention's
         // fields.

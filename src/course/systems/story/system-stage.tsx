@@ -4,11 +4,11 @@
  */
 import { Fragment, useEffect, useLayoutEffect, useRef } from 'react';
 import { chaptersOf } from '../../../engine/internal.ts';
-import { ANNOUNCED } from '../../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 import { useActions, useApp, useShell } from '../../../ui/kit/context.ts';
 import { isFocusLost } from '../../../ui/kit/focus.ts';
 import { useLazy } from '../../../ui/kit/lazy.ts';
-import { useScreenSubject } from '../../../ui/kit/use-subject.ts';
+import { useReportScreenSubject } from '../../../ui/kit/use-subject.ts';
 import { StageColumn, StageHeading } from '../../../ui/story/stage.tsx';
 import { StoryMeters } from '../../../ui/story/story-meters.tsx';
 import { DemoColumn } from './demo-column.tsx';
@@ -101,7 +101,7 @@ function Heading({ text }: StoryProps) {
     ({ demos }) =>
       !isMainDemo(system, demo!) || demos.some((chapterDemo) => isMainDemo(system, chapterDemo)),
   );
-  useScreenSubject(name, origin === 'learn');
+  useReportScreenSubject(name, origin === 'learn');
   const heading = useFocusAfter([isFree, isAtExercise].join());
   const question =
     (isAtExercise ? (message('exercise.question') ?? text.yourTurn) : undefined) ??
@@ -150,7 +150,7 @@ function Heading({ text }: StoryProps) {
       }
     >
       {(!isFree || (!demo && !isBorrowed)) && !isPredicting && !result && question && (
-        <h2 {...ANNOUNCED} data-long={question.length > LONG_QUESTION || undefined}>
+        <h2 {...ANNOUNCED_PROPS} data-long={question.length > LONG_QUESTION || undefined}>
           {question.split(/(?<=[.?।] )/).map((sentence, index) => (
             <Fragment key={index}>
               <span>{sentence.trim()}</span>{' '}

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { withResultParts } from '../../../engine/internal.ts';
+import { withResultBreakdowns } from '../../../engine/internal.ts';
 import type { Run, Readings } from '../../../engine/internal.ts';
 import type { SystemReadingValues } from '../../../ui/text/readings.ts';
 import { useShell } from '../../../ui/kit/context.ts';
@@ -9,12 +9,12 @@ import { createTaskRunner } from '../../../worker/tasks/client.ts';
  * Measures `readings` in each of `runs` at the playhead, in a worker, and measures again whenever
  * the playhead moves. Returns null until the first result arrives.
  */
-export function useLiveRows(
+export function useReadingsAtPlayhead(
   runs: readonly Run[],
   readings: Readings,
 ): readonly SystemReadingValues[] | 'failed' | null {
   const { store } = useShell().app;
-  const request = JSON.stringify({ runs, readings: withResultParts(readings) });
+  const request = JSON.stringify({ runs, readings: withResultBreakdowns(readings) });
   const [result, setResult] = useState<{
     request: string;
     rows: SystemReadingValues[] | 'failed';

@@ -5,7 +5,7 @@ import type { Micros } from '../../../engine/internal.ts';
 import { simTimeToMillis, formatSimTime } from '../../../ui/text/format.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { systemMessage } from '../../../ui/choices/controls.ts';
-import { useHeldDuringSeek } from '../../../ui/story/use-on-screen.ts';
+import { useValueHeldDuringSeek } from '../../../ui/story/use-on-screen.ts';
 import { formatStoryTime } from '../../../ui/systems/story-clock.ts';
 import { storyControllerOf } from './story.ts';
 import type { StoryMessages } from './text/en.ts';
@@ -96,7 +96,7 @@ export function useDemoProgress() {
       };
     }),
   );
-  const shown = useHeldDuringSeek(latest);
+  const shown = useValueHeldDuringSeek(latest);
   const progress = shown && shown.plan === latest.plan ? shown : NOT_STARTED;
   // Show times as simulated time, as the Inspect panel does. If the system has a clock, put the
   // time of day first. Otherwise, show milliseconds for a demo that lasts under a second

@@ -3,7 +3,7 @@ import type { App } from '../../../app/state/app.ts';
 import { loadPresenterMessages } from './text/load.ts';
 import type { ShellContext } from '../../../ui/kit/context.ts';
 import { CLICKER_ATTRIBUTE } from '../../../ui/kit/focus.ts';
-import { presenterBack, presenterNext } from './presenter-navigation.ts';
+import { stepPresentationBack, advancePresentation } from './presenter-navigation.ts';
 import { inLesson, inOpening } from '../../../app/player/guided.ts';
 import type { State } from '../../../app/state/state.ts';
 
@@ -67,7 +67,7 @@ function scrollOpenDialog(
   return true;
 }
 
-export function listenToClicker(shell: PresenterShell, leave: () => void): () => void {
+export function listenToPresenterKeys(shell: PresenterShell, leave: () => void): () => void {
   const { app, screen } = shell;
   const { store } = app;
   const isBlank = (): boolean => page.hasAttribute('data-blanked');
@@ -80,9 +80,9 @@ export function listenToClicker(shell: PresenterShell, leave: () => void): () =>
     // An open page may have registered its own handlers for stepping, which take precedence.
     const { PageDown: next, PageUp: back } = screen.getState().keyHandlers;
     if (FORWARD_KEYS.has(key))
-      return next ?? (() => scrollOpenDialog(shell, 1) || presenterNext(shell));
+      return next ?? (() => scrollOpenDialog(shell, 1) || advancePresentation(shell));
     if (BACK_KEYS.has(key))
-      return back ?? (() => scrollOpenDialog(shell, -1) || presenterBack(shell));
+      return back ?? (() => scrollOpenDialog(shell, -1) || stepPresentationBack(shell));
     return keyActions[key.length === 1 ? key.toLowerCase() : key];
   };
   const isTaken = ({ target, key }: KeyboardEvent): boolean => {

@@ -1,7 +1,7 @@
 /** Presenter view: light theme, screen wake lock and control by a presentation remote. */
 import * as back from '../../../ui/kit/back.ts';
 import type { ShellContext } from '../../../ui/kit/context.ts';
-import { listenToClicker } from './clicker.ts';
+import { listenToPresenterKeys } from './clicker.ts';
 import { syncPresenterSuggestions } from './presenter-navigation.ts';
 import { inOpening, isScriptOver } from '../../../app/player/guided.ts';
 import './presenter.css';
@@ -46,7 +46,7 @@ export function startPresenterView(
     stayAwake(),
     () => back.leaveOverlay('room'),
     syncPresenterSuggestions(shell),
-    listenToClicker(shell, leave),
+    listenToPresenterKeys(shell, leave),
     () => page.removeEventListener('fullscreenchange', onFullscreen),
   ];
   page.addEventListener('fullscreenchange', onFullscreen);

@@ -102,7 +102,7 @@ function showNext(shell: PresenterShell): void {
 const isEndless = ({ scenario }: State): boolean =>
   scenario.clients.some(({ workload }) => workload !== undefined);
 
-export function presenterNext(shell: PresenterShell): void {
+export function advancePresentation(shell: PresenterShell): void {
   const { store, actions } = shell.app;
   const state = store.getState();
   const isAnnounced =
@@ -127,7 +127,7 @@ export function presenterNext(shell: PresenterShell): void {
   else actions.requestTimeline({ kind: 'step', stride: 'narrated', direction: 1 });
 }
 
-export function presenterBack(shell: PresenterShell): void {
+export function stepPresentationBack(shell: PresenterShell): void {
   const { player, actions } = shell.app;
   if (storyControllerOf(shell).back()) return;
   presenterStore.setState({ isSuggestionAnnounced: false, previousLatency: null });

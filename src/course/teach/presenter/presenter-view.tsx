@@ -7,13 +7,16 @@ import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
 import { useApp, useScreen, useShell, useMessages } from '../../../ui/kit/context.ts';
 import { useLazy } from '../../../ui/kit/lazy.ts';
 import { loadAllSystemTexts } from '../../../ui/systems/load-system.ts';
-import { loadTimelineCatalogues, useCreateTimelineText } from '../../../ui/wording/time-kit.ts';
+import {
+  loadTimelineCatalogues,
+  useTimelineTextFromCatalogues,
+} from '../../../ui/wording/time-kit.ts';
 import type { TimelineCatalogues } from '../../../ui/wording/time-kit.ts';
 import {
   presenterStore,
   latencyComparisonOf,
-  presenterBack,
-  presenterNext,
+  stepPresentationBack,
+  advancePresentation,
   nextSuggestion,
 } from './presenter-navigation.ts';
 import { suggestionText } from './suggestions.ts';
@@ -38,7 +41,7 @@ export function PresenterView() {
           <button
             type="button"
             className="tool room-tool only-phone"
-            onClick={() => presenterBack(shell)}
+            onClick={() => stepPresentationBack(shell)}
           >
             <ToolIcon kind="undo" />
             <span>{words.buttons.back}</span>
@@ -56,7 +59,11 @@ export function PresenterView() {
       )}
       {/* Hide this button during the opening, which has its own Next button. */}
       {free && text && (
-        <button type="button" className="button room-next" onClick={() => presenterNext(shell)}>
+        <button
+          type="button"
+          className="button room-next"
+          onClick={() => advancePresentation(shell)}
+        >
           {words.buttons.next}
         </button>
       )}
@@ -70,7 +77,7 @@ function StepCaption(props: {
 }) {
   const { text, catalogues } = props;
   const { screen } = useShell();
-  const context = useCreateTimelineText(catalogues);
+  const context = useTimelineTextFromCatalogues(catalogues);
   const none = { before: text.begins, after: '' };
   const stepped = useStepText({ ...context, text: { ...context.text, none } });
   const guideCaption = useGuideCaption(text);

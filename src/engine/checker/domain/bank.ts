@@ -7,7 +7,7 @@ import type { RecordedOperation } from '../../history/recorded.ts';
 import { successfulOperations, summariseBreaches } from './invariant.ts';
 import type { InvariantBreach, InvariantJudgement } from './invariant.ts';
 
-export type Accounts = Readonly<Record<string, number>>;
+export type AccountBalances = Readonly<Record<string, number>>;
 export type BankBreachKind = 'total' | 'missing' | 'negative';
 
 export interface BankOptions {
@@ -35,7 +35,7 @@ const MAX_SEARCH_STEPS = 100_000;
 const MAX_CANDIDATES = 500;
 
 export function judgeBank(
-  init: Accounts,
+  init: AccountBalances,
   operations: readonly RecordedOperation[],
   { total = sum(init), mayOwe = false }: BankOptions = {},
 ): InvariantJudgement<BankBreachKind> {
@@ -46,7 +46,7 @@ export function judgeBank(
   for (const read of successfulOperations(operations)) {
     if (read.f !== 'read') continue;
     checked++;
-    const accounts = read.answered as Accounts;
+    const accounts = read.answered as AccountBalances;
     const breach = { at: read.index, blame: [], of: null, found: null, expected: null };
     const missing = Object.keys(init).find((name) => typeof accounts[name] !== 'number');
     if (missing !== undefined) {
@@ -76,13 +76,13 @@ export function judgeBank(
   return { ...judged, first: explained(judged.first), worst: explained(judged.worst) };
 }
 
-const sum = (accounts: Accounts): number =>
+const sum = (accounts: AccountBalances): number =>
   Object.values(accounts).reduce((all, balance) => all + balance, 0);
 
 /** Finds the fewest half-applied transfers that would explain the balances. Returns [] if it finds none. */
 function halfAppliedTransfers(
-  lastCorrect: { readonly accounts: Accounts; readonly call: number },
-  accounts: Accounts,
+  lastCorrect: { readonly accounts: AccountBalances; readonly call: number },
+  accounts: AccountBalances,
   read: RecordedOperation,
   operations: readonly RecordedOperation[],
 ): readonly number[] {

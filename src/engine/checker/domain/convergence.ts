@@ -13,7 +13,7 @@ import { groupByKey, initialValueFor, operationsOf } from '../../history/recorde
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import type { Judgement } from '../judgement.ts';
 import { valueKeyOf } from '../steps.ts';
-import { counterBreaches, MAX_TRACKED_SUMS } from './counter.ts';
+import { findCounterBreaches, MAX_TRACKED_SUMS } from './counter.ts';
 
 export interface ConvergenceBreach {
   /** `unexpected`: a read shows a value that was never added. `diverged`: a final read misses an add. */
@@ -52,7 +52,7 @@ export interface ConvergenceJudgement extends Judgement {
   readonly isDiffering: boolean;
 }
 
-export const isEventualModel = (model: RecordedModel): boolean =>
+export const isEventuallyConsistentModel = (model: RecordedModel): boolean =>
   model === 'eventual-set' || model === 'eventual-counter';
 
 type Operations = readonly RecordedOperation[];
@@ -248,7 +248,7 @@ function checkCounter(first: number, adds: Operations, reads: Operations): Conve
     }
   }
   const staleReadBreaches = (readsToCheck: Operations): ConvergenceBreach[] =>
-    counterBreaches(first, adds, readsToCheck).map(({ at: read, expected: value }) => {
+    findCounterBreaches(first, adds, readsToCheck).map(({ at: read, expected: value }) => {
       return { kind: 'diverged', read, source: null, value };
     });
   return { unexpected, staleReadBreaches };

@@ -20,13 +20,13 @@ export function judgeCounter(init: number, operations: Operations): InvariantJud
   const adds = groupByKey(operations.filter(({ f, type }) => f === 'add' && type !== 'fail'));
   const order = new Map(reads.map(({ index }, at) => [index, at]));
   const breaches = [...groupByKey(reads)]
-    .flatMap(([key, own]) => counterBreaches(init, adds.get(key) ?? [], own))
+    .flatMap(([key, own]) => findCounterBreaches(init, adds.get(key) ?? [], own))
     .sort((a, b) => order.get(a.at)! - order.get(b.at)!);
   return summariseBreaches(reads.length, breaches);
 }
 
 /** Checks the reads of one counter. `adds` must be in invocation order. */
-export function counterBreaches(
+export function findCounterBreaches(
   init: number,
   adds: Operations,
   reads: Operations,

@@ -9,7 +9,7 @@ import type { RecordedHistory, RecordedOperation } from '../../history/recorded.
 import type { Key } from '../../model.ts';
 import { toOperationRecords, isRegisterModel } from '../imported.ts';
 import { judgeBank } from './bank.ts';
-import type { Accounts, BankBreachKind, BankOptions } from './bank.ts';
+import type { AccountBalances, BankBreachKind, BankOptions } from './bank.ts';
 import { judgeSet, judgeUniqueIds } from './collections.ts';
 import type { SetJudgement } from './collections.ts';
 import { judgeCounter } from './counter.ts';
@@ -67,7 +67,7 @@ export function judgeRecordedDomain(
     // If the initial balances are unknown, take the total from the first read.
     const first =
       init ?? successfulOperations(operations).find(({ f }) => f === 'read')?.answered ?? {};
-    return { bank: judgeBank(first as Accounts, operations, options) };
+    return { bank: judgeBank(first as AccountBalances, operations, options) };
   }
   if (model === 'set') return { ...idResults, set: judgeSet(operations, init) };
   if (model === 'queue' || model === 'unordered-queue') {

@@ -11,7 +11,7 @@ import type { IncrementalSearch } from './incremental-search.ts';
  * Returns a fast linearizability check for a grow-only set. Returns null if the history has a
  * removal or a duplicate add, in which case the caller must use the general search.
  */
-export function growOnlySetCheck(
+export function createGrowOnlySetCheck(
   init: unknown,
   known: readonly RecordedOperation[],
 ): IncrementalSearch | null {

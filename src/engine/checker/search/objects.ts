@@ -18,14 +18,14 @@ import {
   sequentialSetSpec,
 } from './collections.ts';
 import type { SequentialSpec } from './collections.ts';
-import { growOnlySetCheck } from './growing-set.ts';
+import { createGrowOnlySetCheck } from './growing-set.ts';
 import { SearchFreeCheck } from './incremental-search.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
 import { RegisterMachine, registerHistoryOf } from './registers.ts';
 import { LinearizationSearch } from './search.ts';
 import { SerialOrderSearch } from './serial-order.ts';
-import { uniqueQueueCheck } from './unique-queue.ts';
-import { hasUniqueValues, uniqueValuesCheck } from './unique.ts';
+import { createUniqueQueueCheck } from './unique-queue.ts';
+import { hasUniqueValues, createUniqueValuesCheck } from './unique.ts';
 
 /** The operations on one independent object, such as one key. */
 export type ObjectHistory = readonly RecordedOperation[];
@@ -84,7 +84,7 @@ export function createLinearizabilitySearch(
     return new LinearizationSearch(machine, machine.tasks);
   }
   const register = registerHistoryOf(model, init, known);
-  if (hasUniqueValues(register)) return uniqueValuesCheck(register);
+  if (hasUniqueValues(register)) return createUniqueValuesCheck(register);
   const machine = new RegisterMachine(register);
   return new LinearizationSearch(machine, machine.tasks);
 }
@@ -97,8 +97,8 @@ function fastCheckFor(
   init: unknown,
   known: ObjectHistory,
 ): IncrementalSearch | null {
-  if (model === 'queue') return uniqueQueueCheck(init, known);
-  if (model === 'set') return growOnlySetCheck(init, known);
+  if (model === 'queue') return createUniqueQueueCheck(init, known);
+  if (model === 'set') return createGrowOnlySetCheck(init, known);
   if (model !== 'rw-register' && model !== 'multi-register') return null;
   const transactions = known.map((operation) => {
     const transaction = transactionOf({ ...operation, key: null });

@@ -18,7 +18,7 @@ const NOBODY = -1;
 const NODES_PER_STEP = 10;
 
 /** Returns the step budget for a search among the given number of transactions. */
-export const stepBudgetFor = (transactions: number): number => 100_000 + 20 * transactions;
+export const searchStepBudgetFor = (transactions: number): number => 100_000 + 20 * transactions;
 
 /** A sorted list of transactions that can quickly find the first one not yet placed in the serial order. */
 class UnplacedTransactions {

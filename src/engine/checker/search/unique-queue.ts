@@ -38,7 +38,7 @@ interface QueueHistory {
  * Returns a fast linearizability check for a queue of unique values. Returns null if a value
  * repeats, in which case the general search is needed.
  */
-export function uniqueQueueCheck(
+export function createUniqueQueueCheck(
   init: unknown,
   known: readonly RecordedOperation[],
 ): IncrementalSearch | null {
@@ -120,7 +120,7 @@ function hasOrder({ elements, emptyDequeues, pendingDequeues }: QueueHistory): b
 
 /**
  * Returns each element's deadline, the time by which FIFO order requires it to be gone. An element
- * must be gone as soon as any element that was enqueued after it has been dequeued.
+ * must be gone once any element that was enqueued after it has been dequeued.
  */
 function deadlines(elements: readonly QueueElement[]): readonly number[] {
   const due = elements.map(() => Infinity);

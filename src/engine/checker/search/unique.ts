@@ -39,7 +39,7 @@ export function hasUniqueValues({ initialValueId, claims }: RegisterHistory): bo
   });
 }
 
-export const uniqueValuesCheck = (register: RegisterHistory): IncrementalSearch =>
+export const createUniqueValuesCheck = (register: RegisterHistory): IncrementalSearch =>
   new SearchFreeCheck(register.claims.length, () => hasOrder(register));
 
 function hasOrder(register: RegisterHistory): boolean {

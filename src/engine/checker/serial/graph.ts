@@ -100,7 +100,7 @@ export class DependencyGraph {
  * Adds edges from one transaction to a range of other transactions, without creating a self-loop. A
  * segment tree of auxiliary nodes keeps the number of new edges to O(log n).
  */
-export class RangeEdges {
+export class RangeEdgeBuilder {
   private readonly graph: DependencyGraph;
   private readonly targetPositions: ReadonlyMap<number, number>;
   private readonly targets: readonly number[];

@@ -8,7 +8,7 @@
  */
 import { initialValueFor } from '../../history/recorded.ts';
 import type { ReadAnomaly } from './anomalies.ts';
-import { EDGE_KIND, RangeEdges } from './graph.ts';
+import { EDGE_KIND, RangeEdgeBuilder } from './graph.ts';
 import type { DependencyGraph } from './graph.ts';
 import { valueKeyOf } from '../steps.ts';
 import type { RecordedTransaction } from '../steps.ts';
@@ -224,7 +224,7 @@ export class ListAppendAnalysis {
         written.push(last);
       }
       const unread = this.unreadIn(list);
-      const behind = new RangeEdges(graph, unread);
+      const behind = new RangeEdgeBuilder(graph, unread);
       if (last !== NOBODY) behind.addEdgesToSuffix(last, EDGE_KIND.ww);
       const next: number[] = [];
       for (let place = writers.length - 1; place >= 0; place--) {

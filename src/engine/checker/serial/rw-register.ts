@@ -11,7 +11,7 @@
  */
 import { initialValueFor } from '../../history/recorded.ts';
 import type { FoundAnomaly } from './list-append.ts';
-import { EDGE_KIND, RangeEdges } from './graph.ts';
+import { EDGE_KIND, RangeEdgeBuilder } from './graph.ts';
 import type { DependencyGraph } from './graph.ts';
 import { valueKeyOf } from '../steps.ts';
 import type { RecordedTransaction } from '../steps.ts';
@@ -154,7 +154,7 @@ export class RwRegisterAnalysis {
 
   addDependencies(graph: DependencyGraph, isTimed: boolean): void {
     for (const { versions, unwritten, writers } of this.registers.values()) {
-      const row = new RangeEdges(graph, writers);
+      const row = new RangeEdgeBuilder(graph, writers);
       const byProcess = new Map<number | string, number[]>();
       for (const writer of writers) {
         const { process } = this.transactions[writer]!;
@@ -167,7 +167,7 @@ export class RwRegisterAnalysis {
           for (const reader of readers) row.addEdgesToSuffix(reader, EDGE_KIND.rw);
           continue;
         }
-        const next = new RangeEdges(graph, readersThatWrote);
+        const next = new RangeEdgeBuilder(graph, readersThatWrote);
         next.addEdgesToSuffix(writer, EDGE_KIND.ww);
         const known = readers.reduce(
           (first, reader) => Math.min(first, this.transactions[reader]!.completeIndex),
@@ -176,7 +176,7 @@ export class RwRegisterAnalysis {
         const later = isTimed
           ? this.firstAfter(writers, Math.max(known, this.transactions[writer]!.invokeIndex + 1))
           : writers.length;
-        const own = new RangeEdges(graph, this.overwritersOf(version, byProcess));
+        const own = new RangeEdgeBuilder(graph, this.overwritersOf(version, byProcess));
         for (const reader of readers) {
           graph.add(writer, reader, EDGE_KIND.wr);
           next.addEdgesToSuffix(reader, EDGE_KIND.rw);

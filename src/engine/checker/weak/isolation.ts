@@ -51,7 +51,7 @@ export function findCycleAtLevel(
     const isNew =
       level === 'weak-causal' ? order.precedes(writer, seen) : !order.precedes(seen, writer);
     if (writer === INITIAL_WRITER || isNew)
-      forced.push(overwriteEdge(seen, writer, reader, edges.length));
+      forced.push(createOverwriteEdge(seen, writer, reader, edges.length));
   };
   for (const mine of reads) {
     if (mine.length === 0) continue;
@@ -67,7 +67,7 @@ export function findCycleAtLevel(
  * Builds the edge "`seen` precedes `writer`". That order is forced because `seen` is visible to `reader`, yet `reader`
  * got the value that `writer` wrote.
  */
-export function overwriteEdge(
+export function createOverwriteEdge(
   seen: number,
   writer: number,
   reader: number,

@@ -11,10 +11,10 @@ import { OrderGraph, shortestPath } from './cycle.ts';
 import type { EdgeCycle } from './cycle.ts';
 import { SessionDependencies, INITIAL_WRITER } from './dependencies.ts';
 import { InterleavingSearch } from './interleaving.ts';
-import { happensBeforeOrder, findCycleAtLevel, overwriteEdge } from './isolation.ts';
+import { happensBeforeOrder, findCycleAtLevel, createOverwriteEdge } from './isolation.ts';
 import type { ModelVerdict } from './judged.ts';
 import { PartialOrder } from './partial-order.ts';
-import { independentPartsOf } from './parts.ts';
+import { independentTransactionGroups } from './parts.ts';
 import { subHistory, minimalProofOf, proofOfInvalidRead, reindexProof } from './proof.ts';
 import type { ModelProof } from './proof.ts';
 import type { WeakModelTransaction } from './transactions.ts';
@@ -66,7 +66,7 @@ export class WeakModelChecker {
   constructor(transactions: readonly WeakModelTransaction[], stepBudget = SEARCH_BUDGET) {
     this.transactions = transactions;
     this.stepBudget = stepBudget;
-    this.parts = independentPartsOf(transactions).map((positions) => {
+    this.parts = independentTransactionGroups(transactions).map((positions) => {
       const own = positions.map((position) => transactions[position]!);
       const dependencies = new SessionDependencies(own);
       const isTooLarge = own.length * dependencies.sessions.length > MAX_CLOCK_ENTRIES;
@@ -122,7 +122,7 @@ export class WeakModelChecker {
     // To prove the read stale, there must be a dependency path `returned` → `expected` → `read`. If
     // there is no such path, prove another anomaly instead, such as a value that was never written.
     if (!between || !shortestPath(graph, seen!, reader!)) return this.proofOfFlaw();
-    const old = overwriteEdge(seen!, from!, reader!, edges.length);
+    const old = createOverwriteEdge(seen!, from!, reader!, edges.length);
     const contradiction = { edges: [...edges, old], cycle: [old, ...between] };
     const judge = (fewer: SessionDependencies): EdgeCycle | null =>
       findCycleAtLevel('weak-causal', fewer);

@@ -4,7 +4,9 @@
  */
 import type { WeakModelTransaction } from './transactions.ts';
 
-export function independentPartsOf(transactions: readonly WeakModelTransaction[]): number[][] {
+export function independentTransactionGroups(
+  transactions: readonly WeakModelTransaction[],
+): number[][] {
   const parent = new Map<number | string, number | string>();
   const root = (of: number | string): number | string => {
     let at = of;

@@ -9,7 +9,7 @@ export interface WeakIsolationVerdicts {
   readonly cc: ModelVerdict;
 }
 
-export function judgeTransactions(
+export function judgeWeakIsolation(
   transactions: readonly WeakModelTransaction[],
 ): WeakIsolationVerdicts {
   const models = new WeakModelChecker(transactions);

@@ -21,7 +21,7 @@ import { findOrderCycle } from './cycle.ts';
 import type { EdgeCycle, OrderEdge } from './cycle.ts';
 import { INITIAL_WRITER } from './dependencies.ts';
 import type { SessionDependencies, ExternalRead, SessionWrites } from './dependencies.ts';
-import { happensBeforeOrder, overwriteEdge } from './isolation.ts';
+import { happensBeforeOrder, createOverwriteEdge } from './isolation.ts';
 import { PartialOrder } from './partial-order.ts';
 import { SessionView } from './view.ts';
 
@@ -107,7 +107,7 @@ function contradictionOfView(
       for (const sessionWrites of dependencies.writes.get(key) ?? []) {
         const seen = dependencies.lastWriter(sessionWrites, clock[sessionWrites.session]!);
         if (seen === INITIAL_WRITER || seen === writer || view.hasCycle) continue;
-        const edge = overwriteEdge(seen, writer, reader, edges.length + view.edges.length);
+        const edge = createOverwriteEdge(seen, writer, reader, edges.length + view.edges.length);
         if (writer === INITIAL_WRITER) view.recordContradiction(edge);
         else if (!view.precedes(seen, writer)) view.add(edge);
       }
@@ -142,7 +142,7 @@ export function saturateEdges(
         .filter((other) => other !== INITIAL_WRITER && other !== writer);
       for (const other of foremost(seen, (a, b) => order.precedes(b, a))) {
         if (writer !== INITIAL_WRITER && order.precedes(other, writer)) continue;
-        forced.push(overwriteEdge(other, writer, reader, edges.length));
+        forced.push(createOverwriteEdge(other, writer, reader, edges.length));
       }
       const next = all
         .map((sessionWrites) => nextWriter(sessionWrites, writer, order))

@@ -3,7 +3,7 @@ import type { Content, Json } from '../../model.ts';
 import { actionFieldsOf, sizeLimitExceeded } from '../record.ts';
 import type { ChangeContext, DataKind, ChangeTag } from '../record.ts';
 import { countMissingItems } from './required-items.ts';
-import { setWithSiblings } from './siblings.ts';
+import { siblingSetVariant } from './siblings.ts';
 import {
   EMPTY_OR_SET,
   addToOrSet,
@@ -58,7 +58,7 @@ export const setKind: DataKind = {
   join: (a, b) => contentOf(joinOrSets(stateOf(a), stateOf(b))),
   missing: (content, requests) =>
     countMissingItems(new Set(itemsOfOrSet(stateOf(content))), requests),
-  siblings: setWithSiblings,
+  siblings: siblingSetVariant,
   mistakes: { 'tags-by-clock': { change: changeWithTags(tagFromClock) } },
   show: (content) => ({ as: 'list', items: itemsOfOrSet(stateOf(content)) }),
 };

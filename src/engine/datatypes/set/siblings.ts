@@ -30,7 +30,7 @@ const contentOf = (state: OrSet): Content => ({
   is: state as unknown as Json,
 });
 
-export const setWithSiblings: MergeVariant = {
+export const siblingSetVariant: MergeVariant = {
   mistakes: {},
   initial: () => contentOf(EMPTY_OR_SET),
   change: (seen, change, { replica }) => {

@@ -24,7 +24,7 @@ import type { OperationRecord } from '../../history/history.ts';
 import type { History } from '../../history/recorder.ts';
 import { INITIAL_VERSION_ID } from '../../model.ts';
 import type { VersionId } from '../../model.ts';
-import type { LackedWrites } from '../measures.ts';
+import type { MissingWritesSummary } from '../measures.ts';
 import type { ReplicaHoldings } from './holdings.ts';
 import type { LossList } from './loss-list.ts';
 import type { ModeSwitches } from './mode-switches.ts';
@@ -41,7 +41,7 @@ interface ListNode {
    * The cached summary of this node and all earlier nodes. It is valid unless any of their writes
    * became lost, or stopped being lost, after `summarizedAt`.
    */
-  summary: LackedWrites | null;
+  summary: MissingWritesSummary | null;
   summarizedAt: number;
 }
 
@@ -89,7 +89,7 @@ export type CacheSnapshot = ServiceKeyMap<readonly VersionWithEntry[]>;
 /** A snapshot has this many entries of each key. Most new versions are built on one of those. */
 const RECENT_ENTRIES = 6;
 
-export class LackedWritesFinder {
+export class MissingWritesFinder {
   private readonly holdings: ReplicaHoldings;
   private readonly losses: LossList;
   private readonly switches: ModeSwitches;
@@ -130,7 +130,7 @@ export class LackedWritesFinder {
    * completes. Returns null if nothing is missing, or if the ancestry of the version read is not
    * known.
    */
-  of(answer: OperationRecord, confirmed: Confirmed, history: History): LackedWrites | null {
+  of(answer: OperationRecord, confirmed: Confirmed, history: History): MissingWritesSummary | null {
     const key = this.stateOf(answer);
     const version = this.versionReadBy(answer, history);
     const entry = key.entries.get(version) ?? this.inherit(key, version, confirmed, history);
@@ -262,7 +262,7 @@ export class LackedWritesFinder {
     key.earliestChange = Infinity;
   }
 
-  private summarize({ changedAt }: KeyState, list: ListNode): LackedWrites {
+  private summarize({ changedAt }: KeyState, list: ListNode): MissingWritesSummary {
     const outdated: ListNode[] = [];
     let node: ListNode | null = list;
     while (node && (!node.summary || node.summarizedAt < changedAt[node.position]!)) {
@@ -313,10 +313,10 @@ function balanceChangeOf({ op }: OperationRecord): number | null {
  * `earlier`.
  */
 function withWrite(
-  earlier: LackedWrites | null,
+  earlier: MissingWritesSummary | null,
   write: OperationRecord,
   isLost: boolean,
-): LackedWrites {
+): MissingWritesSummary {
   const change = balanceChangeOf(write);
   const surviving = isLost ? 0 : 1;
   if (!earlier) return { surviving, oldest: write, example: write, balanceChange: change };

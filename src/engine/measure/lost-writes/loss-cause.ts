@@ -27,7 +27,7 @@ interface Circumstances {
   readonly causes: ViolationCauseTracker;
 }
 
-export function describeLoss(
+export function buildLostWrite(
   write: OperationRecord,
   at: Micros,
   { holdings, stamps, watched }: LossEvidence,

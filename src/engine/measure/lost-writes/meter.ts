@@ -16,7 +16,7 @@ import type { ReplicaView, Slot } from '../../kernel/ports.ts';
 import { FIRST_SERVICE_CLIENT_ID, withItemAppended, clientOf } from '../../model.ts';
 import type { AgreementMethod, HeldVersion, Key, Micros, Request, VersionId } from '../../model.ts';
 import type { ViolationCauseTracker } from '../causes.ts';
-import type { LackedWrites, LostWrite } from '../measures.ts';
+import type { MissingWritesSummary, LostWrite } from '../measures.ts';
 import type { PropagationTracker } from '../propagation.ts';
 import { VersionTimestamps } from '../stamps.ts';
 import { versionLookupFor } from '../world.ts';
@@ -25,9 +25,9 @@ import { meterAssertions } from './assertions.ts';
 import { canBeLost, judgeWriteLoss } from './definition.ts';
 import type { LossEvidence } from './definition.ts';
 import { ReplicaHoldings } from './holdings.ts';
-import { LackedWritesFinder } from './lacking.ts';
+import { MissingWritesFinder } from './lacking.ts';
 import type { CacheSnapshot } from './lacking.ts';
-import { describeLoss } from './loss-cause.ts';
+import { buildLostWrite } from './loss-cause.ts';
 import { LossList } from './loss-list.ts';
 import { ModeSwitches } from './mode-switches.ts';
 import { operationsOnLosingBranches, findRolledBackWrites } from './rollbacks.ts';
@@ -54,7 +54,7 @@ export class LostWriteMeter {
    * A cache for `lackedBy`. It is created on first use, and dropped whenever a replicated log
    * reveals new ancestors of old versions.
    */
-  private lacking: LackedWritesFinder | null = null;
+  private lacking: MissingWritesFinder | null = null;
   /** The entries with which a clone's `lacking` cache starts. */
   private inheritedEntries: CacheSnapshot | null = null;
 
@@ -119,9 +119,9 @@ export class LostWriteMeter {
     answer: OperationRecord,
     confirmed: ReadonlyChunkedList<OperationRecord>,
     history: History,
-  ): LackedWrites | null {
+  ): MissingWritesSummary | null {
     if (this.holdings.slotsOf(answer).length === 0) return null;
-    this.lacking ??= new LackedWritesFinder(
+    this.lacking ??= new MissingWritesFinder(
       this.holdings,
       this.losses,
       this.switches,
@@ -361,7 +361,7 @@ export class LostWriteMeter {
     this.suspects.remove(write.id, write.op.key);
     if (verdict === 'kept') return;
     meterAssertions.active?.losing(this, evidence.watched, write);
-    const loss = describeLoss(write, now, evidence, this.switches.timeOf(write.service), causes);
+    const loss = buildLostWrite(write, now, evidence, this.switches.timeOf(write.service), causes);
     this.losses.add(loss);
   }
 

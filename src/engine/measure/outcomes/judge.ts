@@ -18,7 +18,7 @@ import type { Micros, OperationId, VersionId } from '../../model.ts';
 import type { Measurer } from '../measurer.ts';
 import type { FoundViolation, LostWrite } from '../measures.ts';
 import type { SideOfSite } from './places.ts';
-import { MOMENTARY_DURATION } from './types.ts';
+import { MIN_LABELLED_FAULT_MICROS } from './types.ts';
 import type { JudgedRequest, RequestOutcome } from './types.ts';
 
 /** A request that was sent, or one that was skipped or is still queued. */
@@ -78,7 +78,7 @@ export const isAnsweredOutcome = (outcome: JudgedRequest['outcome']): boolean =>
  * Returns the time at which a request completed or, if it was never sent, the time at which it was
  * due.
  */
-export const settledAt = (request: AnyRequest): Micros =>
+export const finishOrDueTimeOf = (request: AnyRequest): Micros =>
   isSent(request) ? request.finishedAt : request.dueAt;
 
 export class RequestJudge {
@@ -139,7 +139,9 @@ export class RequestJudge {
 
   /** Returns the time at which the request ended, or the current time if it is still open. */
   endOf(request: AnyRequest): Micros {
-    return isSent(request) && request.outcome === null ? this.source.now : settledAt(request);
+    return isSent(request) && request.outcome === null
+      ? this.source.now
+      : finishOrDueTimeOf(request);
   }
 
   /**
@@ -160,7 +162,7 @@ export class RequestJudge {
       const { site } = this.replicaOf({ ...request, replica });
       return split.sideOf(site) !== split.sideOf(request.place);
     };
-    if (split.until - this.dueAt(request) < MOMENTARY_DURATION)
+    if (split.until - this.dueAt(request) < MIN_LABELLED_FAULT_MICROS)
       return isSent(request) && (request.reply?.answeredBy.some(isAcross) ?? false);
     const kindOf = ({ service, place, op }: AnyRequest): string =>
       [split.since, service, split.sideOf(place), op.f === 'read'].join();

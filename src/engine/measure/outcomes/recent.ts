@@ -4,7 +4,7 @@
  */
 import { SECOND } from '../../model.ts';
 import type { Micros } from '../../model.ts';
-import { settledAt } from './judge.ts';
+import { finishOrDueTimeOf } from './judge.ts';
 import type { AnyRequest, RequestJudge } from './judge.ts';
 import { summariseRequests } from './sample.ts';
 import type { SecondsTally } from './seconds.ts';
@@ -42,7 +42,7 @@ function latestRequests(
   let earliest = isWhole ? since : until - RECENT_DURATION;
   for (let at = tally.lastDueBy(until); at >= 0; at--) {
     const request = tally.settled[at]!;
-    const end = settledAt(request);
+    const end = finishOrDueTimeOf(request);
     if (end < since || (end < earliest && found.length >= MIN_REQUESTS_FOR_PERCENTAGE)) break;
     if (!has(request)) continue;
     found.push(request);

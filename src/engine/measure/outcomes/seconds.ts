@@ -8,7 +8,7 @@ import { binarySearchFirst } from '../../bisect.ts';
 import { SECOND } from '../../model.ts';
 import type { ClientId, Micros } from '../../model.ts';
 import { RequestCursor } from './cursor.ts';
-import { isAnomaly, isAnsweredOutcome, isSent, settledAt } from './judge.ts';
+import { isAnomaly, isAnsweredOutcome, isSent, finishOrDueTimeOf } from './judge.ts';
 import type { AnyRequest, RequestJudge } from './judge.ts';
 import { summariseRequests } from './sample.ts';
 import type { TimelineMark, LaneOutcomes, OutcomesInSecond, RequestOutcome } from './types.ts';
@@ -83,7 +83,11 @@ export class SecondsTally {
   lastDueBy(time: Micros): number {
     const { settled, longestWait } = this;
     return (
-      binarySearchFirst(0, settled.length, (at) => settledAt(settled[at]!) > time + longestWait) - 1
+      binarySearchFirst(
+        0,
+        settled.length,
+        (at) => finishOrDueTimeOf(settled[at]!) > time + longestWait,
+      ) - 1
     );
   }
 
@@ -110,9 +114,12 @@ export class SecondsTally {
     };
     const added: AnyRequest[] = [];
     this.cursor.advance(judge.source, (request) => has(request) && added.push(request));
-    for (const request of added.sort((a, b) => settledAt(a) - settledAt(b))) {
+    for (const request of added.sort((a, b) => finishOrDueTimeOf(a) - finishOrDueTimeOf(b))) {
       this.settled.push(request);
-      this.longestWait = Math.max(this.longestWait, settledAt(request) - judge.dueAt(request));
+      this.longestWait = Math.max(
+        this.longestWait,
+        finishOrDueTimeOf(request) - judge.dueAt(request),
+      );
       changed(startOf(request)).push(request);
     }
     for (const { version } of lostWrites.slice(this.lostWritesProcessed)) {

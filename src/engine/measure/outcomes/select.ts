@@ -15,7 +15,7 @@ type Figure = RequestFilter['figure'];
 /**
  * Returns true if `figure` is one of the counts of requests that are still waiting for an answer.
  */
-export const isWaitingCount = (figure: Figure): boolean =>
+export const isWaitingRequestsFigure = (figure: Figure): boolean =>
   figure === 'waiting' || figure === 'overdue';
 
 function isCounted(
@@ -79,7 +79,7 @@ export class RequestSelection {
     cursor.advance(judge.source, (request) => {
       if (this.includes(request)) added.push(request);
     });
-    if (isWaitingCount(figure)) {
+    if (isWaitingRequestsFigure(figure)) {
       return [...cursor.pendingOperations, ...queued]
         .filter(
           (request) => this.includesRequest(request) && isDueInWindow(window, judge.dueAt(request)),

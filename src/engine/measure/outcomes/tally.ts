@@ -12,7 +12,7 @@ import type { Micros, OperationId } from '../../model.ts';
 import type { LostWrite } from '../measures.ts';
 import { ExactQuantiles } from '../quantiles.ts';
 import { RequestCursor } from './cursor.ts';
-import { isAnomaly, isSent, settledAt } from './judge.ts';
+import { isAnomaly, isSent, finishOrDueTimeOf } from './judge.ts';
 import type { AnyRequest, RequestJudge } from './judge.ts';
 import {
   isAnsweredInWindow,
@@ -157,7 +157,9 @@ export class WindowTally {
     if (judge.isRetried(request)) this.retriedCount++;
     else if (isAnswered) this.answeredAtOnce++;
     if (isAnswered)
-      this.latencies[request.op.f === 'read' ? 'read' : 'write'].add(settledAt(request) - dueAt);
+      this.latencies[request.op.f === 'read' ? 'read' : 'write'].add(
+        finishOrDueTimeOf(request) - dueAt,
+      );
   }
 
   private countLost(window: OutcomeWindow, loss: LostWrite): void {

@@ -212,7 +212,7 @@ export type MedianLatencies = Readonly<Record<'read' | 'write', Micros | null>>;
  * Shorter combinations arise when the user makes several changes to a paused run, because those
  * changes are recorded 1 µs apart.
  */
-export const MOMENTARY_DURATION: Micros = 1000;
+export const MIN_LABELLED_FAULT_MICROS: Micros = 1000;
 /** With fewer requests than this, a result is shown as a count instead of a percentage. */
 export const MIN_REQUESTS_FOR_PERCENTAGE = 10;
 /**

@@ -4,7 +4,7 @@
  * same replicas.
  */
 import type { OperationRecord } from '../../history/history.ts';
-import { requestResultsOf } from '../../reading/results.ts';
+import { requestClassifierFor } from '../../reading/results.ts';
 import type { ResultCounts } from '../../reading/results.ts';
 import {
   answeringHostOf,
@@ -108,7 +108,7 @@ export function writeCountSnapshotOf(
     else if (isEverywhere) totals.everywhere++;
   }
 
-  const { count } = requestResultsOf(simulation);
+  const { count } = requestClassifierFor(simulation);
   const rows = holders.map(({ host, role }): WriteCountSnapshot['rows'][number] => {
     const here = requests.filter((request) => contactedHostOf(simulation, request) === host);
     const latest = here.findLast(({ byHand }) => byHand);

@@ -3,7 +3,7 @@ import { calleeOf } from '../../datatypes/flow/record.ts';
 import type { OperationRecord } from '../../history/history.ts';
 import type { ReplicaView } from '../../kernel/ports.ts';
 import type { OperationId } from '../../model.ts';
-import { flowStateOf } from '../../money/flow-state.ts';
+import { createFlowStateQueries } from '../../money/flow-state.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import { contactedHostOf, latestPartitionOf, replicasByHost } from '../source.ts';
 import type { MechanismSource } from '../source.ts';
@@ -114,7 +114,7 @@ function presumedAt(simulation: Simulation, host: string, replica: ReplicaView):
  * as a dual write, the services that it writes to.
  */
 export function writeHoldersOf({ simulation, service, key }: MechanismSource, lossOf: LossLookup) {
-  const flows = simulation.flows && flowStateOf(simulation);
+  const flows = simulation.flows && createFlowStateQueries(simulation);
   const callees = Object.entries(flows?.tableOf(service, key)?.calls ?? {})
     .filter(([, call]) => call.of === undefined)
     .slice(0, MAX_VIEW_ROWS)

@@ -1,5 +1,5 @@
 import { PROTOCOL_LIMITS } from './limits.ts';
-import { ProtocolError, checkSize } from './problem.ts';
+import { ProtocolError, assertSizeWithinLimit } from './problem.ts';
 import type { ProtocolProblem, ProtocolWarning } from './problem.ts';
 import type { Sandbox } from './types.ts';
 
@@ -24,7 +24,7 @@ export function loadSandbox(): Promise<void> {
 export async function findSourceProblem(source: string): Promise<ProtocolProblem | null> {
   const { loadParserFor, prepareSource } = await import('./sandbox/prepare.ts');
   try {
-    checkSize('source', source.length, PROTOCOL_LIMITS.source);
+    assertSizeWithinLimit('source', source.length, PROTOCOL_LIMITS.source);
     // Ignore a failure to load the TypeScript parser, so that syntax errors are still reported
     // offline.
     await loadParserFor(source).catch(() => {});

@@ -12,7 +12,7 @@ import { SECOND } from '../../model.ts';
 import type { HeldVersion, Input, Key, StepEffects, Reply } from '../../model.ts';
 import { LIMITS } from '../../validation/limits.ts';
 import { PROTOCOL_LIMITS } from './limits.ts';
-import { ProtocolError, badArgumentError, checkSize } from './problem.ts';
+import { ProtocolError, badArgumentError, assertSizeWithinLimit } from './problem.ts';
 import type { ExpectedArgumentKind, ProtocolWarning } from './problem.ts';
 import type { CustomConfig, CustomJournalRecord, CustomState, CustomTypes } from './types.ts';
 import {
@@ -54,7 +54,7 @@ function delayFrom(name: string, given: unknown, least: number): number {
 
 function timerNameFrom(given: unknown): string {
   if (typeof given !== 'string') throw badArgumentError('name', given, 'timerName');
-  checkSize('name', given.length, PROTOCOL_LIMITS.timerName);
+  assertSizeWithinLimit('name', given.length, PROTOCOL_LIMITS.timerName);
   return given;
 }
 
@@ -96,7 +96,7 @@ export class UserNodeApi {
   }
 
   private resultOf(method: string, json: string): string | undefined {
-    checkSize(`node.${method}(…)`, json.length, PROTOCOL_LIMITS.message);
+    assertSizeWithinLimit(`node.${method}(…)`, json.length, PROTOCOL_LIMITS.message);
     const given = JSON.parse(json) as readonly unknown[];
     const [first, second, third] = given;
     const { state } = this;
@@ -298,7 +298,7 @@ export class UserNodeApi {
       state.list.push(json);
       state.listSize += json.length;
     }
-    checkSize('node.list', state.listSize, PROTOCOL_LIMITS.list);
+    assertSizeWithinLimit('node.list', state.listSize, PROTOCOL_LIMITS.list);
     this.listChangedFrom = Math.min(this.listChangedFrom, from);
   }
 

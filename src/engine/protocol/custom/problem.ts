@@ -126,6 +126,6 @@ export const badArgumentError = (
     ...(limit !== undefined && { limit }),
   });
 
-export function checkSize(detail: string, size: number, limit: number): void {
+export function assertSizeWithinLimit(detail: string, size: number, limit: number): void {
   if (size > limit) throw new ProtocolError({ cause: 'too-large', detail, limit });
 }

@@ -3,7 +3,11 @@ import { SECOND } from '../../model.ts';
 import type { Key } from '../../model.ts';
 import { validationFailure } from '../../validation/problem.ts';
 import type { ProtocolRecord, ProtocolSetup, ReplicaInspection } from '../record.ts';
-import { allReplicas, checkWalletsOnly, versionsForModeSwitch } from '../state-machine/blocks.ts';
+import {
+  replicaIdsOfSetup,
+  checkWalletsOnly,
+  versionsForModeSwitch,
+} from '../state-machine/blocks.ts';
 import { customProtocol as protocol } from './custom.ts';
 import { PROTOCOL_LIMITS } from './limits.ts';
 import { CUSTOM_MODES } from './modes.ts';
@@ -89,8 +93,8 @@ export const customProtocolRecord = {
     return { protocol, configs: setup.hosts.map(() => config), syncInterval: 0 };
   },
   inside: (state) => inspect(state as CustomState),
-  owners: allReplicas,
-  deciders: allReplicas,
+  owners: replicaIdsOfSetup,
+  deciders: replicaIdsOfSetup,
   // The engine cannot know when the user's code will refuse a request, so report every replica as
   // able to answer. This is only an assumption. The mode's `isUserCode` flag stops the UI from
   // presenting it as a guarantee.

@@ -5,7 +5,7 @@
  * Paxos instead.
  */
 import type { OperationId, Request } from '../../model.ts';
-import { isSerial } from '../../validation/level.ts';
+import { isSerialLevel } from '../../validation/level.ts';
 import { startRead } from './coordinate-read.ts';
 import { onWriteTimeout, startWrite } from './coordinate-write.ts';
 import { newVersion } from './new-version.ts';
@@ -17,7 +17,7 @@ export function onClientRequest(step: DynamoStep, request: Request): void {
   // Ignore a retry if Paxos is still running for an earlier attempt. The reply to that attempt will
   // answer the retry too.
   if (step.state.paxos.proposers.has(request.id)) return;
-  if (isSerial(op.f === 'read' ? step.config.read : step.config.write))
+  if (isSerialLevel(op.f === 'read' ? step.config.read : step.config.write))
     return startPaxosOperation(step, request);
   if (step.config.bug !== 'retry-without-dedupe' && tryHandleRetry(step, request)) return;
   if (op.f === 'write')

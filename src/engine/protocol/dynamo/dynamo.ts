@@ -13,7 +13,11 @@
  */
 import { INITIAL_VERSION_ID } from '../../model.ts';
 import type { Key, Protocol, ReplicaId, Value } from '../../model.ts';
-import { BEFORE_ALL_WRITES, localStalenessBound, recordReceivedUpTo } from './staleness-bounds.ts';
+import {
+  BEFORE_ALL_WRITES,
+  localStalenessBound,
+  advanceReceivedWatermark,
+} from './staleness-bounds.ts';
 import {
   scheduleAntiEntropy,
   onAntiEntropyTimer,
@@ -53,20 +57,20 @@ import { groupPeersByRegion, ringForConfig } from './placement.ts';
 import { onReadRepair } from './read-repair.ts';
 import { RecentWrites } from './dedupe.ts';
 import { preferenceListOf } from './ring.ts';
-import { UNMEASURED_PEER_ROUTE, measureRoundTrip } from './round-trips.ts';
-import { initialReadTimes, onSpeculationTimer } from './speculation.ts';
+import { UNMEASURED_ROUND_TRIP, measureRoundTrip } from './round-trips.ts';
+import { initialReadLatencyStats, onSpeculationTimer } from './speculation.ts';
 import { initialVersion, isOwner, readableVersion, replayJournalRecord } from './store.ts';
 import { scheduleRebalance, onRebalanceTimer } from './rebalance.ts';
 import type { DynamoMessage, DynamoState, DynamoTypes, DynamoStep } from './types.ts';
 import {
   messageSizeInBytes,
   carriedVersionIds,
-  messageClass,
+  messageClassOf,
   numericFieldsOf,
   mustNotBeDuplicated,
   overloadReplyTo,
   servedOperationId,
-  serviceMicros,
+  processingTimeOf,
 } from './wire.ts';
 
 const NO_KEYS: readonly Key[] = [];
@@ -96,11 +100,11 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
       raisedStamp: 0,
       heardAt: [],
       suspected: new Set(),
-      peerRoutes: config.members.map(() => UNMEASURED_PEER_ROUTE),
+      peerRoutes: config.members.map(() => UNMEASURED_ROUND_TRIP),
       peersByDistance: groupPeersByRegion(self, config),
       placements: new Map(),
       placementConfig: config,
-      readTimes: initialReadTimes(config),
+      readTimes: initialReadLatencyStats(config),
       antiEntropyRounds: 0,
       changedKeys: NO_KEYS,
     };
@@ -117,7 +121,7 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
     if (input.kind === 'deliver' && input.message.kind === 'heartbeat') {
       measureRoundTrip(state, config, monotonicNow, input.from, input.message);
       if (input.message.upTo !== undefined)
-        recordReceivedUpTo(state, input.from, input.message.upTo);
+        advanceReceivedWatermark(state, input.from, input.message.upTo);
       // Take a shortcut for a heartbeat from a peer that is already considered alive: note the time
       // and return. Such heartbeats need no reply, and they are half of all inputs.
       if (isAlive(state, input.from) && !config.suspectByTimer) {
@@ -187,8 +191,8 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
   },
 
   bytes: messageSizeInBytes,
-  messageClass,
-  serviceMicros,
+  messageClass: messageClassOf,
+  serviceMicros: processingTimeOf,
   refusal: overloadReplyTo,
   once: mustNotBeDuplicated,
   carries: carriedVersionIds,

@@ -3,7 +3,7 @@
  * should store the key. A replica that is not on the list forwards the request to the nearest live
  * replica on it.
  */
-import { delegateEffects } from '../delegate-out.ts';
+import { createDelegatingEffects } from '../delegate-out.ts';
 import type { StepEffects, ReplicaId, Request } from '../../model.ts';
 import { placementOf, regionLookupFor } from './placement.ts';
 import type { DynamoState, DynamoTypes, DynamoStep } from './types.ts';
@@ -50,7 +50,7 @@ export function withForwardedReplies(
 
 function sendingBack(state: DynamoState, out: StepEffects<DynamoTypes>): StepEffects<DynamoTypes> {
   return {
-    ...delegateEffects(out),
+    ...createDelegatingEffects(out),
     respond(id, reply) {
       const from = state.passedOnBy.get(id);
       if (from === undefined) return out.respond(id, reply);

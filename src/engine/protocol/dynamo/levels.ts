@@ -5,7 +5,7 @@
  */
 import type { ConsistencyLevelName as LevelName } from '../../validation/level.ts';
 import type { ReplicaId } from '../../model.ts';
-import { majorityOf } from '../../quorum.ts';
+import { majorityThreshold } from '../../quorum.ts';
 
 export type ConsistencyLevel = LevelName | number;
 
@@ -49,16 +49,18 @@ export function quorumRequirementFor(
       return anywhere(3);
     case 'QUORUM':
     case 'SERIAL':
-      return anywhere(majorityOf(owners.length));
+      return anywhere(majorityThreshold(owners.length));
     case 'ALL':
       return anywhere(owners.length);
     case 'LOCAL_ONE':
       return [inRegion(local, () => 1)];
     case 'LOCAL_QUORUM':
     case 'LOCAL_SERIAL':
-      return [inRegion(local, majorityOf)];
+      return [inRegion(local, majorityThreshold)];
     case 'EACH_QUORUM':
-      return [...new Set(owners.map(regionOf))].map((region) => inRegion(region, majorityOf));
+      return [...new Set(owners.map(regionOf))].map((region) =>
+        inRegion(region, majorityThreshold),
+      );
     default:
       return anywhere(level);
   }

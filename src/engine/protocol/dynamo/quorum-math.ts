@@ -13,7 +13,7 @@ export function preferenceListForConfig(config: DynamoConfig, key: Key): Prefere
   return preferenceListOf(ringForConfig(config), key);
 }
 
-export function canReachQuorums(
+export function readWriteAbilityOf(
   config: DynamoConfig,
   walk: PreferenceList,
   coordinator: ReplicaId,

@@ -7,7 +7,7 @@ import { inspectDynamo } from './inspect.ts';
 import { isCrdtVersion } from './crdt-versions.ts';
 import { DYNAMO_MODES } from './modes.ts';
 import { DYNAMO_UPSTREAM_DEFAULTS } from './upstream-defaults.ts';
-import { canReachQuorums, preferenceListForConfig } from './quorum-math.ts';
+import { readWriteAbilityOf, preferenceListForConfig } from './quorum-math.ts';
 import { newestVersionOf } from './store.ts';
 import type { DynamoConfig, DynamoState, DynamoVersion } from './types.ts';
 import { resolveDynamoConfig, resolveSyncInterval } from './resolve-config.ts';
@@ -71,7 +71,7 @@ export const dynamoProtocolRecord = {
     const config = resolveDynamoConfig(setup);
     const walk = preferenceListForConfig(config, key);
     return joined.map((member) =>
-      canReachQuorums(config, walk, member, (replica) => joined.includes(replica)),
+      readWriteAbilityOf(config, walk, member, (replica) => joined.includes(replica)),
     );
   },
   age: (setup, state, monotonicNow) => {

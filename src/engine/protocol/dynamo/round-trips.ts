@@ -7,13 +7,13 @@
  * heartbeats, so unlike this model it also detects slow hosts.
  */
 import type { Micros, ReplicaId } from '../../model.ts';
-import { tracksStaleness, deliveredUpToTime } from './staleness-bounds.ts';
+import { tracksStaleness, deliveryWatermarkFor } from './staleness-bounds.ts';
 import type { DynamoConfig, DynamoState, Heartbeat, DynamoStep, PeerRoundTrip } from './types.ts';
 
 /** A placeholder round-trip time that is longer than any real round trip. */
 const FAR: Micros = 1e15;
 /** The round-trip measurements of a peer from which no heartbeat has arrived yet. */
-export const UNMEASURED_PEER_ROUTE: PeerRoundTrip = {
+export const UNMEASURED_ROUND_TRIP: PeerRoundTrip = {
   heartbeatSentAt: null,
   heardAt: 0,
   roundTrip: FAR,
@@ -29,7 +29,7 @@ export function heartbeatFor(step: DynamoStep, peer: ReplicaId): Heartbeat {
     echo: heartbeatSentAt,
     held: monotonicNow - heardAt,
   } as const;
-  const upTo = tracksStaleness(config) ? deliveredUpToTime(step, peer) : null;
+  const upTo = tracksStaleness(config) ? deliveryWatermarkFor(step, peer) : null;
   return upTo === null ? beat : { ...beat, upTo };
 }
 

@@ -1,5 +1,5 @@
 import { SECOND } from '../../model.ts';
-import { isSerial } from '../../validation/level.ts';
+import { isSerialLevel } from '../../validation/level.ts';
 import type { Safeguard } from '../safeguard.ts';
 import { HEDGE_DELAY_MICROS } from './config.ts';
 import type { DynamoScenarioSettings } from './settings-schema.ts';
@@ -13,7 +13,7 @@ export const DYNAMO_SAFEGUARDS = [
   {
     id: 'raisedTimestamps',
     isOn: ({ rawTimestamps, timestampSource }, { write }) =>
-      isSerial(write) ? null : rawTimestamps !== true && timestampSource !== 'client',
+      isSerialLevel(write) ? null : rawTimestamps !== true && timestampSource !== 'client',
     on: ({ rawTimestamps, timestampSource }) => ({
       ...(rawTimestamps && { 'dynamo.rawTimestamps': false }),
       ...(timestampSource === 'client' && { 'dynamo.timestampSource': 'coordinator' }),
@@ -25,7 +25,7 @@ export const DYNAMO_SAFEGUARDS = [
     id: 'readRepair',
     isOn: ({ readFanout }, { read, readRepair }) => {
       const asksOne = isOne(read) && readFanout !== 'all';
-      return asksOne || isSerial(read) ? null : readRepair !== 'off';
+      return asksOne || isSerialLevel(read) ? null : readRepair !== 'off';
     },
     on: () => ({ readRepair: 'blocking' }),
     off: () => ({ readRepair: 'off' }),
@@ -60,7 +60,8 @@ export const DYNAMO_SAFEGUARDS = [
     // Return null (not applicable) instead of false if the scenario does not set `hedgeAfter`.
     // Hedging is off by default, so in that case nobody has switched it off.
     isOn: ({ hedgeAfter }, { read, write }) =>
-      hedgeAfter === undefined || [read, write].every((level) => isOne(level) || isSerial(level))
+      hedgeAfter === undefined ||
+      [read, write].every((level) => isOne(level) || isSerialLevel(level))
         ? null
         : hedgeAfter > 0,
     on: () => ({ 'dynamo.hedgeAfter': HEDGE_DELAY_MICROS }),

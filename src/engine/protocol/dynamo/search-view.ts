@@ -1,7 +1,7 @@
 import type { Stamp } from '../../causality/stamp.ts';
 import type { VersionVector } from '../../causality/version-vector.ts';
 import type { Key, Micros, OperationId } from '../../model.ts';
-import { ignoreFields, ignoreOrder } from '../search-view.ts';
+import { ignoreFields, toSortedItemTexts } from '../search-view.ts';
 import type { SearchView, SearchViewContext } from '../search-view.ts';
 import { ballotTime } from './paxos/ballot.ts';
 import type { Ballot } from './paxos/ballot.ts';
@@ -16,7 +16,7 @@ const ballot = (value: Ballot, { order }: SearchViewContext) => [
 const byKey =
   <Value>(view: (value: Value, context: SearchViewContext) => unknown) =>
   (values: ReadonlyMap<Key, Value>, context: SearchViewContext) =>
-    ignoreOrder(
+    toSortedItemTexts(
       Array.from(values, ([key, value]) => [key, view(value, context)]),
       context,
     );
@@ -80,15 +80,15 @@ export const dynamoSearchView: SearchView = {
     ballot,
     promised: ballot,
     highestBallots: byKey(ballot),
-    answers: ignoreOrder,
-    acked: ignoreOrder,
-    upToDate: ignoreOrder,
-    acceptedBy: ignoreOrder,
-    promises: ignoreOrder,
-    versions: ignoreOrder,
-    suspected: ignoreOrder,
+    answers: toSortedItemTexts,
+    acked: toSortedItemTexts,
+    upToDate: toSortedItemTexts,
+    acceptedBy: toSortedItemTexts,
+    promises: toSortedItemTexts,
+    versions: toSortedItemTexts,
+    suspected: toSortedItemTexts,
     coordinations: (all: ReadonlyMap<OperationId, CoordinatedOperation>, context) =>
-      ignoreOrder(
+      toSortedItemTexts(
         [...all].filter(
           ([, coordination]) => mayTimeOutOrResend(context) || !isSettled(coordination),
         ),

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { fieldConflict } from '../../validation/checks.ts';
+import { fieldConflictFailure } from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
 import {
   integerInRange,
@@ -177,7 +177,7 @@ function checkStalenessSettings(
     (n !== undefined && n < hosts.length && 'n') ||
     (coordinator === 'outside' && 'coordinator');
   if (boundSetting === false || partialSetting === false) return null;
-  return fieldConflict(
+  return fieldConflictFailure(
     `${path}.dynamo.${boundSetting}`,
     'either',
     `${path}.dynamo.${partialSetting}`,
@@ -195,10 +195,10 @@ export function validateDynamoSettings(
   const outside = coordinatorOnlyReplicas(setup);
   const regions = setup.regions().filter((_, replica) => !outside.includes(replica));
   if (regions.length === 0)
-    return fieldConflict(`${path}.dynamo.coordinator`, 'nobody-keeps', `${path}.hosts`);
+    return fieldConflictFailure(`${path}.dynamo.coordinator`, 'nobody-keeps', `${path}.hosts`);
   if (perRegion !== undefined) {
     if (n !== undefined)
-      return fieldConflict(`${path}.dynamo.perRegion`, 'either', `${path}.dynamo.n`);
+      return fieldConflictFailure(`${path}.dynamo.perRegion`, 'either', `${path}.dynamo.n`);
     const fewest = Math.min(...hostsPerRegion(regions).values());
     if (perRegion > fewest) return tooMany(`${path}.dynamo.perRegion`, perRegion, fewest);
   }

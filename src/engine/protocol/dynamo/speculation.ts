@@ -19,7 +19,7 @@ const LATENCY_SAMPLES = 1000;
  * Returns the initial read statistics. The speculation delay starts at half the read timeout, as in
  * Cassandra.
  */
-export const initialReadTimes = ({ readTimeout }: DynamoConfig): ReadLatencyStats => ({
+export const initialReadLatencyStats = ({ readTimeout }: DynamoConfig): ReadLatencyStats => ({
   recentLatencies: [],
   count: 0,
   speculativeRetryDelay: readTimeout / 2,

@@ -58,7 +58,7 @@ export function markAllDelivered({ state }: DynamoStep, owner: ReplicaId): void 
  * Returns a time T, on `peer`'s clock, such that `peer` has all writes that this replica made
  * before T. Returns null if no such time is known.
  */
-export function deliveredUpToTime(
+export function deliveryWatermarkFor(
   { state, monotonicNow, config }: DynamoStep,
   peer: ReplicaId,
 ): Micros | null {
@@ -80,7 +80,7 @@ export function deliveredUpToTime(
  * Records that this replica has all writes that replica `from` made up to time `upTo`. A time
  * earlier than the recorded time is ignored.
  */
-export function recordReceivedUpTo(state: DynamoState, from: ReplicaId, upTo: Micros): void {
+export function advanceReceivedWatermark(state: DynamoState, from: ReplicaId, upTo: Micros): void {
   state.receivedUpTo[from] = Math.max(state.receivedUpTo[from]!, upTo);
 }
 

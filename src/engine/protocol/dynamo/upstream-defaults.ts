@@ -2,7 +2,7 @@
  * Lists the simulator's default settings that differ from the Dynamo paper. Settings that the paper
  * does not cover are compared with Cassandra's defaults.
  */
-import { isSerial } from '../../validation/level.ts';
+import { isSerialLevel } from '../../validation/level.ts';
 import type { ProtocolSetup, UpstreamDefault, UpstreamSettings } from '../record.ts';
 import { coordinatorOnlyReplicas } from './resolve-config.ts';
 import { hostsPerRegion } from './settings-schema.ts';
@@ -11,7 +11,7 @@ import type { DynamoScenarioSettings } from './settings-schema.ts';
 const forPaxos =
   (own: DynamoScenarioSettings) =>
   ({ write }: ProtocolSetup): UpstreamSettings =>
-    isSerial(write) ? { own } : {};
+    isSerialLevel(write) ? { own } : {};
 
 export const DYNAMO_UPSTREAM_DEFAULTS = [
   {

@@ -31,7 +31,7 @@ function extraWords(message: DynamoMessage): number {
   return isPaxosMessage(message) ? paxosMessageSizeInWords(message) : 0;
 }
 
-export function messageClass(message: DynamoMessage): MessageClass {
+export function messageClassOf(message: DynamoMessage): MessageClass {
   // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- the rest are Paxos messages
   switch (message.kind) {
     case 'heartbeat':
@@ -61,7 +61,7 @@ export function messageClass(message: DynamoMessage): MessageClass {
  * Returns a message's processing time. Heartbeats skip the host's queue, because otherwise high
  * load alone would look like a failure.
  */
-export function serviceMicros(message: DynamoMessage, unit: Micros): Micros {
+export function processingTimeOf(message: DynamoMessage, unit: Micros): Micros {
   return message.kind === 'heartbeat' ? 0 : unit;
 }
 

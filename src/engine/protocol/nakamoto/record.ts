@@ -1,11 +1,11 @@
 import * as v from 'valibot';
 import { SECOND } from '../../model.ts';
-import { unknownReference } from '../../validation/checks.ts';
+import { unknownReferenceFailure } from '../../validation/checks.ts';
 import { idSchema, integerInRange, microsInRange, timerSchema } from '../../validation/fields.ts';
 import { LIMITS } from '../../validation/limits.ts';
 import type { ProtocolRecord, ProtocolSetup } from '../record.ts';
 import {
-  allReplicas,
+  replicaIdsOfSetup,
   checkWalletsOnly,
   inspectChain,
   versionsForModeSwitch,
@@ -50,7 +50,10 @@ function configsOf(setup: ProtocolSetup): NakamotoConfig[] {
   const { hashPower, ...timing } = settingsIn(setup);
   const powers = setup.hosts.map((host) => (Object.hasOwn(hashPower, host) ? hashPower[host]! : 1));
   const total = powers.reduce((sum, power) => sum + power);
-  const common = { replicas: allReplicas(setup), wallets: createRegisterMachine(setup.initial) };
+  const common = {
+    replicas: replicaIdsOfSetup(setup),
+    wallets: createRegisterMachine(setup.initial),
+  };
   return powers.map((power) => ({
     ...common,
     ...timing,
@@ -100,7 +103,7 @@ export const nakamotoProtocolRecord = {
     );
     return unknownHost === undefined
       ? checkWalletsOnly(setup, service)
-      : unknownReference(
+      : unknownReferenceFailure(
           'service-host',
           unknownHost,
           `${service}.nakamoto.hashPower.${unknownHost}`,
@@ -110,8 +113,8 @@ export const nakamotoProtocolRecord = {
   build: (setup) => ({ protocol, configs: configsOf(setup), syncInterval: 0 }),
   inside: (state) => inspect(state as NakamotoState),
   blocks: (state) => blocksOf(state as NakamotoState),
-  owners: allReplicas,
-  deciders: allReplicas,
+  owners: replicaIdsOfSetup,
+  deciders: replicaIdsOfSetup,
   abilities: (_setup, _key, joined) => joined.map(() => ({ read: true, write: true })),
   readsAlone: () => true,
   heartbeat: (setup) => Math.min(settingsIn(setup).heartbeat, settingsIn(setup).blockInterval),

@@ -15,7 +15,7 @@ import type {
   ProtocolTypes,
   ReplicaId,
 } from '../../model.ts';
-import { delegateEffects } from '../delegate-out.ts';
+import { createDelegatingEffects } from '../delegate-out.ts';
 import type { ProtocolRecord } from '../record.ts';
 import { policyConfig } from './config.ts';
 import type { PolicyConfig } from './config.ts';
@@ -128,7 +128,7 @@ export function createPolicyWrapper(
   const monitored = (policy: PolicyState, now: Micros, out: Effects): Effects => {
     const { tracksLateReplies, healthCheckInterval } = configs[policy.self]!;
     if (!tracksLateReplies && healthCheckInterval === Infinity) return out;
-    const effects = delegateEffects(out);
+    const effects = createDelegatingEffects(out);
     effects.send = (to, message) => {
       policy.contacted.add(to);
       const id = tracksLateReplies && isRequest(message) ? inner.serves(message) : 0;

@@ -22,7 +22,7 @@ import {
   applyCommitted,
   confirmHeartbeatRounds,
   firstOperationIdIn,
-  replicate,
+  replicateToFollowers,
   sendAppend,
   highestSendableIndex,
 } from './replicate.ts';
@@ -203,7 +203,7 @@ function commitUpTo(
   // Followers normally learn the new commit index from the next AppendEntries message. But the
   // whole log is now committed, so no entries are waiting to be sent. Send the commit index on its
   // own instead.
-  replicate(state, lead, context, serves);
+  replicateToFollowers(state, lead, context, serves);
   return true;
 }
 

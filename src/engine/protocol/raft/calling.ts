@@ -126,7 +126,7 @@ function afterStep(
  * Wraps `raft` so that it can call other services. `rateLimits` holds a rate limit for each called service, in client
  * requests per second.
  */
-export function createCallingRaft(
+export function createRaftWithServiceCalls(
   raft: Protocol<RaftTypes>,
   kindOf: DataKindLookup,
   rateLimits?: Readonly<Record<string, number>>,

@@ -15,7 +15,7 @@ import type { RaftExtension, RaftContext, RaftState, RaftTypes } from './state.t
 import {
   interceptOtherEpochMessage,
   completeTakeover,
-  raftBranches,
+  raftBranchInspector,
   recordRejection,
   takeOver,
   withEpochOnMessages,
@@ -74,5 +74,5 @@ export const raftExtension: RaftExtension = {
     else if (message.kind === 'timeout-now') onTimeoutNow(state, context, message.term);
   },
   sendSnapshot,
-  branches: raftBranches,
+  branches: raftBranchInspector,
 };

@@ -20,7 +20,7 @@ import type {
   Reply,
   Request,
 } from '../../model.ts';
-import { delegateEffects } from '../delegate-out.ts';
+import { createDelegatingEffects } from '../delegate-out.ts';
 import { termAt } from './log.ts';
 import { isSoleVoter } from './membership.ts';
 import type { FreshnessMark, RaftMessage } from './messages.ts';
@@ -153,7 +153,7 @@ export function createLocalReadsRaft(
       return mark ? { ...message, mark } : message;
     };
     return {
-      ...delegateEffects(out),
+      ...createDelegatingEffects(out),
       send: (to, message) => out.send(to, outgoing(to, message)),
       respond: (id, reply) => out.respond(id, completed(reply)),
     };

@@ -7,7 +7,12 @@ import type { ReplicaId } from '../../model.ts';
 import { entryAt, lastIndex, termAt } from './log.ts';
 import type { RaftEntry } from './log.ts';
 import type { VoterConfiguration } from './messages.ts';
-import { advanceCommit, appendToLog, confirmHeartbeatRounds, replicate } from './replicate.ts';
+import {
+  advanceCommit,
+  appendToLog,
+  confirmHeartbeatRounds,
+  replicateToFollowers,
+} from './replicate.ts';
 import { stepDown } from './roles.ts';
 import type { RaftContext, LeaderState, RaftState } from './state.ts';
 
@@ -40,7 +45,7 @@ export function refreshConfiguration(state: RaftState, from: number): void {
   }
 }
 
-export const isSameSet = (a: Members, b: Members): boolean =>
+export const isSameMemberSet = (a: Members, b: Members): boolean =>
   a.length === b.length && a.every((id) => b.includes(id));
 
 export const isCaughtUp = ({ commitIndex }: RaftState, lead: LeaderState, id: ReplicaId): boolean =>
@@ -82,7 +87,7 @@ function append(
 ): void {
   appendToLog(state, lead, context, { term: state.term, kind: 'configuration', ...change });
   refreshConfiguration(state, lastIndex(state.log));
-  replicate(state, lead, context);
+  replicateToFollowers(state, lead, context);
   advanceCommit(state, lead, context);
 }
 
@@ -108,7 +113,7 @@ export function advanceMembershipChange(state: RaftState, context: RaftContext):
   }
   // Do nothing if the requested membership (`wanted`) is outdated or already in effect. Do not
   // clear `wanted`, though, because this leader's view of the membership may be stale.
-  if (!wanted || wanted.order < order || isSameSet(members, wanted.members)) return;
+  if (!wanted || wanted.order < order || isSameMemberSet(members, wanted.members)) return;
   // Wait until the leader has committed an entry in its own term before changing voters. Without
   // this rule, the algorithm in dissertation 4.1 is unsafe.
   const ownTerm = termAt(state.log, commitIndex) === state.term;

@@ -10,7 +10,7 @@ import type {
   Request,
   Value,
 } from '../../model.ts';
-import { delegateEffects } from '../delegate-out.ts';
+import { createDelegatingEffects } from '../delegate-out.ts';
 import { isPlaceholderReply, recordedReply } from '../state-machine/idempotent.ts';
 import type { RaftTypes } from './state.ts';
 
@@ -50,7 +50,7 @@ export function withholdPendingReplies(
     return true;
   };
   return {
-    ...delegateEffects(out),
+    ...createDelegatingEffects(out),
     send: (to, message) => {
       const isWithheld =
         message.kind === 'forward-reply' && withholds(to, message.id, message.reply);

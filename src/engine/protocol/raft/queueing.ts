@@ -12,7 +12,7 @@ import type {
   Reply,
   Request,
 } from '../../model.ts';
-import { delegateEffects } from '../delegate-out.ts';
+import { createDelegatingEffects } from '../delegate-out.ts';
 import type { RaftState, RaftTypes } from './state.ts';
 
 interface PendingRequest {
@@ -57,7 +57,7 @@ function queueing(
   const hasTime = (id: OperationId): boolean =>
     now < (state.pendingRequests.get(id)?.deadline ?? now);
   return {
-    ...delegateEffects(out),
+    ...createDelegatingEffects(out),
     note: (note) => {
       if (note.kind !== 'refused' || !hasTime(note.id)) out.note(note);
     },

@@ -38,12 +38,12 @@ import type { RaftContext, RaftExtension, RaftState, RaftTypes } from './state.t
 import {
   messageSizeInBytes,
   carriedVersionIds,
-  messageClass,
+  messageClassOf,
   numericFieldsOf,
   mustNotBeDuplicated,
   overloadReplyTo,
   servedOperationId,
-  serviceMicros,
+  processingTimeOf,
 } from './wire.ts';
 import { clientOf } from '../../model.ts';
 
@@ -228,8 +228,8 @@ export function createRaft<S extends object>(
     },
     clone: (state) => cloneRaftState(state, machine),
     bytes: messageSizeInBytes,
-    messageClass,
-    serviceMicros,
+    messageClass: messageClassOf,
+    serviceMicros: processingTimeOf,
     refusal: overloadReplyTo,
     once: mustNotBeDuplicated,
     carries: carriedVersionIds,

@@ -5,7 +5,7 @@ import type { BuiltProtocol, ProtocolSetup, ProtocolRecord } from '../record.ts'
 import { createRegisterMachine, crdtAuthorIdBase } from '../state-machine/register.ts';
 import { createIdempotentMachine } from '../state-machine/idempotent.ts';
 import { createBatchingRaft } from './batching.ts';
-import { pendingCallsToService, createCallingRaft } from './calling.ts';
+import { pendingCallsToService, createRaftWithServiceCalls } from './calling.ts';
 import { createRateLimitedRaft } from './capacity.ts';
 import { raftExtension } from './extension.ts';
 import { exportVersions } from './handover.ts';
@@ -56,7 +56,7 @@ function build(setup: ProtocolSetup): BuiltProtocol {
   const remembering = createRaft(machine, raftExtension);
   const limited = capacity ? createRateLimitedRaft(remembering, kindOf, capacity) : remembering;
   const protocol = kinds.some(({ calls, batches }) => calls ?? batches)
-    ? createCallingRaft(limited, kindOf, limits)
+    ? createRaftWithServiceCalls(limited, kindOf, limits)
     : limited;
   if (!kinds.some(({ batches }) => batches)) return { ...built, protocol };
   return { ...built, protocol: createBatchingRaft(protocol, Object.keys(initial), kindOf) };

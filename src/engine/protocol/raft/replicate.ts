@@ -10,7 +10,7 @@ import type { RaftEntry } from './log.ts';
 import { sendReplyToOrigin, markAnsweredBySelf } from './roles.ts';
 import { majoritySizeOf } from './state.ts';
 import type { RaftContext, LeaderState, ReplicationProgress, RaftState } from './state.ts';
-import { majorityOf } from '../../quorum.ts';
+import { majorityThreshold } from '../../quorum.ts';
 
 export function firstOperationIdIn(entries: readonly RaftEntry[]): OperationId {
   for (const entry of entries) if (entry.kind === 'command') return entry.request.id;
@@ -81,7 +81,7 @@ export function startHeartbeatRound(
   }
 }
 
-export function replicate(
+export function replicateToFollowers(
   state: RaftState,
   lead: LeaderState,
   context: RaftContext,
@@ -148,7 +148,7 @@ function reachedIn(
   let need = majoritySizeOf(group);
   if (config.bug === 'majority-of-reachable') {
     const reachable = countFrom(now - config.electionTimeoutMax, group, lead, ackedOf);
-    need = majorityOf(reachable);
+    need = majorityThreshold(reachable);
   }
   // Return early if no majority has advanced past `known`, because the result cannot have changed.
   // This is the case for most replies.

@@ -7,7 +7,12 @@
 import type { OperationId, ReplicaId, Reply, Request } from '../../model.ts';
 import { lastIndex, termAt } from './log.ts';
 import { beginRead } from './reads.ts';
-import { advanceCommit, appendToLog, replyForDuplicate, replicate } from './replicate.ts';
+import {
+  advanceCommit,
+  appendToLog,
+  replyForDuplicate,
+  replicateToFollowers,
+} from './replicate.ts';
 import {
   abandonForwardedRequests,
   sendReplyToOrigin,
@@ -62,7 +67,7 @@ function serve(
   // A retry of an operation already in the log is not appended again. It only changes where the reply goes.
   if (appended && context.config.bug !== 'no-dedupe') return;
   appendToLog(state, lead, context, { term: state.term, kind: 'command', request });
-  replicate(state, lead, context, request.id);
+  replicateToFollowers(state, lead, context, request.id);
   advanceCommit(state, lead, context);
 }
 

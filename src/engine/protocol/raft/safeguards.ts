@@ -45,7 +45,7 @@ export const RAFT_SAFEGUARDS = [
     on: (own) => ({ 'raft.electionTimeoutMax': 2 * raftTiming(own).electionTimeoutMin }),
     // Make the election timeout fixed by lowering its maximum to its minimum. Also set the other
     // two timers explicitly to their current values. They may come from etcd's defaults, which stop
-    // applying as soon as any of the three timers is changed.
+    // applying when any of the three timers is changed.
     off: (own) => ({
       ...(own.heartbeat !== undefined && { 'raft.heartbeat': own.heartbeat }),
       ...(own.electionTimeoutMin !== undefined && {

@@ -1,5 +1,5 @@
 import type { Micros } from '../../model.ts';
-import { ignoreFields, ignoreOrder } from '../search-view.ts';
+import { ignoreFields, toSortedItemTexts } from '../search-view.ts';
 import type { SearchView, SearchViewContext } from '../search-view.ts';
 import { entriesFrom } from './log.ts';
 import type { RaftLog } from './log.ts';
@@ -28,8 +28,8 @@ export const raftSearchView: SearchView = {
     // Compare only this log's own entries. Clones share the array, so it may continue past the end
     // of this log.
     log: (log: RaftLog) => [log.first, entriesFrom(log, log.first)],
-    votes: ignoreOrder,
-    answers: ignoreOrder,
-    sessions: ignoreOrder,
+    votes: toSortedItemTexts,
+    answers: toSortedItemTexts,
+    sessions: toSortedItemTexts,
   },
 };

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import {
   checkIds,
-  fieldConflict,
+  fieldConflictFailure,
   checkMinNotAboveMax,
-  unknownReference,
+  unknownReferenceFailure,
 } from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
 import {
@@ -178,7 +178,7 @@ function checkLocalReads(settings: RaftScenarioSettings, path: string): Validati
   const field = (['reportsStaleness', 'maxAge', 'session', 'whenStale'] as const).find(
     (name) => settings[name],
   );
-  return field ? fieldConflict(`${path}.${field}`, 'not-local', `${path}.reads`) : null;
+  return field ? fieldConflictFailure(`${path}.${field}`, 'not-local', `${path}.reads`) : null;
 }
 
 export function validateRaftSettings(
@@ -200,23 +200,23 @@ export function validateRaftSettings(
   if (problem) return problem;
   const unknownHost = Object.keys(shipEvery).find((host) => !hosts.includes(host));
   if (unknownHost)
-    return unknownReference('service-host', unknownHost, `${path}.shipEvery.${unknownHost}`);
+    return unknownReferenceFailure('service-host', unknownHost, `${path}.shipEvery.${unknownHost}`);
   for (const [host, { term, votedFor, log = [], timeout }] of Object.entries(start)) {
     if (!hosts.includes(host))
-      return unknownReference('service-host', host, `${path}.start.${host}`);
+      return unknownReferenceFailure('service-host', host, `${path}.start.${host}`);
     if (votedFor && !hosts.includes(votedFor))
-      return unknownReference('service-host', votedFor, `${path}.start.${host}.votedFor`);
+      return unknownReferenceFailure('service-host', votedFor, `${path}.start.${host}.votedFor`);
     const timeoutPath = `${path}.start.${host}.timeout`;
     if (timeout !== undefined && timeout < electionTimeoutMin)
-      return fieldConflict(timeoutPath, 'below', `${path}.electionTimeoutMin`);
+      return fieldConflictFailure(timeoutPath, 'below', `${path}.electionTimeoutMin`);
     if (timeout !== undefined && timeout > electionTimeoutMax)
-      return fieldConflict(timeoutPath, 'above', `${path}.electionTimeoutMax`);
+      return fieldConflictFailure(timeoutPath, 'above', `${path}.electionTimeoutMax`);
     const firstDecrease = log.findIndex((entryTerm, i) => i > 0 && entryTerm < log[i - 1]!);
     const at = `${path}.start.${host}.log`;
     if (firstDecrease > 0)
-      return fieldConflict(`${at}.${firstDecrease}`, 'below', `${at}.${firstDecrease - 1}`);
+      return fieldConflictFailure(`${at}.${firstDecrease}`, 'below', `${at}.${firstDecrease - 1}`);
     if (term !== undefined && term < (log.at(-1) ?? 0)) {
-      return fieldConflict(`${path}.start.${host}.term`, 'below', `${at}.${log.length - 1}`);
+      return fieldConflictFailure(`${path}.start.${host}.term`, 'below', `${at}.${log.length - 1}`);
     }
   }
   return null;

@@ -5,7 +5,7 @@
  * after the next message.
  */
 import type { Protocol } from '../../model.ts';
-import { delegateEffects } from '../delegate-out.ts';
+import { createDelegatingEffects } from '../delegate-out.ts';
 import { termAt } from './log.ts';
 import { isSoleVoter } from './membership.ts';
 import type { RaftMessage } from './messages.ts';
@@ -26,7 +26,7 @@ export const createEagerCommitRaft = (raft: Protocol<RaftTypes>): Protocol<RaftT
   ...raft,
   step: (state, input, config, out) =>
     raft.step(state, input, config, {
-      ...delegateEffects(out),
+      ...createDelegatingEffects(out),
       send: (to, message) => out.send(to, withOwnCommit(state, message)),
     }),
 });

@@ -25,7 +25,7 @@ import type {
   MembershipRequest,
 } from './messages.ts';
 import type { RaftConfig } from './settings.ts';
-import { majorityOf } from '../../quorum.ts';
+import { majorityThreshold } from '../../quorum.ts';
 
 /** The leader's view of one replica's log. For followers, 0 <= match < next. */
 export interface ReplicationProgress {
@@ -205,7 +205,7 @@ export interface RaftContext {
 
 export const FOLLOWER: RaftRole = { kind: 'follower' };
 
-export const majoritySizeOf = ({ length }: readonly unknown[]): number => majorityOf(length);
+export const majoritySizeOf = ({ length }: readonly unknown[]): number => majorityThreshold(length);
 
 /**
  * Counts the voters for which `reached` returns true. The result also has the total number of

@@ -17,7 +17,7 @@ import type {
   Reply,
   Request,
 } from '../../model.ts';
-import { delegateEffects } from '../delegate-out.ts';
+import { createDelegatingEffects } from '../delegate-out.ts';
 import { becomeLeader } from './election.ts';
 import { appendEntry, entriesFrom, lastIndex } from './log.ts';
 import { refreshConfiguration } from './membership.ts';
@@ -50,7 +50,7 @@ export function withEpochOnMessages(
   const mayChange = kind === 'takeover' || (kind === 'deliver' && input.message.epoch);
   if (state.epoch === 0 && !mayChange) return out;
   return {
-    ...delegateEffects(out),
+    ...createDelegatingEffects(out),
     send: (to, message) => out.send(to, { ...message, epoch: state.epoch }),
   };
 }
@@ -187,7 +187,7 @@ export function interceptOtherEpochMessage(
   return true;
 }
 
-export const raftBranches: LogBranchInspector<RaftTypes> = {
+export const raftBranchInspector: LogBranchInspector<RaftTypes> = {
   rank: ({ state, journal }) =>
     state?.epoch ?? journal.findLast((record) => record.kind === 'snapshot')?.snapshot.epoch ?? 0,
   operations({ state, journal }, from) {

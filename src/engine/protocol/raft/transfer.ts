@@ -7,7 +7,7 @@
 import type { Input, ReplicaId, Request } from '../../model.ts';
 import { becomeCandidate } from './election.ts';
 import { lastIndex } from './log.ts';
-import { isCaughtUp, isSameSet } from './membership.ts';
+import { isCaughtUp, isSameMemberSet } from './membership.ts';
 import { startHeartbeatRound } from './replicate.ts';
 import { learnLeader } from './requests.ts';
 import { forgetLeader, stepDown } from './roles.ts';
@@ -59,7 +59,7 @@ function advanced(
 ): LeadershipTransfer {
   const { to, members, order, round, phase } = transfer;
   const { groups, index } = state.configuration;
-  const isInForce = groups.length === 1 && isSameSet(groups[0]!, members);
+  const isInForce = groups.length === 1 && isSameMemberSet(groups[0]!, members);
   if (phase === 'checking') {
     // Wait until the next leader and any new voters have caught up. Adding an unreachable voter could stall the
     // cluster.

@@ -22,7 +22,7 @@ export function messageSizeInBytes(message: RaftMessage): number {
  * Returns a message's class. An AppendEntries without entries counts as a heartbeat, and so does
  * its reply.
  */
-export function messageClass(message: RaftMessage): MessageClass {
+export function messageClassOf(message: RaftMessage): MessageClass {
   switch (message.kind) {
     case 'append-entries':
       return message.entries.length === 0 ? 'beat' : 'copy';
@@ -49,8 +49,8 @@ export function messageClass(message: RaftMessage): MessageClass {
  * Returns a message's processing time. Heartbeats and votes skip the host's queue, so that high
  * load alone cannot trigger elections.
  */
-export function serviceMicros(message: RaftMessage, unit: Micros): Micros {
-  const kind = messageClass(message);
+export function processingTimeOf(message: RaftMessage, unit: Micros): Micros {
+  const kind = messageClassOf(message);
   return kind === 'beat' || kind === 'vote' ? 0 : unit;
 }
 

@@ -14,7 +14,7 @@ import type {
   Request,
 } from '../../model.ts';
 import type { StateMachine } from './types.ts';
-import { fieldConflict } from '../../validation/checks.ts';
+import { fieldConflictFailure } from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
 import type { LedgerBlock } from '../blocks.ts';
 import type { ProtocolSetup, ReplicaInspection } from '../record.ts';
@@ -31,12 +31,12 @@ export interface Transaction {
 }
 
 /** Mempool size limit, so that a long partition cannot exhaust memory. */
-export const MEMPOOL_MAX = 1000;
+export const MAX_MEMPOOL_SIZE = 1000;
 export const MEMPOOL_FULL_REPLY: Reply = { outcome: 'failed', why: 'overload', answeredBy: [] };
 
 /** Adds a request to the mempool. Returns false if there was no room for it. */
 export function addToMempool(mempool: Map<OperationId, Request>, request: Request): boolean {
-  if (mempool.size < MEMPOOL_MAX) mempool.set(request.id, request);
+  if (mempool.size < MAX_MEMPOOL_SIZE) mempool.set(request.id, request);
   return mempool.has(request.id);
 }
 
@@ -117,7 +117,9 @@ export function blockchainProtocolMethods<T extends ProtocolTypes>(
   } satisfies Partial<Protocol<T>>;
 }
 
-export const allReplicas = ({ hosts }: ProtocolSetup): readonly ReplicaId[] => [...hosts.keys()];
+export const replicaIdsOfSetup = ({ hosts }: ProtocolSetup): readonly ReplicaId[] => [
+  ...hosts.keys(),
+];
 
 /** Fails validation unless every key is a wallet. Other data types need features that the blockchains lack. */
 export function checkWalletsOnly(
@@ -125,7 +127,9 @@ export function checkWalletsOnly(
   service: string,
 ): ValidationFailure | null {
   const isWallets = Object.keys(initial).every((key) => kindOf(key).name === 'wallet');
-  return isWallets ? null : fieldConflict(`${service}.mode`, 'wallets-only', `${service}.keys`);
+  return isWallets
+    ? null
+    : fieldConflictFailure(`${service}.mode`, 'wallets-only', `${service}.keys`);
 }
 
 /**

@@ -16,7 +16,7 @@ import { broadcastAsByzantine } from './byzantine.ts';
 import type { SignedMessage, TendermintTimer, Vote } from './messages.ts';
 import {
   buildNextBlock,
-  heightOf,
+  currentHeightOf,
   isByzantine,
   isSameMessage,
   hasCorrectBlockHash,
@@ -64,7 +64,7 @@ function vote(
   const { self: by, round, mempool } = state;
   const [serves = 0] = mempool.keys();
   state.step = kind;
-  broadcast(state, { kind, by, height: heightOf(state), round, value, serves }, out);
+  broadcast(state, { kind, by, height: currentHeightOf(state), round, value, serves }, out);
   return true;
 }
 
@@ -90,7 +90,7 @@ function cancelTimeouts(state: TendermintState, out: TendermintEffects): void {
 
 /** Starts a round. This is `StartRound` in the Tendermint paper (Algorithm 1, lines 11-21). */
 function startRound(state: TendermintState, round: number, out: TendermintEffects): true {
-  const height = heightOf(state);
+  const height = currentHeightOf(state);
   const by = state.self;
   cancelTimeouts(state, out);
   state.round = round;
@@ -291,7 +291,7 @@ export function onTimeout(
  */
 export function storeSignedMessage(state: TendermintState, message: SignedMessage): void {
   const { kind, by, height, round } = message;
-  const ahead = height - heightOf(state);
+  const ahead = height - currentHeightOf(state);
   if (ahead !== 0 && (ahead !== 1 || round !== 0)) return;
   if (by === state.self)
     state.messagesToSelf = state.messagesToSelf.filter((own) => own !== message);
@@ -315,6 +315,6 @@ export function catchUpFromCommits(
     storeSignedMessage(state, message);
     // Check for a decision even if the message is a duplicate. The first copy may have arrived
     // before the replica reached this height, in which case it was stored but not processed.
-    if (message.height === heightOf(state)) uponPrecommitsForBlock(state, out);
+    if (message.height === currentHeightOf(state)) uponPrecommitsForBlock(state, out);
   }
 }

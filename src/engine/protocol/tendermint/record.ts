@@ -8,7 +8,7 @@ import { validationFailure } from '../../validation/problem.ts';
 import { replicaIdsOnHosts } from '../record.ts';
 import type { ProtocolRecord, ProtocolSetup } from '../record.ts';
 import {
-  allReplicas,
+  replicaIdsOfSetup,
   checkWalletsOnly,
   inspectChain,
   versionsForModeSwitch,
@@ -20,7 +20,7 @@ import { TENDERMINT_MODES } from './modes.ts';
 import {
   EQUIVOCATION_STRATEGIES,
   TENDERMINT_BUGS,
-  heightOf,
+  currentHeightOf,
   isByzantine,
   proposerOf,
   bftQuorumSize,
@@ -62,7 +62,7 @@ function configOf(setup: ProtocolSetup): TendermintConfig {
   const settings = settingsIn(setup);
   return {
     ...settings,
-    replicas: allReplicas(setup),
+    replicas: replicaIdsOfSetup(setup),
     wallets: createRegisterMachine(setup.initial),
     byzantine: replicaIdsOnHosts(setup.hosts, settings.byzantine),
     seed: Math.floor(setup.draw('equivocation') * 2 ** 32),
@@ -100,7 +100,7 @@ export interface TendermintInspection extends ChainInspection, Omit<ConsensusSta
 
 function inspect(state: TendermintState): TendermintInspection {
   const { round, step, locked, valid, log, mempool } = state;
-  const height = heightOf(state);
+  const height = currentHeightOf(state);
   return {
     protocol: 'tendermint',
     ...inspectChain(blocksOf(state).chain, mempool.size),
@@ -147,8 +147,8 @@ export const tendermintProtocolRecord = {
   },
   inside: (state) => inspect(state as TendermintState),
   blocks: (state) => blocksOf(state as TendermintState),
-  owners: allReplicas,
-  deciders: allReplicas,
+  owners: replicaIdsOfSetup,
+  deciders: replicaIdsOfSetup,
   abilities: ({ hosts }, _key, joined) => {
     const decides = joined.length >= bftQuorumSize(hosts.length);
     return joined.map(() => ({ read: decides, write: decides }));

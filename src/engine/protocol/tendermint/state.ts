@@ -14,7 +14,7 @@ import type {
   TendermintTimer,
   Vote,
 } from './messages.ts';
-import { majorityOf } from '../../quorum.ts';
+import { majorityThreshold } from '../../quorum.ts';
 
 /** Bugs that can be injected into Tendermint. Each is a one-line change, off by default. */
 export const TENDERMINT_BUGS = ['votes-of-reachable', 'lock-forgotten', 'plain-majority'] as const;
@@ -101,7 +101,7 @@ export interface TendermintTypes {
 }
 export type TendermintEffects = StepEffects<TendermintTypes>;
 
-export const heightOf = (state: TendermintState): number => state.block.height + 1;
+export const currentHeightOf = (state: TendermintState): number => state.block.height + 1;
 
 export const isByzantine = ({ config, self }: TendermintState): boolean =>
   config.byzantine.includes(self);
@@ -120,7 +120,7 @@ export function effectiveQuorumSize({
   recentlyHeardFrom,
   self,
 }: TendermintState): number {
-  if (bug === 'plain-majority') return majorityOf(replicas.length);
+  if (bug === 'plain-majority') return majorityThreshold(replicas.length);
   if (bug === 'votes-of-reachable')
     return bftQuorumSize(new Set([self, ...recentlyHeardFrom.flat()]).size);
   return bftQuorumSize(replicas.length);
@@ -139,7 +139,12 @@ export const withBlockHash = (content: Omit<LedgerBlock, 'id'>): LedgerBlock => 
 
 /** Builds a block of `requests` that extends the last decided block. */
 export const buildNextBlock = (state: TendermintState, requests: readonly Request[]): LedgerBlock =>
-  withBlockHash({ parent: state.block.id, height: heightOf(state), by: state.self, requests });
+  withBlockHash({
+    parent: state.block.id,
+    height: currentHeightOf(state),
+    by: state.self,
+    requests,
+  });
 
 /**
  * Returns true if a block's id equals its hash. Votes refer to blocks by id, so a block with a
@@ -157,7 +162,7 @@ export const isValidBlock = (
   { parent, height, requests }: LedgerBlock,
 ): boolean =>
   parent === state.block.id &&
-  height === heightOf(state) &&
+  height === currentHeightOf(state) &&
   requests.every(({ id }) => !state.replies.has(id)) &&
   new Set(requests.map(({ id }) => id)).size === requests.length;
 

@@ -26,7 +26,7 @@ import {
   scheduleTimeout,
 } from './consensus.ts';
 import type { SignedMessage, TendermintMessage } from './messages.ts';
-import { heightOf, isByzantine } from './state.ts';
+import { currentHeightOf, isByzantine } from './state.ts';
 import type { TendermintEffects, TendermintState, TendermintTypes } from './state.ts';
 
 function sendToOthers(
@@ -55,7 +55,7 @@ function invoke(state: TendermintState, request: Request, out: TendermintEffects
 function gossip(state: TendermintState, out: TendermintEffects): void {
   const log = isByzantine(state) ? [] : state.log;
   const requests = [...state.awaitingReply].map((id) => state.mempool.get(id)!);
-  sendToOthers(state, { kind: 'gossip', height: heightOf(state), log, requests }, out);
+  sendToOthers(state, { kind: 'gossip', height: currentHeightOf(state), log, requests }, out);
   // Resend the votes and proposals that this replica has sent to itself but not yet received. They
   // travel as ordinary messages, so a full queue may have dropped them.
   for (const message of state.messagesToSelf) out.send(state.self, message);

@@ -13,7 +13,8 @@ export interface ReplicaLayout {
   readonly counts: ReplicasPerPlace;
 }
 
-export const replicaTotal = (counts: ReplicasPerPlace): number => counts.reduce((a, b) => a + b, 0);
+export const totalReplicaCount = (counts: ReplicasPerPlace): number =>
+  counts.reduce((a, b) => a + b, 0);
 
 export const isDefaultLayout = ({ map, counts }: ReplicaLayout): boolean =>
   counts.every((count) => count === map.usual);
@@ -21,8 +22,8 @@ export const isDefaultLayout = ({ map, counts }: ReplicaLayout): boolean =>
 export const isAllowedLayout = ({ map, counts }: ReplicaLayout): boolean =>
   counts.length === map.places.length &&
   counts.every((count) => count >= 0 && count <= LAYOUT_LIMITS.inPlace) &&
-  replicaTotal(counts) >= 1 &&
-  replicaTotal(counts) <= LAYOUT_LIMITS.inAll;
+  totalReplicaCount(counts) >= 1 &&
+  totalReplicaCount(counts) <= LAYOUT_LIMITS.inAll;
 
 function countsIn(map: LayoutMap, value: Setting['value']): ReplicasPerPlace {
   const parts = String(value)
@@ -60,27 +61,27 @@ export function replicaLayoutOf(run: Pick<Run, 'scenario' | 'settings'>): Parsed
  */
 export function layoutSettingValue({ map, counts }: ReplicaLayout): number | string {
   const isByTotal = !map.hasRacks && map.byTotal.includes(counts.join(''));
-  return isByTotal ? replicaTotal(counts) : counts.join('+');
+  return isByTotal ? totalReplicaCount(counts) : counts.join('+');
 }
 
 /**
  * Returns the layouts that use the first place in `map.growth`, then the first two places, and so
  * on. Each place that is used has one replica.
  */
-export const growingLayouts = (map: LayoutMap): ReplicaLayout[] =>
+export const layoutsOfIncreasingSize = (map: LayoutMap): ReplicaLayout[] =>
   (map.growth ?? []).map((_, last, order) => ({
     map,
     counts: map.places.map((place) => Number(order.indexOf(place) <= last)),
   }));
 
 /**
- * Returns the name that the page shows for a layout. A layout from `growingLayouts` is named by its
+ * Returns the name that the page shows for a layout. A layout from `layoutsOfIncreasingSize` is named by its
  * total number of replicas. Any other layout is named by its `layoutSettingValue`.
  */
 export function layoutName(layout: ReplicaLayout): string {
   const { map, counts } = layout;
-  const isGrowing = growingLayouts(map).some(
+  const isGrowing = layoutsOfIncreasingSize(map).some(
     (candidate) => candidate.counts.join() === counts.join(),
   );
-  return String(isGrowing ? replicaTotal(counts) : layoutSettingValue(layout));
+  return String(isGrowing ? totalReplicaCount(counts) : layoutSettingValue(layout));
 }

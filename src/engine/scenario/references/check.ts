@@ -6,8 +6,8 @@ import { SECOND } from '../../model.ts';
 import {
   checkMinNotAboveMax,
   checkIds,
-  fieldConflict,
-  unknownReference,
+  fieldConflictFailure,
+  unknownReferenceFailure,
 } from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
 import { checkLatency } from '../../validation/latency.ts';
@@ -15,7 +15,7 @@ import { LIMITS } from '../../validation/limits.ts';
 import { validationFailure } from '../../validation/problem.ts';
 import type { Problem } from '../../validation/problem.ts';
 import { checkClients, checkCrowd, drivingWorkloadOf } from './clients.ts';
-import { crowdService } from '../crowd.ts';
+import { crowdServiceIdOf } from '../crowd.ts';
 import { healthCheckInterval } from '../../protocol/policy/config.ts';
 import { protocolSetup } from '../protocol-setup.ts';
 import { checkInterventions } from './interventions.ts';
@@ -92,9 +92,9 @@ function checkUnique(scenario: Scenario): ValidationFailure | null {
 function checkFibres(scenario: Scenario, names: ScenarioIds): ValidationFailure | null {
   for (const [index, fibre] of scenario.fibres.entries()) {
     const path = `fibres.${index}`;
-    if (!names.sites.has(fibre.a)) return unknownReference('site', fibre.a, `${path}.a`);
-    if (!names.sites.has(fibre.b)) return unknownReference('site', fibre.b, `${path}.b`);
-    if (fibre.a === fibre.b) return fieldConflict(`${path}.b`, 'same', `${path}.a`);
+    if (!names.sites.has(fibre.a)) return unknownReferenceFailure('site', fibre.a, `${path}.a`);
+    if (!names.sites.has(fibre.b)) return unknownReferenceFailure('site', fibre.b, `${path}.b`);
+    if (fibre.a === fibre.b) return fieldConflictFailure(`${path}.b`, 'same', `${path}.a`);
     const problem =
       checkLatency(fibre.latency, `${path}.latency`) ??
       (fibre.reverse && checkLatency(fibre.reverse, `${path}.reverse`)) ??
@@ -116,9 +116,9 @@ function checkPaths(scenario: Scenario, names: ScenarioIds): ValidationFailure |
   const seen = new Set<string>();
   for (const [index, { from, to, latency, classes }] of (scenario.paths ?? []).entries()) {
     const path = `paths.${index}`;
-    if (!names.sites.has(from)) return unknownReference('site', from, `${path}.from`);
-    if (!names.sites.has(to)) return unknownReference('site', to, `${path}.to`);
-    if (from === to) return fieldConflict(`${path}.to`, 'same', `${path}.from`);
+    if (!names.sites.has(from)) return unknownReferenceFailure('site', from, `${path}.from`);
+    if (!names.sites.has(to)) return unknownReferenceFailure('site', to, `${path}.to`);
+    if (from === to) return fieldConflictFailure(`${path}.to`, 'same', `${path}.from`);
     if (seen.has(`${from}+${to}`))
       return validationFailure('duplicate', path, { id: `${from} ${to}` });
     seen.add(`${from}+${to}`);
@@ -134,7 +134,7 @@ function checkInvariants({ invariants = [], strategies = {} }: Scenario): Valida
   for (const [index, { guaranteedIn }] of invariants.entries()) {
     const unknownAt = guaranteedIn.findIndex((guarantor) => !guarantors.has(guarantor));
     if (unknownAt < 0) continue;
-    return unknownReference(
+    return unknownReferenceFailure(
       'mode',
       guaranteedIn[unknownAt]!,
       `invariants.${index}.guaranteedIn.${unknownAt}`,
@@ -146,19 +146,19 @@ function checkInvariants({ invariants = [], strategies = {} }: Scenario): Valida
 function checkShown({ shown, services }: Scenario): ValidationFailure | null {
   if (!shown) return null;
   const service = Object.hasOwn(services, shown.service) ? services[shown.service] : undefined;
-  if (!service) return unknownReference('service', shown.service, 'shown.service');
+  if (!service) return unknownReferenceFailure('service', shown.service, 'shown.service');
   return Object.hasOwn(service.initial, shown.key)
     ? checkMinNotAboveMax(shown.window?.since, shown.window?.until, 'shown.window', [
         'since',
         'until',
       ])
-    : unknownReference('key', shown.key, 'shown.key');
+    : unknownReferenceFailure('key', shown.key, 'shown.key');
 }
 
 function checkHosts(scenario: Scenario, names: ScenarioIds): ValidationFailure | null {
   for (const [index, host] of scenario.hosts.entries()) {
     if (!names.sites.has(host.site))
-      return unknownReference('site', host.site, `hosts.${index}.site`);
+      return unknownReferenceFailure('site', host.site, `hosts.${index}.site`);
     const problem = host.disk && checkLatency(host.disk, `hosts.${index}.disk`);
     if (problem) return problem;
   }
@@ -171,7 +171,7 @@ function checkCuts(scenario: Scenario, names: ScenarioIds): ValidationFailure | 
     const problem = checkIds(cut.fibres, names.fibres, 'fibre', `${path}.fibres`);
     if (problem) return problem;
     if (cut.where && cut.where.length !== cut.fibres.length) {
-      return fieldConflict(`${path}.where`, 'lengths', `${path}.fibres`);
+      return fieldConflictFailure(`${path}.where`, 'lengths', `${path}.fibres`);
     }
     if (cut.oneWay && cut.groups.length === 0)
       return validationFailure('missing', `${path}.groups.0`);
@@ -266,6 +266,6 @@ function checkTraffic(scenario: Scenario): ValidationFailure | null {
   }
   const { crowd } = scenario;
   if (!crowd) return null;
-  const messages = perRequest.get(crowdService(scenario, crowd))!;
+  const messages = perRequest.get(crowdServiceIdOf(scenario, crowd))!;
   return check('crowd.gapMin', (crowd.size * messages * SECOND) / crowd.gapMin);
 }

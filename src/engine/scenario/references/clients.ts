@@ -1,4 +1,8 @@
-import { fieldConflict, checkMinNotAboveMax, unknownReference } from '../../validation/checks.ts';
+import {
+  fieldConflictFailure,
+  checkMinNotAboveMax,
+  unknownReferenceFailure,
+} from '../../validation/checks.ts';
 import { createPayeeLookup } from '../payees.ts';
 import type { PayeeLookup } from '../payees.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
@@ -6,7 +10,7 @@ import { checkLatency } from '../../validation/latency.ts';
 import { LIMITS } from '../../validation/limits.ts';
 import { validationFailure } from '../../validation/problem.ts';
 import { checkWorkload } from '../key-operations.ts';
-import { crowdService, crowdWallets } from '../crowd.ts';
+import { crowdServiceIdOf, crowdWallets } from '../crowd.ts';
 import type { ScenarioIds } from './ids.ts';
 import type { ClientSettings, Crowd, Scenario, ServiceSettings, Workload } from '../types.ts';
 
@@ -49,18 +53,19 @@ function checkClient(
   path: string,
   named: PayeeLookup,
 ): ValidationFailure | null {
-  if (!names.sites.has(client.site)) return unknownReference('site', client.site, `${path}.site`);
+  if (!names.sites.has(client.site))
+    return unknownReferenceFailure('site', client.site, `${path}.site`);
   if ((client.lon === undefined) !== (client.lat === undefined)) {
-    return fieldConflict(`${path}.lon`, 'together', `${path}.lat`);
+    return fieldConflictFailure(`${path}.lon`, 'together', `${path}.lat`);
   }
   if (!Object.hasOwn(scenario.services, client.service)) {
-    return unknownReference('service', client.service, `${path}.service`);
+    return unknownReferenceFailure('service', client.service, `${path}.service`);
   }
   const service = scenario.services[client.service]!;
   if (!service.hosts.includes(client.host))
-    return unknownReference('service-host', client.host, `${path}.host`);
+    return unknownReferenceFailure('service-host', client.host, `${path}.host`);
   if (client.key !== undefined && !Object.hasOwn(service.initial, client.key)) {
-    return unknownReference('key', client.key, `${path}.key`);
+    return unknownReferenceFailure('key', client.key, `${path}.key`);
   }
   const problem =
     checkLatency(client.access, `${path}.access`) ?? checkFollows(scenario, client, path);
@@ -68,7 +73,7 @@ function checkClient(
   const { workload } = client;
   const unknownKey = workload.keys.findIndex((key) => !Object.hasOwn(service.initial, key));
   if (unknownKey >= 0) {
-    return unknownReference(
+    return unknownReferenceFailure(
       'key',
       workload.keys[unknownKey]!,
       `${path}.workload.keys.${unknownKey}`,
@@ -76,10 +81,14 @@ function checkClient(
   }
   const payee = workload.payees?.findIndex((key) => named(client.service, key).length === 0) ?? -1;
   if (payee >= 0) {
-    return unknownReference('key', workload.payees![payee]!, `${path}.workload.payees.${payee}`);
+    return unknownReferenceFailure(
+      'key',
+      workload.payees![payee]!,
+      `${path}.workload.payees.${payee}`,
+    );
   }
   if (workload.weights !== undefined && workload.weights.length !== workload.keys.length) {
-    return fieldConflict(`${path}.workload.weights`, 'lengths', `${path}.workload.keys`);
+    return fieldConflictFailure(`${path}.workload.weights`, 'lengths', `${path}.workload.keys`);
   }
   return (
     checkWorkload(service, workload, `${path}.workload`) ??
@@ -97,12 +106,14 @@ function checkFollows(
   path: string,
 ): ValidationFailure | null {
   if (follows === undefined) return null;
-  if (workload !== undefined) return fieldConflict(`${path}.follows`, 'either', `${path}.workload`);
+  if (workload !== undefined)
+    return fieldConflictFailure(`${path}.follows`, 'either', `${path}.workload`);
   const writer = clients.findIndex(({ id }) => id === follows.client);
-  if (writer < 0) return unknownReference('client', follows.client, `${path}.follows.client`);
+  if (writer < 0)
+    return unknownReferenceFailure('client', follows.client, `${path}.follows.client`);
   return clients[writer]!.service === service
     ? null
-    : fieldConflict(`${path}.service`, 'differ', `clients.${writer}.service`);
+    : fieldConflictFailure(`${path}.service`, 'differ', `clients.${writer}.service`);
 }
 
 function arrivals(
@@ -119,13 +130,15 @@ function arrivals(
 export function checkCrowd(scenario: Scenario, names: ScenarioIds): ValidationFailure | null {
   const { crowd, clients, services } = scenario;
   if (crowd === undefined) return null;
-  const used = crowdService(scenario, crowd);
-  if (!Object.hasOwn(services, used)) return unknownReference('service', used, 'crowd.service');
+  const used = crowdServiceIdOf(scenario, crowd);
+  if (!Object.hasOwn(services, used))
+    return unknownReferenceFailure('service', used, 'crowd.service');
   const service = services[used]!;
   for (const [index, { site, host }] of (crowd.at ?? []).entries()) {
-    if (!names.sites.has(site)) return unknownReference('site', site, `crowd.at.${index}.site`);
+    if (!names.sites.has(site))
+      return unknownReferenceFailure('site', site, `crowd.at.${index}.site`);
     if (!service.hosts.includes(host))
-      return unknownReference('service-host', host, `crowd.at.${index}.host`);
+      return unknownReferenceFailure('service-host', host, `crowd.at.${index}.host`);
   }
   return (
     checkLatency(crowd.access, 'crowd.access') ??
@@ -173,7 +186,7 @@ function checkCrowdSize(
     return sum + (schedule ? arrivals(scenario, schedule) : 0);
   }, 0);
   const operationsPerClient =
-    arrivals(scenario, crowd) * triesAt(scenario.services[crowdService(scenario, crowd)]!);
+    arrivals(scenario, crowd) * triesAt(scenario.services[crowdServiceIdOf(scenario, crowd)]!);
   if (operations + crowd.size * operationsPerClient <= LIMITS.operations) return null;
   const served = Math.max(0, Math.floor((LIMITS.operations - operations) / operationsPerClient));
   return validationFailure('too-large', 'crowd.size', { limit: served, of: 'here' });

@@ -1,5 +1,5 @@
 import type { FlowCall, FlowStage, FlowTable } from '../../datatypes/flow/table.ts';
-import { checkIds, fieldConflict } from '../../validation/checks.ts';
+import { checkIds, fieldConflictFailure } from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
 import { validationFailure } from '../../validation/problem.ts';
 
@@ -23,7 +23,7 @@ function checkCall({ request, calls }: FlowTable, call: FlowCall, at: string, pa
   if (followsUp(call) && call.of === undefined) return validationFailure('missing', `${at}.of`);
   const idle = followsUp(call) ? 'amount' : 'of';
   if (idle in call) return validationFailure('contradicts', `${at}.${idle}`, { with: `${at}.act` });
-  if (call.party && call.key) return fieldConflict(`${at}.party`, 'either', `${at}.key`);
+  if (call.party && call.key) return fieldConflictFailure(`${at}.party`, 'either', `${at}.key`);
   if (call.party === 'payee' && request === 'pay')
     return validationFailure('contradicts', `${at}.party`, { with: `${path}.request` });
   const originals = Object.fromEntries(
@@ -36,7 +36,9 @@ function checkCall({ request, calls }: FlowTable, call: FlowCall, at: string, pa
   const field = (['party', 'key', 'service'] as const).find(
     (name) => own![name] !== original![name],
   );
-  return field && fieldConflict(`${at}.${field}`, 'differ', `${path}.calls.${call.of}.${field}`);
+  return (
+    field && fieldConflictFailure(`${at}.${field}`, 'differ', `${path}.calls.${call.of}.${field}`)
+  );
 }
 
 function checkStage({ calls }: FlowTable, stage: FlowStage, at: string): ValidationFailure | null {
@@ -53,7 +55,7 @@ function checkStage({ calls }: FlowTable, stage: FlowStage, at: string): Validat
     return validationFailure('missing', `${at}.onDeclined`);
   return 'timeout' in stage === 'onTimeout' in stage
     ? null
-    : fieldConflict(`${at}.timeout`, 'together', `${at}.onTimeout`);
+    : fieldConflictFailure(`${at}.timeout`, 'together', `${at}.onTimeout`);
 }
 
 /**
@@ -107,6 +109,6 @@ export function checkFlow(table: FlowTable, path: string): ValidationFailure | n
   if (limit && stages[limit.onExceeded]!.atRisk)
     return clash('limit.onExceeded', `${limit.onExceeded}.atRisk`);
   if (limit && !Object.values(stages).some(({ atRisk }) => atRisk))
-    return fieldConflict(`${path}.limit`, 'together', `${path}.stages.*.atRisk`);
+    return fieldConflictFailure(`${path}.limit`, 'together', `${path}.stages.*.atRisk`);
   return checkLoops(table, path);
 }

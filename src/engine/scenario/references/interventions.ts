@@ -1,4 +1,8 @@
-import { checkIds, fieldConflict, unknownReference } from '../../validation/checks.ts';
+import {
+  checkIds,
+  fieldConflictFailure,
+  unknownReferenceFailure,
+} from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
 import { LIMITS } from '../../validation/limits.ts';
 import { validationFailure } from '../../validation/problem.ts';
@@ -33,7 +37,7 @@ function checkIntervention(
   switch (intervention.kind) {
     case 'cut':
       if (intervention.where && intervention.where.length !== intervention.fibres.length) {
-        return fieldConflict(`${path}.where`, 'lengths', `${path}.fibres`);
+        return fieldConflictFailure(`${path}.where`, 'lengths', `${path}.fibres`);
       }
       return checkIds(intervention.fibres, names.fibres, 'fibre', `${path}.fibres`);
     case 'heal':
@@ -47,7 +51,7 @@ function checkIntervention(
     case 'timeout':
       return names.hosts.has(intervention.host)
         ? null
-        : unknownReference('host', intervention.host, `${path}.host`);
+        : unknownReferenceFailure('host', intervention.host, `${path}.host`);
     case 'block':
     case 'unblock':
     case 'hold':
@@ -59,9 +63,9 @@ function checkIntervention(
     case 'takeover':
     case 'transfer': {
       const all = scenario.services[intervention.service]?.hosts;
-      if (!all) return unknownReference('service', intervention.service, `${path}.service`);
+      if (!all) return unknownReferenceFailure('service', intervention.service, `${path}.service`);
       if (intervention.kind !== 'members' && !all.includes(intervention.host))
-        return unknownReference('service-host', intervention.host, `${path}.host`);
+        return unknownReferenceFailure('service-host', intervention.host, `${path}.host`);
       return checkIds(intervention.hosts ?? [], new Set(all), 'service-host', `${path}.hosts`);
     }
     case 'switch':
@@ -86,9 +90,10 @@ function checkPairs(
   for (const [index, pair] of pairs.entries()) {
     const unknownHost = pair.findIndex((host) => !names.hosts.has(host));
     if (unknownHost >= 0)
-      return unknownReference('host', pair[unknownHost]!, `${path}.${index}.${unknownHost}`);
+      return unknownReferenceFailure('host', pair[unknownHost]!, `${path}.${index}.${unknownHost}`);
     const [from, to] = pair;
-    if (from === to) return fieldConflict(`${path}.${index}.1`, 'same', `${path}.${index}.0`);
+    if (from === to)
+      return fieldConflictFailure(`${path}.${index}.1`, 'same', `${path}.${index}.0`);
     const name = `${from}+${to}`;
     if (seen.has(name))
       return validationFailure('duplicate', `${path}.${index}`, { id: `${from} ${to}` });
@@ -103,7 +108,7 @@ function checkMessage(
   names: ScenarioIds,
 ): ValidationFailure | null {
   if (serves && !names.clients.has(serves.client)) {
-    return unknownReference('client', serves.client, `${path}.serves.client`);
+    return unknownReferenceFailure('client', serves.client, `${path}.serves.client`);
   }
   return between ? checkIds(between, names.hosts, 'host', `${path}.between`) : null;
 }
@@ -121,7 +126,7 @@ function checkSet(
   const [known, what] =
     target.what === 'disk' ? ([names.hosts, 'host'] as const) : ([names.fibres, 'fibre'] as const);
   if (target.what !== 'rate' && !known.has(target.id))
-    return unknownReference(what, target.id, `${path}.path`);
+    return unknownReferenceFailure(what, target.id, `${path}.path`);
   const expected = unmetExpectation(target.what, value);
   if (expected === null) return null;
   return validationFailure('out-of-range', `${path}.value`, { expected, received: value });
@@ -135,22 +140,22 @@ function checkClientAct(
 ): ValidationFailure | null {
   const client = names.clients.get(intervention.client);
   if (client === undefined)
-    return unknownReference('client', intervention.client, `${path}.client`);
+    return unknownReferenceFailure('client', intervention.client, `${path}.client`);
   const service = scenario.services[client.service];
   if (intervention.kind === 'move') {
     return service?.hosts.includes(intervention.host)
       ? null
-      : unknownReference('service-host', intervention.host, `${path}.host`);
+      : unknownReferenceFailure('service-host', intervention.host, `${path}.host`);
   }
   if (intervention.kind === 'answer') {
     return intervention.replyValue === undefined || (service && holdsOnlyNumbers(service))
       ? null
-      : fieldConflict(`${path}.replyValue`, 'either', `services.${client.service}.keys`);
+      : fieldConflictFailure(`${path}.replyValue`, 'either', `services.${client.service}.keys`);
   }
   if (intervention.kind !== 'invoke') return null;
   const asked = intervention.request;
   if (!service || !Object.hasOwn(service.initial, asked.key))
-    return unknownReference('key', asked.key, `${path}.request.key`);
+    return unknownReferenceFailure('key', asked.key, `${path}.request.key`);
   if (asked.kind === 'check') return null;
   return checkChange(service, asked.key, asked.change, `${path}.request.change`);
 }
@@ -185,10 +190,10 @@ function checkSwitch(
   path: string,
 ): ValidationFailure | null {
   const service = services[id];
-  if (!service) return unknownReference('service', id, `${path}.service`);
+  if (!service) return unknownReferenceFailure('service', id, `${path}.service`);
   if (needsReplicatedLog(service))
-    return fieldConflict(`${path}.service`, 'either', `services.${id}.keys`);
+    return fieldConflictFailure(`${path}.service`, 'either', `services.${id}.keys`);
   if (!serialLevelIn(service, mode))
     return checkPolicyMode(service, `services.${id}`, mode, `${path}.mode`);
-  return fieldConflict(`${path}.mode`, 'serial-switch', `services.${id}.write`);
+  return fieldConflictFailure(`${path}.mode`, 'serial-switch', `services.${id}.write`);
 }

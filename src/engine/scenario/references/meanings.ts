@@ -1,4 +1,4 @@
-import { fieldConflict, unknownReference } from '../../validation/checks.ts';
+import { fieldConflictFailure, unknownReferenceFailure } from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
 import { validationFailure } from '../../validation/problem.ts';
 import type { Intervention, Scenario } from '../types.ts';
@@ -20,15 +20,15 @@ export function checkSymbolicTargets(
     if (follows !== undefined && kind !== 'restart' && kind !== 'resume')
       return validationFailure('unknown-field', `${path}.follows`);
     if (leaderOf !== undefined && !Object.hasOwn(services, leaderOf))
-      return unknownReference('service', leaderOf, `${path}.leaderOf`);
+      return unknownReferenceFailure('service', leaderOf, `${path}.leaderOf`);
     if (ledBy && !Object.hasOwn(services, ledBy.service))
-      return unknownReference('service', ledBy.service, `${path}.ledBy.service`);
+      return unknownReferenceFailure('service', ledBy.service, `${path}.ledBy.service`);
     if (ledBy && ![...hosts.map(({ id }) => id), ...absent].includes(ledBy.host))
-      return unknownReference('host', ledBy.host, `${path}.ledBy.host`);
+      return unknownReferenceFailure('host', ledBy.host, `${path}.ledBy.host`);
     if (stop && !clients.some(({ id }) => id === stop.client))
-      return unknownReference('client', stop.client, `${path}.stop.client`);
+      return unknownReferenceFailure('client', stop.client, `${path}.stop.client`);
     if (stop && stop.paidAt > at)
-      return fieldConflict(`${path}.stop.paidAt`, 'above', `interventions.${index}.at`);
+      return fieldConflictFailure(`${path}.stop.paidAt`, 'above', `interventions.${index}.at`);
   }
   return null;
 }

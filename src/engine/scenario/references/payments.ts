@@ -1,4 +1,4 @@
-import { fieldConflict, unknownReference } from '../../validation/checks.ts';
+import { fieldConflictFailure, unknownReferenceFailure } from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
 import { validationFailure } from '../../validation/problem.ts';
 import { calleeOf } from '../../datatypes/flow/record.ts';
@@ -24,7 +24,7 @@ function checkCallees(id: string, { initial, keys = {} }: ServiceSettings, kindA
     );
   });
   if (invalid !== undefined)
-    return unknownReference('key', invalid, `services.${id}.initial.${invalid}`);
+    return unknownReferenceFailure('key', invalid, `services.${id}.initial.${invalid}`);
   for (const [group, { flow }] of Object.entries(keys)) {
     const own = payers.filter((key) => kindAt(id, key)!.flow === flow);
     for (const [name, call] of Object.entries(flow?.calls ?? {})) {
@@ -55,7 +55,7 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Validat
     // These keys must apply each change exactly once, which requires a replicated log. So reject a
     // mode that has no log, and reject a service whose mode can be switched.
     if (modePreset(service.mode).agreesBy !== 'log' || service.switchable) {
-      return fieldConflict(
+      return fieldConflictFailure(
         `${path}.${service.switchable ? 'switchable' : 'mode'}`,
         'either',
         `${path}.keys`,
@@ -74,7 +74,11 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Validat
       (callee) => !Object.hasOwn(services, callee),
     );
     if (unknownCallee !== undefined)
-      return unknownReference('service', unknownCallee, `${path}.raft.limits.${unknownCallee}`);
+      return unknownReferenceFailure(
+        'service',
+        unknownCallee,
+        `${path}.raft.limits.${unknownCallee}`,
+      );
     // Reject a rate limit (`capacity`) on a service that issues cards. A card terminal would
     // mistake a throttled request for a declined payment.
     const limitedIssuer = remembers
@@ -82,7 +86,11 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Validat
       .map(bankOf)
       .find((issuer) => services[issuer]!.raft?.capacity !== undefined);
     if (limitedIssuer !== undefined)
-      return fieldConflict(`services.${limitedIssuer}.raft.capacity`, 'either', `${path}.keys`);
+      return fieldConflictFailure(
+        `services.${limitedIssuer}.raft.capacity`,
+        'either',
+        `${path}.keys`,
+      );
   }
   return null;
 }

@@ -3,9 +3,9 @@ import { PROTOCOL_RECORDS } from '../../protocol/index.ts';
 import { activeRules } from '../../protocol/policy/config.ts';
 import type { PolicyRule } from '../../protocol/policy/settings.ts';
 import type { ProtocolSetup } from '../../protocol/record.ts';
-import { checkIds, fieldConflict } from '../../validation/checks.ts';
+import { checkIds, fieldConflictFailure } from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
-import { isSerial } from '../../validation/level.ts';
+import { isSerialLevel } from '../../validation/level.ts';
 import { validationFailure } from '../../validation/problem.ts';
 import { modePreset } from '../presets.ts';
 import { serialLevelIn } from '../serial.ts';
@@ -21,7 +21,10 @@ function conflictOf(rule: PolicyRule, service: ServiceSettings, mode: Mode) {
   const record = PROTOCOL_RECORDS[modePreset(mode).protocol]!;
   const level = (['read', 'write'] as const).find((field) => rule[field] !== undefined);
   if (level && !record.withLevels) return { field: level, how: 'no-levels' } as const;
-  if (level && (isSerial(rule.read) || isSerial(rule.write) || serialLevelIn(service, mode)))
+  if (
+    level &&
+    (isSerialLevel(rule.read) || isSerialLevel(rule.write) || serialLevelIn(service, mode))
+  )
     return { field: level, how: 'serial-policy' } as const;
   const voters = (['takeover', 'members'] as const).find((field) => rule[field]);
   if (voters && !record.hasVoters) return { field: voters, how: 'no-voters' } as const;
@@ -49,12 +52,16 @@ export function checkPolicyMode(
   modePath: string,
 ): ValidationFailure | null {
   if (!canSwitchMidRun(service.mode, mode))
-    return fieldConflict(modePath, 'either', `${path}.mode`);
+    return fieldConflictFailure(modePath, 'either', `${path}.mode`);
   for (const rule of activeRules(service.policy)) {
     const conflict = conflictOf(rule, service, mode);
     if (!conflict) continue;
     const index = service.policy!.rules.indexOf(rule);
-    return fieldConflict(`${path}.policy.rules.${index}.${conflict.field}`, conflict.how, modePath);
+    return fieldConflictFailure(
+      `${path}.policy.rules.${index}.${conflict.field}`,
+      conflict.how,
+      modePath,
+    );
   }
   return null;
 }

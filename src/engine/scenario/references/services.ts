@@ -1,4 +1,4 @@
-import { checkIds, unknownReference } from '../../validation/checks.ts';
+import { checkIds, unknownReferenceFailure } from '../../validation/checks.ts';
 import type { ValidationFailure } from '../../validation/checks.ts';
 import { validationFailure } from '../../validation/problem.ts';
 import type { ValueUnit } from '../../datatypes/board/units.ts';
@@ -36,7 +36,7 @@ export function checkServices(scenario: Scenario, known: ScenarioIds): Validatio
     const group = Object.keys(service.settings.keys ?? {}).find(
       (prefix) => !names.some((key) => key.startsWith(prefix)),
     );
-    if (group !== undefined) return unknownReference('key', group, `${path}.keys.${group}`);
+    if (group !== undefined) return unknownReferenceFailure('key', group, `${path}.keys.${group}`);
     const begun = names.find(
       (key) => service.initial[key] !== 0 && actionSpecsOfKey(service.settings, key).length > 0,
     );

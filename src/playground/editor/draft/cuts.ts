@@ -22,7 +22,7 @@ export interface CutSide {
  * Returns the sides of a partition, smallest first. Returns a single side if the remaining links
  * still connect all hosts.
  */
-export function cutSides(draft: Scenario, { fibres, groups }: NamedCut): CutSide[] {
+export function sidesOfNamedCut(draft: Scenario, { fibres, groups }: NamedCut): CutSide[] {
   return partitionSidesOf(draft, fibres)
     .map(({ hosts }) => {
       const group = groups.findIndex((candidate) => haveSameMembers(candidate.hosts, hosts));
@@ -80,10 +80,10 @@ export function syncCutSides(before: Scenario, after: Scenario): Scenario {
   if (TOPOLOGY_FIELDS.every((list) => before[list] === after[list])) return after;
   const cuts = after.cuts.map((cut) => {
     const was = before.cuts.find(({ id }) => id === cut.id);
-    const sides = cutSides(after, cut);
+    const sides = sidesOfNamedCut(after, cut);
     const validGroups = cut.groups.filter((group) => isSide(group, sides));
     if (!was || validGroups.length === cut.groups.length || sides.length < 2) return cut;
-    const old = cutSides(before, was);
+    const old = sidesOfNamedCut(before, was);
     if (old.length > 1 && !was.groups.every((group) => group.sites ?? isSide(group, old)))
       return cut;
     const groups = haveSameMembers(was.fibres, cut.fibres)

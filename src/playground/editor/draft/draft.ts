@@ -10,7 +10,7 @@ import { BUILT_IN } from '../../../entries/systems.ts';
 import {
   LIMITS,
   builtIn,
-  nameProblem,
+  findNameProblem,
   parseDraftScenario,
   CITY_NAMES,
   findCityByName,
@@ -59,7 +59,7 @@ export function exceededLimit(draft: Scenario): Problem | null {
  * Returns a share link fragment that opens the draft at time 0, or '' if the draft is too large or
  * invalid.
  */
-export function draftLink(draft: Scenario): string {
+export function draftLinkFragment(draft: Scenario): string {
   const opened = parseRunFileText(draftText(draft));
   const encoded = opened.ok ? encodeLink(opened.link) : opened;
   return encoded.ok && 'value' in encoded ? encoded.value : '';
@@ -87,7 +87,7 @@ export async function readDraft(file: TextFile): Promise<ReadDraftResult> {
  * Returns the real places that the editor offers as sites: districts of Mumbai and Indian cities.
  * Numbered racks within a city are excluded.
  */
-export function knownPlaces(): readonly Site[] {
+export function knownSites(): readonly Site[] {
   const places = new Map<string, Site>();
   // Collect the real places among the sites of the built-in scenarios. A site is a real place if
   // `placeText.places` has a name for it. The other sites stand for a service or a generic
@@ -116,7 +116,7 @@ export function defaultLink(draft: Scenario, a: string, b: string): Fibre {
   if (known && !taken) return structuredClone(known);
   const latency = known?.latency ?? { kind: 'uniform', min: 15_000, max: 17_000 };
   const name = `${a}-${b}`;
-  const isFree = !nameProblem(name, 'id') && !draft.fibres.some(({ id }) => id === name);
+  const isFree = !findNameProblem(name, 'id') && !draft.fibres.some(({ id }) => id === name);
   return {
     id: isFree ? name : freshId(draft.fibres, 'cable'),
     a,
@@ -140,9 +140,9 @@ export const emptyDraft = (): Scenario => ({
 });
 
 /** Returns a draft with two sites, which is the smallest scenario that can be partitioned. */
-export const smallDraft = (): Scenario => joinedDraft('my-system', 'mumbai', ['worli', 'bkc']);
+export const twoSiteDraft = (): Scenario => joinedDraft('my-system', 'mumbai', ['worli', 'bkc']);
 
-export const citiesDraft = (): Scenario =>
+export const threeCityDraft = (): Scenario =>
   joinedDraft('three-cities', 'india', ['mumbai', 'delhi', 'bengaluru']);
 
 /**
@@ -172,7 +172,7 @@ function joinedDraft(name: string, source: string, places: readonly string[]): S
   const empty: Scenario = {
     ...emptyDraft(),
     name,
-    sites: knownPlaces().filter(({ id }) => places.includes(id)),
+    sites: knownSites().filter(({ id }) => places.includes(id)),
     hosts: places.map((site) => ({ id: site, site })),
     services: {
       main: {

@@ -1,7 +1,7 @@
 /**
  * Edits of a draft scenario. Each function returns a copy and leaves its argument unchanged.
  *
- * Renaming and removing share one code path: a `Rename` function maps each id to its new id, or to
+ * Renaming and removing share one code path: a `IdRenamer` function maps each id to its new id, or to
  * null for a removed entity, and is applied to every reference. Removal cascades. For example,
  * removing a site also removes its hosts, links and clients, and the interventions that target
  * them. No reference to a missing entity may remain.
@@ -11,7 +11,7 @@ import type { ClientSettings, Intervention, NamedCut, Scenario } from '../../../
 import { renameHostsInService } from './service-hosts.ts';
 import { fitStrategiesToHosts } from './strategy-hosts.ts';
 import { keepWildcardTargets, renameInStrategies } from './strategies.ts';
-import type { Rename } from './strategies.ts';
+import type { IdRenamer } from './strategies.ts';
 
 export type FieldPath = readonly (string | number)[];
 type Bag = Record<string | number, unknown>;
@@ -61,7 +61,7 @@ export function removeEntity(draft: Scenario, what: EntityKind, gone: string): S
   return what === 'host' ? fitStrategiesToHosts(draft, next) : next;
 }
 
-function updateReferences(before: Scenario, what: EntityKind, rename: Rename): Scenario {
+function updateReferences(before: Scenario, what: EntityKind, rename: IdRenamer): Scenario {
   const draft = renameInStrategies(before, ENTITY_LIST_FIELDS[what], rename);
   if (what === 'site') return updateSiteReferences(draft, rename);
   if (what === 'fibre') return updateFibreReferences(draft, rename);
@@ -73,14 +73,14 @@ function updateReferences(before: Scenario, what: EntityKind, rename: Rename): S
 }
 
 /** Updates `client.follows` when the followed client is renamed, and drops it when that client is removed. */
-export function renameFollowedClient(client: ClientSettings, rename: Rename): ClientSettings {
+export function renameFollowedClient(client: ClientSettings, rename: IdRenamer): ClientSettings {
   const { follows, ...rest } = client;
   if (follows === undefined) return client;
   const followed = rename(follows.client);
   return followed === null ? rest : { ...rest, follows: { ...follows, client: followed } };
 }
 
-function updateSiteReferences(draft: Scenario, rename: Rename): Scenario {
+function updateSiteReferences(draft: Scenario, rename: IdRenamer): Scenario {
   const renamedSite = <T extends { site: string }>(item: T): T[] => {
     const site = rename(item.site);
     return site === null ? [] : [{ ...item, site }];
@@ -131,7 +131,7 @@ function crowdAt(
   return at && at.length > 0 ? { ...rest, at } : rest;
 }
 
-function updateFibreReferences(draft: Scenario, rename: Rename): Scenario {
+function updateFibreReferences(draft: Scenario, rename: IdRenamer): Scenario {
   return {
     ...draft,
     cuts: draft.cuts.flatMap((cut) => renameFibresIn(cut, rename)),
@@ -145,7 +145,7 @@ function updateFibreReferences(draft: Scenario, rename: Rename): Scenario {
  */
 function renameFibresIn<T extends { fibres: string[]; where?: number[] }>(
   item: T,
-  rename: Rename,
+  rename: IdRenamer,
 ): T[] {
   const left = item.fibres.flatMap((id, index) => {
     const fibre = rename(id);
@@ -156,7 +156,7 @@ function renameFibresIn<T extends { fibres: string[]; where?: number[] }>(
   return [{ ...item, fibres, ...(item.where && { where: left.map(({ where }) => where) }) }];
 }
 
-function updateHostReferences(draft: Scenario, rename: Rename): Scenario {
+function updateHostReferences(draft: Scenario, rename: IdRenamer): Scenario {
   const all = (ids: readonly string[]): string[] => ids.flatMap((id) => rename(id) ?? []);
   const services = Object.fromEntries(
     Object.entries(draft.services).map(([id, settings]) => [
@@ -194,16 +194,16 @@ function updateHostReferences(draft: Scenario, rename: Rename): Scenario {
 }
 
 interface Renames {
-  readonly fibre?: Rename;
-  readonly host?: Rename;
-  readonly client?: Rename;
+  readonly fibre?: IdRenamer;
+  readonly host?: IdRenamer;
+  readonly client?: IdRenamer;
 }
 
 function renameInTimeline({ timeline }: Scenario, renames: Renames): Intervention[] {
   return timeline.flatMap((entry) => renameInIntervention(entry, renames));
 }
 
-const same: Rename = (id) => id;
+const same: IdRenamer = (id) => id;
 
 function renameInIntervention(entry: Intervention, renames: Renames): Intervention[] {
   const { fibre = same, host = same, client = same } = renames;

@@ -44,7 +44,7 @@ export function newCustomSite(draft: Scenario, at = freeSpot(draft)): Site {
  * Suggests the next site to add: the first site of the playground's Mumbai scenario that the draft
  * lacks. Returns undefined if the draft has a site that is not in that scenario.
  */
-export const suggestedPlace = ({ sites }: Scenario): string | undefined =>
+export const suggestedSiteId = ({ sites }: Scenario): string | undefined =>
   sites.every(({ id }) => mumbai.sites.some((site) => site.id === id))
     ? mumbai.sites.find(({ id }) => !sites.some((site) => site.id === id))?.id
     : undefined;
@@ -120,7 +120,7 @@ function withCopiesFitting(draft: Scenario, site: Site): Scenario {
 }
 
 /** Adds `site` to the draft, together with a replica and links to the two nearest sites. */
-export function withPlace(draft: Scenario, site: Site): Scenario {
+export function withConnectedSite(draft: Scenario, site: Site): Scenario {
   const nearest = sitesWithCoordinates(draft)
     .filter((other) => !isRack(draft, other))
     .sort((a, b) => distance(a, site) - distance(b, site))

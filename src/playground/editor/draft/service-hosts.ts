@@ -1,6 +1,6 @@
 /** Updates the host names in a service's settings when hosts are renamed or removed. */
 import type { ServiceSettings } from '../../../engine/internal.ts';
-import type { Rename } from './strategies.ts';
+import type { IdRenamer } from './strategies.ts';
 
 type Rule = NonNullable<ServiceSettings['policy']>['rules'][number];
 
@@ -8,14 +8,14 @@ type Rule = NonNullable<ServiceSettings['policy']>['rules'][number];
 export const HOST_KEYED_PATHS = ['raft.start', 'raft.shipEvery', 'nakamoto.hashPower'];
 const HOST_LISTS = ['raft.members', 'tendermint.byzantine'];
 
-const renameAll = (ids: readonly string[], rename: Rename): string[] =>
+const renameAll = (ids: readonly string[], rename: IdRenamer): string[] =>
   ids.flatMap((id) => rename(id) ?? []);
 
 /**
  * Renames the hosts in a policy rule. If one of the rule's host lists becomes empty, returns [] so
  * that the rule is dropped.
  */
-function renameInRule(rule: Rule, rename: Rename): Rule[] {
+function renameInRule(rule: Rule, rename: IdRenamer): Rule[] {
   const hosts = rule.hosts && renameAll(rule.hosts, rename);
   const members = rule.members && renameAll(rule.members, rename);
   const silent = Array.isArray(rule.when?.silent) ? renameAll(rule.when.silent, rename) : undefined;
@@ -24,7 +24,7 @@ function renameInRule(rule: Rule, rename: Rename): Rule[] {
   return [{ ...rule, ...(hosts && { hosts }), ...(members && { members }), ...when }];
 }
 
-export function renameHostsInService(service: ServiceSettings, rename: Rename): ServiceSettings {
+export function renameHostsInService(service: ServiceSettings, rename: IdRenamer): ServiceSettings {
   const { policy, ...rest } = service;
   const next: Record<string, unknown> = { ...rest, hosts: renameAll(service.hosts, rename) };
   for (const path of [...HOST_KEYED_PATHS, ...HOST_LISTS]) {

@@ -13,7 +13,7 @@ import type { Scenario, Setting } from '../../../engine/internal.ts';
 import { HOST_KEYED_PATHS } from './service-hosts.ts';
 
 /** Maps an id to its new id, or to null if the entity was removed. */
-export type Rename = (id: string) => string | null;
+export type IdRenamer = (id: string) => string | null;
 
 type List = 'sites' | 'fibres' | 'hosts' | 'clients' | 'cuts' | 'services';
 
@@ -70,13 +70,17 @@ export function mapStrategySettings(
  * Renames an id, or each id in a list. An id that `rename` maps to null is dropped. Returns null if every id was
  * dropped.
  */
-function renameIds(value: Setting['value'], rename: Rename): Setting['value'] | null {
+function renameIds(value: Setting['value'], rename: IdRenamer): Setting['value'] | null {
   if (!Array.isArray(value)) return typeof value === 'string' ? rename(value) : value;
   const left = value.flatMap((item) => (typeof item === 'string' ? rename(item) : item) ?? []);
   return left.length === 0 && value.length > 0 ? null : left;
 }
 
-export function renameInSetting({ path, value }: Setting, list: List, rename: Rename): Setting[] {
+export function renameInSetting(
+  { path, value }: Setting,
+  list: List,
+  rename: IdRenamer,
+): Setting[] {
   const steps = path.split('.');
   const isNamed = (at: number): boolean =>
     at === 1
@@ -87,7 +91,7 @@ export function renameInSetting({ path, value }: Setting, list: List, rename: Re
   return now === null || named.includes(null) ? [] : [{ path: named.join('.'), value: now }];
 }
 
-export const renameInStrategies = (draft: Scenario, list: List, rename: Rename): Scenario =>
+export const renameInStrategies = (draft: Scenario, list: List, rename: IdRenamer): Scenario =>
   mapStrategySettings(draft, (setting) => renameInSetting(setting, list, rename));
 
 /**
@@ -136,7 +140,10 @@ export function keepWildcardTargets(
 }
 
 /** Returns the longest of `prefixes` that `key` starts with. */
-export const longestPrefix = (prefixes: readonly string[], key: string): string | undefined =>
+export const longestMatchingPrefix = (
+  prefixes: readonly string[],
+  key: string,
+): string | undefined =>
   prefixes.filter((prefix) => key.startsWith(prefix)).toSorted((a, b) => b.length - a.length)[0];
 
 /**
@@ -165,13 +172,13 @@ export function renameKeyInStrategies(
       return list === 'services' && id === service && field === 'keys' ? (prefix ?? []) : [];
     });
     const prefixes = [...Object.keys(keys), ...strategyPrefixes];
-    const joins = to === null ? undefined : longestPrefix(prefixes, to);
+    const joins = to === null ? undefined : longestMatchingPrefix(prefixes, to);
     // After the rename, the key falls under `joins`, the longest prefix of its new name. Check
     // whether `joins` already has this setting with the same value. If so, the key keeps the
     // setting without needing a prefix of its own.
     const there = own.path.replace(`.keys.${group}.`, `.keys.${joins}.`);
     const isSet = all.some(({ path, value }) => path === there && value === own.value);
-    const leaves = to !== null && longestPrefix(prefixes, from) === group && !isSet;
+    const leaves = to !== null && longestMatchingPrefix(prefixes, from) === group && !isSet;
     const stays = left.some((key) => key.startsWith(group));
     return [...(stays ? [group] : []), ...(leaves ? [to] : [])];
   };

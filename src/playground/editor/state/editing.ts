@@ -18,10 +18,10 @@ import { isSameEntity, applyValidNames, invalidNameProblem } from './names.ts';
 import type { DraftRevision, DraftEntity, InvalidName } from './names.ts';
 import type { ShownNames } from '../draft/same-name.ts';
 import { syncStrategyPaths } from '../draft/strategies.ts';
-import { ITEM_LIST_FIELDS, expandedPathsAfterEdit, createSectionExpansion } from './unfolded.ts';
-import type { ItemListField, ExpansionState, SectionExpansion } from './unfolded.ts';
+import { ITEM_LIST_FIELDS, expandedPathsAfterEdit, createExpansionActions } from './unfolded.ts';
+import type { ItemListField, ExpansionState, ExpansionActions } from './unfolded.ts';
 import { draftProblems, parseDraft } from '../../../app/my-work/draft.ts';
-import { exceededLimit, smallDraft } from '../draft/draft.ts';
+import { exceededLimit, twoSiteDraft } from '../draft/draft.ts';
 import { isPlayground } from '../../../app/state/destinations.ts';
 import type { WorkDocument, WorkItem } from '../../../app/state/work.ts';
 import { scenarioToWorkContent } from '../../../app/my-work/scenario-content.ts';
@@ -49,7 +49,7 @@ export interface EditorState extends DraftRevision, ExpansionState {
   readonly lastRunDraft: Scenario | null;
 }
 
-export interface Editor extends Omit<SectionExpansion, 'collapseItems'> {
+export interface Editor extends Omit<ExpansionActions, 'collapseItems'> {
   readonly store: StoreApi<EditorState>;
   /** Applies `change` to the draft. Consecutive changes with the same non-null `field` form one undo step. */
   readonly edit: (field: string | null, change: (draft: Scenario) => Scenario) => void;
@@ -162,7 +162,7 @@ function createEditor(app: App, running: Scenario): Editor {
     pathToFocus: null,
   }));
   const documents = saveEdits(app, store);
-  const { collapseItems, ...opens } = createSectionExpansion(store);
+  const { collapseItems, ...opens } = createExpansionActions(store);
   const edit: Editor['edit'] = (field, change) =>
     store.setState((now) => {
       const draft = change(now.draft);
@@ -249,7 +249,7 @@ export function openItemInEditor(app: App, item: WorkItem, editor = editorOf(app
  */
 export function editorOf(app: App): Editor {
   const { run } = app.store.getState();
-  const running = draftOfRun(run) ?? smallDraft();
+  const running = draftOfRun(run) ?? twoSiteDraft();
   const editor = editors.get(app) ?? createEditor(app, running);
   const markUnedited = () => editor.store.setState(({ draft }) => ({ lastRunDraft: draft }));
   if (!editors.has(app)) {

@@ -1,4 +1,4 @@
-import { nameProblem, withIdRenamedInSystem } from '../../../engine/internal.ts';
+import { findNameProblem, withIdRenamedInSystem } from '../../../engine/internal.ts';
 import type { Problem, Scenario } from '../../../engine/internal.ts';
 import { ENTITY_LIST_FIELDS, renameEntity } from '../draft/edits.ts';
 import type { EntityKind } from '../draft/edits.ts';
@@ -21,7 +21,7 @@ function namesOf(draft: Scenario, entity: DraftEntity): readonly string[] {
 }
 
 /** Returns the path of the form field that holds the entity's name, such as `hosts.0.id`. */
-export function namePath(draft: Scenario, entity: DraftEntity): string {
+export function nameFieldPath(draft: Scenario, entity: DraftEntity): string {
   if (entity.kind === 'service') return `services.${entity.id}.id`;
   if (entity.kind === 'wallet') return `services.${entity.serviceId}.initial.${entity.id}.id`;
   return `${ENTITY_LIST_FIELDS[entity.kind]}.${namesOf(draft, entity).indexOf(entity.id)}.id`;
@@ -36,7 +36,7 @@ function withPlaceName(draft: Scenario, from: string, to: string): Scenario {
     for (const id of ids) {
       const name = after(id);
       const isFree = !next[ENTITY_LIST_FIELDS[what]].some((other) => other.id === name);
-      if (isFree && !nameProblem(name, 'id')) next = renameEntity(next, what, id, name);
+      if (isFree && !findNameProblem(name, 'id')) next = renameEntity(next, what, id, name);
     }
   };
   const idsOf = (things: readonly { readonly id: string }[]): string[] =>
@@ -86,13 +86,13 @@ export function invalidNameProblem(
 ): Problem | null {
   const names = namesOf(draft, entity);
   if (!names.includes(entity.id)) return null;
-  const path = namePath(draft, entity);
+  const path = nameFieldPath(draft, entity);
   const others = names.filter((id) => id !== entity.id);
   const isShown = entity.kind !== 'wallet' && entity.kind !== 'service';
   if (names.includes(text) || (isShown && others.some((id) => areConfusableIds(id, text, shownAs))))
     return { kind: 'duplicate', path, parameters: { id: text } };
   const of = entity.kind === 'wallet' ? 'key' : entity.kind === 'service' ? 'word' : 'id';
-  const problem = nameProblem(text, of);
+  const problem = findNameProblem(text, of);
   return problem && { ...problem, path };
 }
 

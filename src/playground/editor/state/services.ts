@@ -12,9 +12,13 @@ import { renameFollowedClient } from '../draft/edits.ts';
 import { servicesSharingKey, renameInRaftLimits, mapServiceCalls, mapPayees } from './addresses.ts';
 import { renameHostsInService } from '../draft/service-hosts.ts';
 import { fitStrategiesToHosts } from '../draft/strategy-hosts.ts';
-import { longestPrefix, renameInStrategies, renameKeyInStrategies } from '../draft/strategies.ts';
+import {
+  longestMatchingPrefix,
+  renameInStrategies,
+  renameKeyInStrategies,
+} from '../draft/strategies.ts';
 
-export type DraftActionForm = ReturnType<typeof actionSpecsOfKey>[number];
+export type DatatypeActionSpec = ReturnType<typeof actionSpecsOfKey>[number];
 type DatatypeAction = Extract<
   Extract<ClientRequest, { kind: 'change' }>['change'],
   { kind: 'act' }
@@ -94,11 +98,11 @@ export const supportedRequests = (
 export const datatypeActions = (
   service: ServiceSettings,
   key: string,
-): readonly DraftActionForm[] => actionSpecsOfKey(service, key);
+): readonly DatatypeActionSpec[] => actionSpecsOfKey(service, key);
 
 /** Returns a data type's action with a placeholder value in each field. */
 export const blankAction = (
-  { name, fields }: DraftActionForm,
+  { name, fields }: DatatypeActionSpec,
   { initial }: ServiceSettings,
 ): DatatypeAction => {
   const blank = { text: 'A', count: 1, place: 0, key: Object.keys(initial).at(-1)! };
@@ -230,7 +234,7 @@ function withKinds(
   renamed?: { readonly from: string; readonly to: string },
 ): ServiceSettings {
   if (!keys) return { ...rest, initial };
-  const groupOf = (name: string) => longestPrefix(Object.keys(keys), name);
+  const groupOf = (name: string) => longestMatchingPrefix(Object.keys(keys), name);
   const group = renamed && groupOf(renamed.from);
   const joins = renamed && groupOf(renamed.to);
   const stays =

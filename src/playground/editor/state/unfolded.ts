@@ -59,7 +59,7 @@ export function expandedPathsAfterEdit(
   return left.length === unfolded.size ? unfolded : new Set(left);
 }
 
-export interface SectionExpansion {
+export interface ExpansionActions {
   readonly setExpanded: (path: string, open: boolean) => void;
   /** Collapses the editor's list items but leaves their sections open. Called when another scenario is loaded. */
   readonly collapseItems: () => void;
@@ -70,9 +70,9 @@ export interface SectionExpansion {
   readonly clearPathToFocus: () => void;
 }
 
-export function createSectionExpansion({
+export function createExpansionActions({
   setState,
-}: Pick<StoreApi<ExpansionState>, 'setState'>): SectionExpansion {
+}: Pick<StoreApi<ExpansionState>, 'setState'>): ExpansionActions {
   return {
     setExpanded: (path, open) =>
       setState((now) => {

@@ -6,7 +6,7 @@ import { replicaIndexesOf } from '../../../ui/wording/slots.ts';
 
 type LogFilter = (line: EventLogLine) => readonly EventLogLine[];
 
-export function logFocusFilter(scenario: Scenario): LogFilter {
+export function logFilterForDisplayedKey(scenario: Scenario): LogFilter {
   if (focusOptions(scenario).length < 2) return (line) => [line];
   const focus = displayedDataOf(scenario);
   const concerns = focusOperationFilter(focus);

@@ -1,6 +1,6 @@
 import { Fragment } from 'react';
 import type { OperationRecord } from '../../../engine/internal.ts';
-import { markedIds } from '../marked.ts';
+import { flaggedOperationIds } from '../marked.ts';
 import type { RunSummary } from '../../../app/state/state.ts';
 import { placeName } from '../../../ui/text/names.ts';
 import { selectedOutcomes } from '../../../worker/shared/metrics.ts';
@@ -55,7 +55,7 @@ export function AvailabilitySection({ metricsText, summary }: MetricsSectionProp
               <dd>
                 <OperationsLink
                   count={closed}
-                  ids={() => markedIds(summary, definition)}
+                  ids={() => flaggedOperationIds(summary, definition)}
                   fallback={metricsText.notTried}
                 >
                   {metricsText.holds({ answered, requestCount: closed })}

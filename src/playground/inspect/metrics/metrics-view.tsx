@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import { loadMeters } from './text/load.ts';
+import { loadMeterMessages } from './text/load.ts';
 import type { MeterMessages } from './text/en.ts';
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
 import { faultTimeBands } from '../../../ui/charts/bands.ts';
@@ -7,7 +7,7 @@ import { finishedOperationsByColumn, timeBucketsUpTo } from '../../../ui/charts/
 import { DivergenceChart, MessagesChart } from './charts/charts.tsx';
 import { LatencyChart } from './charts/latency-chart.tsx';
 import type { SharedChartState } from './charts/frame.tsx';
-import { FocusNote, AllServicesNote } from '../focus-notes.tsx';
+import { DisplayedKeyNote, AllServicesNote } from '../focus-notes.tsx';
 import { DivergenceSection, ConvergenceSection, HintsSection } from './replicas.tsx';
 import { AvailabilitySection, FreshnessSection } from './definitions.tsx';
 import { OversoldSection } from './sold.tsx';
@@ -20,7 +20,7 @@ import { runAsPlayed } from '../../../app/run/played.ts';
 import './metrics.css';
 
 export function MetricsView() {
-  const metricsText = usePanelChunk(loadMeters);
+  const metricsText = usePanelChunk(loadMeterMessages);
   return metricsText && <Measures metricsText={metricsText} />;
 }
 
@@ -48,7 +48,7 @@ function Measures({ metricsText }: { readonly metricsText: MeterMessages }) {
       <TotalsSection />
       <PerSecondTableSection />
       <p className="second">{metricsText.means}</p>
-      <FocusNote />
+      <DisplayedKeyNote />
       <PaymentsSection />
       <div className="metrics">
         <div>

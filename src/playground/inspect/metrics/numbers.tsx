@@ -11,7 +11,7 @@ import { operationsWithReplies } from '../../../ui/wording/evidence.ts';
 import { AllServicesNote } from '../focus-notes.tsx';
 import { OperationsLink } from '../../../ui/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';
-import { markedIds } from '../marked.ts';
+import { flaggedOperationIds } from '../marked.ts';
 import { operationIdsOf } from './ids.ts';
 import { LatencyNote } from '../../../ui/meters/latency-note.tsx';
 
@@ -101,7 +101,7 @@ export function StaleReadsSection({ metricsText, summary }: MetricsSectionProps)
       <p>
         <OperationsLink
           count={reads}
-          ids={() => markedIds(summary, 'stale')}
+          ids={() => flaggedOperationIds(summary, 'stale')}
           fallback={summary.wholeRun.verdict === 'unchecked' ? unchecked : metricsText.staleNone}
         >
           {metricsText.staleWorst({ staleness: worstT, writesBehind: worstK })}

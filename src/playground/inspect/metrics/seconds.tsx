@@ -9,7 +9,7 @@ import {
   count,
   simTimeToHundredths,
   shortDuration,
-  wholeSeconds,
+  formatWholeSeconds,
 } from '../../../ui/text/format.ts';
 import { loadDashboardMessages } from '../../../ui/meters/text/load.ts';
 import type { DashboardMessages } from '../../../ui/meters/text/en.ts';
@@ -124,7 +124,7 @@ function Seconds({ text }: { readonly text: DashboardMessages }) {
                 title={text.table.seek}
                 onClick={() => seekAndPause(Math.min(endOf(second) - 1, metrics.time))}
               >
-                {(second.at % SECOND === 0 ? wholeSeconds : simTimeToHundredths)(second.at)}
+                {(second.at % SECOND === 0 ? formatWholeSeconds : simTimeToHundredths)(second.at)}
               </NumberButton>,
               ...cells(second),
             ],

@@ -14,7 +14,7 @@ import { PaymentCalls } from './payment-calls.tsx';
 import { RequestBrowser } from './request-browser.tsx';
 import { useRequestList } from './use-request-list.ts';
 import type { ScrollPosition } from './use-virtual-rows.ts';
-import { loadInspect } from '../text/load.ts';
+import { loadInspectText } from '../text/load.ts';
 import './requests.css';
 
 const COUNTS = ['requests', 'anomalies', ...REQUEST_OUTCOMES, 'waiting', 'overdue'] as const;
@@ -26,7 +26,7 @@ interface FilterProps extends InspectViewProps {
 }
 
 export function RequestsView() {
-  const text = usePanelChunk(loadInspect);
+  const text = usePanelChunk(loadInspectText);
   return text && <RequestsWithText text={text} />;
 }
 

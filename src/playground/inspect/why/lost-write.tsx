@@ -12,7 +12,7 @@ import { requestedAmountOf, changeVerb } from '../../../ui/wording/phone-text.ts
 import { isPayment, traceOverwrite } from '../../../ui/proof/overwrite.ts';
 import { explainOverwrite } from '../../../ui/proof/balances.ts';
 import type { NetworkPeriods } from '../../../ui/proof/separation.ts';
-import { ANNOUNCED } from '../../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 
 interface Props {
   readonly strings: ProofMessages;
@@ -75,7 +75,7 @@ export function LostWriteExplanation({ strings, evidence, periods, lost }: Props
   const { verdict } = evidence.words;
   return linkGlossaryTerms(
     <>
-      <p className="panel-lead" {...ANNOUNCED}>
+      <p className="panel-lead" {...ANNOUNCED_PROPS}>
         {verdict[isAtRisk ? 'atRisk' : 'lost']({ writerName, amount })}
       </p>
       <p>{drawn ? drawn.cause : lossCauseText(strings, evidence, lost)}</p>

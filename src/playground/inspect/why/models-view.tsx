@@ -10,7 +10,7 @@ import { SessionGuaranteesSection } from './sessions.tsx';
 /**
  * Shows which consistency models, invariants and session guarantees the run on screen satisfies.
  */
-export function ModelsView() {
+export function ConsistencyModelsView() {
   return (
     <CheckerTextProvider>
       <CheckedRun />

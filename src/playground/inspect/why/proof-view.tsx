@@ -14,7 +14,7 @@ import { useActions, useApp, useShell, useMessages } from '../../../ui/kit/conte
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
 import { isSplitBrain } from '../../../ui/proof/cause-text.ts';
 import { ProofArrowSample, ProofPicture } from '../../../ui/proof/proof-picture.tsx';
-import { runProof } from './proof/run-proof.ts';
+import { buildRunProof } from './proof/run-proof.ts';
 import type { RunProof } from './proof/run-proof.ts';
 import { seekToViolationCause } from './proof/show-moment.ts';
 import { evidenceContext } from '../../../ui/wording/evidence.ts';
@@ -29,13 +29,13 @@ import { LostWriteExplanation } from './lost-write.tsx';
 import { WrongBalanceExplanation } from './wrong-balance.tsx';
 import { findDivergedBalances } from '../../../ui/proof/explained.ts';
 import { anomalyText } from '../../../ui/wording/anomaly-text.ts';
-import { anomalyParts } from '../../../ui/wording/outcomes.ts';
-import { requestFinding } from '../request-text.ts';
+import { anomalyCountTexts } from '../../../ui/wording/outcomes.ts';
+import { requestAnomalyText } from '../request-text.ts';
 import type { InspectViewProps } from '../view-props.ts';
 import { useExplainedAnomaly } from './use-explained.ts';
-import { loadInspect } from '../text/load.ts';
+import { loadInspectText } from '../text/load.ts';
 import { inOpening } from '../../../app/player/guided.ts';
-import { ANNOUNCED } from '../../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 import './proof-view.css';
 
 interface EvidenceProps {
@@ -45,7 +45,7 @@ interface EvidenceProps {
 }
 
 export function ProofView() {
-  const text = usePanelChunk(loadInspect);
+  const text = usePanelChunk(loadInspectText);
   return text && <ProofWithText text={text} />;
 }
 
@@ -100,7 +100,7 @@ function Explanation({ text, strings }: InspectViewProps & Pick<EvidenceProps, '
       {unproved && !split && (
         <>
           <p className="panel-lead">{anomalyText(words, scenario, unproved)}</p>
-          <p>{requestFinding(words, strings, scenario, unproved)}</p>
+          <p>{requestAnomalyText(words, strings, scenario, unproved)}</p>
         </>
       )}
       {proof && (lost || unproved || split) ? (
@@ -123,7 +123,7 @@ function OtherAnomalies({ text }: InspectViewProps) {
   return (
     <p className="second proof-others">
       {text.why.choose}
-      {anomalyParts(words, outcomes).map(({ figure, text: label }) => (
+      {anomalyCountTexts(words, outcomes).map(({ figure, text: label }) => (
         <button key={figure} type="button" onClick={() => app.actions.openRequests({ figure })}>
           {label}
         </button>
@@ -140,12 +140,12 @@ function Proof({
 }: EvidenceProps & { readonly violation: FoundViolation }) {
   const { app, screen } = useShell();
   const proof = useMemo(
-    () => runProof(strings, evidence, violation, interventions),
+    () => buildRunProof(strings, evidence, violation, interventions),
     [strings, evidence, violation, interventions],
   );
   return linkGlossaryTerms(
     <>
-      <p className="panel-lead" {...ANNOUNCED}>
+      <p className="panel-lead" {...ANNOUNCED_PROPS}>
         {proof.headline}
       </p>
       <p>

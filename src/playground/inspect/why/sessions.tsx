@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useRef } from 'react';
 import type { SessionStatus } from '../../../engine/internal.ts';
 import type { PhoneState } from '../../../app/state/state.ts';
-import { loadMeters } from '../metrics/text/load.ts';
+import { loadMeterMessages } from '../metrics/text/load.ts';
 import type { MeterMessages } from '../metrics/text/en.ts';
 import { personName } from '../../../ui/text/names.ts';
 import { useShell, useMessages } from '../../../ui/kit/context.ts';
@@ -39,7 +39,7 @@ function useFocusIfRequested() {
 }
 
 export function SessionGuaranteesSection() {
-  const metricsText = usePanelChunk(loadMeters);
+  const metricsText = usePanelChunk(loadMeterMessages);
   return metricsText && <Phones metricsText={metricsText} />;
 }
 

@@ -35,13 +35,13 @@ export const whyTab: InspectTab = {
       standsIn: true,
       isAvailable: (state, { system }) =>
         !hasProof(state) || Boolean(system ?? displayedDataOf(state.scenario).invariant),
-      load: async () => (await import('./cases/cases-view.tsx')).CasesView,
+      load: async () => (await import('./cases/cases-view.tsx')).MetricCasesView,
     },
     {
       name: { en: 'Consistency models', 'hi-Latn': 'Consistency models', hi: 'Consistency models' },
       panels: ['ladder'],
       isAvailable: ({ scenario }) => !displayedDataOf(scenario).merges,
-      load: async () => (await import('./models-view.tsx')).ModelsView,
+      load: async () => (await import('./models-view.tsx')).ConsistencyModelsView,
     },
   ],
 };

@@ -3,11 +3,11 @@
  * made on the other side.
  */
 import type { ProofMessages } from '../../../ui/proof/text/en.ts';
-import { ANNOUNCED } from '../../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { TwoBalancesPicture } from '../../../ui/proof/two-balances.tsx';
 import type { EvidenceContext } from '../../../ui/wording/evidence.ts';
-import { explainSplit } from '../../../ui/proof/balances.ts';
+import { explainDivergedBalances } from '../../../ui/proof/balances.ts';
 import type { DivergedBalances } from '../../../ui/proof/split.ts';
 
 interface Props {
@@ -18,10 +18,10 @@ interface Props {
 
 export function WrongBalanceExplanation({ strings, evidence, split }: Props) {
   const text = strings.overwrite!;
-  const { headline, cause, balances } = explainSplit(text, evidence, split);
+  const { headline, cause, balances } = explainDivergedBalances(text, evidence, split);
   return linkGlossaryTerms(
     <>
-      <p className="panel-lead" {...ANNOUNCED}>
+      <p className="panel-lead" {...ANNOUNCED_PROPS}>
         {headline}
       </p>
       <p>{cause}</p>

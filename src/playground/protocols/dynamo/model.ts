@@ -3,7 +3,7 @@
  * which are left out, and the settings in force.
  */
 
-import { isSerial } from '../../../engine/internal.ts';
+import { isSerialLevel } from '../../../engine/internal.ts';
 import type { DynamoConfig, ServiceModelCard } from '../../../engine/internal.ts';
 import { count, duration } from '../../../ui/text/format.ts';
 import type { InspectorMessages } from '../../../ui/text/inspector/en/index.ts';
@@ -79,7 +79,7 @@ function paxosFeatures(
       text.durable,
       text.backOff,
       ...(config.partialAccept === 'unknown' ? [text.partialAccept] : []),
-      ...(isSerial(config.read) || readRepair === 'off' ? [] : [executed.repair[readRepair]]),
+      ...(isSerialLevel(config.read) || readRepair === 'off' ? [] : [executed.repair[readRepair]]),
       ...(hintedHandoff ? [executed.hints] : []),
       ...(trees ? [executed.merkle] : []),
       executed.detector,
@@ -136,7 +136,7 @@ function speculative(
 export const dynamoModel: Omit<ProtocolUi, 'Inspector'> = {
   simulatedFeatures: (words, model) => {
     const config = model.config as DynamoConfig;
-    return isSerial(config.write)
+    return isSerialLevel(config.write)
       ? paxosFeatures(words, config)
       : dynamoFeatures(words.modelCard.dynamo, config);
   },

@@ -2,7 +2,7 @@
 import type { DynamoInspection } from '../../../engine/internal.ts';
 import { TitledTable } from '../../../ui/kit/facts.tsx';
 import { operationName } from '../../../ui/wording/parts.ts';
-import { ballotNumber, ballotText } from '../../../ui/wording/paxos-sentence.ts';
+import { ballotAsDecimal, ballotText } from '../../../ui/wording/paxos-sentence.ts';
 import type { InspectorContext } from '../inspector-context.ts';
 
 const ROUND_NAMES = { prepare: 'Prepare', read: 'Read', propose: 'Propose', commit: 'Commit' };
@@ -63,7 +63,7 @@ export function PaxosProposerTable({
       id: operation,
       cells: [
         record ? operationName(inspectorContext.textContext, record) : feed.whose.unnamed,
-        ballotNumber(ballot),
+        ballotAsDecimal(ballot),
         round === 'back-off'
           ? text.backOff
           : text.waiting({ phaseName: ROUND_NAMES[round], replyCount, quorumSize }),

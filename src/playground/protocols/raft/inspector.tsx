@@ -10,7 +10,7 @@ import { FactTable, RowTable, TitledTable } from '../../../ui/kit/facts.tsx';
 import type { FactRow } from '../../../ui/kit/facts.tsx';
 import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { ToolButton } from '../../../ui/kit/buttons.tsx';
-import { LogLegendEntry, appearanceForTerm } from '../../../ui/log-grid/cell.tsx';
+import { LogLegendEntry, cellAppearanceForTerm } from '../../../ui/log-grid/cell.tsx';
 import { LogGrid } from '../../../ui/log-grid/log-grid.tsx';
 import type { LogGridCell } from '../../../ui/log-grid/log-grid.tsx';
 import type { InspectorContext } from '../inspector-context.ts';
@@ -172,7 +172,7 @@ function Logs({
     const { term } = entry;
     const logEntryText = entryName(inspectorContext, entry);
     return {
-      ...appearanceForTerm(term, SHAPES[state]),
+      ...cellAppearanceForTerm(term, SHAPES[state]),
       name: inspector.cell({ logEntryText, term, commitStatus }),
     };
   };

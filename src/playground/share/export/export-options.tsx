@@ -6,7 +6,7 @@ import { LIMITS } from '../../../engine/internal.ts';
 import { exactSeconds } from '../../../ui/text/format.ts';
 import { currentMode } from '../../../app/run/main-service.ts';
 import { modeWithLevelsText } from '../../../ui/wording/caption-text.ts';
-import { loadMeters } from '../../inspect/metrics/text/load.ts';
+import { loadMeterMessages } from '../../inspect/metrics/text/load.ts';
 import type { ShareMessages } from '../../../ui/share/text/en.ts';
 import { saveFile } from '../../../ui/kit/save-file.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
@@ -58,7 +58,7 @@ export function ExportOptions({ text, open }: ExportOptionsProps) {
     heading: string,
     tableOf: (source: MetricsExportSource) => Table,
   ): Promise<Blob> => {
-    const metricsText = await loadMeters(language);
+    const metricsText = await loadMeterMessages(language);
     const tables = states().map((state, i) => ({
       of: `${i + 1}. ${modeWithLevelsText(words, state.scenario, currentMode(state))}`,
       table: tableOf({ words, metricsText, state }),

@@ -28,7 +28,7 @@ export async function loadSharedLinkBanner(language: Language): Promise<Componen
  */
 export function SharedRunStoryButton() {
   const story = useLazy(useApp((now) => hasStory(now) && !now.embedded) ? loadStoryOffer : null);
-  return story && <story.StoryTool />;
+  return story && <story.PlayStoryButton />;
 }
 
 function SharedLinkBanner() {

@@ -14,7 +14,7 @@ const loadSharedLink: ChunkLoader<ComponentType> = async (language) =>
  * button appears only for someone else's run. For the user's own run, it is in the Share panel
  * instead.
  */
-export function StoryToolSlot() {
+export function PlayStoryButtonSlot() {
   const code = useLazy(useApp(({ ownRunId }) => ownRunId === null) ? loadCode : null);
   return code && <code.SharedRunStoryButton />;
 }

@@ -23,7 +23,7 @@ import { faultTextContext } from '../../../ui/wording/fault-text-context.ts';
 import { isAcrossIndia } from '../../../ui/wording/map-choice.ts';
 import { otherModeText } from '../../../ui/wording/other-mode-text.ts';
 import { windowLabel } from '../../../ui/wording/outcomes.ts';
-import { runCaption } from '../../../ui/wording/run-caption.ts';
+import { captionOfRun } from '../../../ui/wording/run-caption.ts';
 import {
   safeguardNames,
   safeguardsSwitchedOff,
@@ -180,7 +180,7 @@ function situationOf(
   // clients' replies are shown below the caption.
   const isOwnRepair = !!event && isRepaired && outcomes.window.until >= event.at;
   const general = isOwnRepair ? outcomes : { ...outcomes, example: null };
-  const [headline, line] = runCaption(words, {
+  const [headline, line] = captionOfRun(words, {
     ...end,
     summary: { ...rest, outcomes: general },
     playhead: summary.time,

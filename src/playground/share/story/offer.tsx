@@ -66,7 +66,7 @@ export function StoryIntro({ warning }: { readonly warning: string }) {
   );
 }
 
-export function StoryTool() {
+export function PlayStoryButton() {
   const { app } = useShell();
   const text = useLazy(loadStoryCatalogues)?.text;
   return text && <BarButton icon="play" label={text.show} onClick={() => playStory(app)} />;

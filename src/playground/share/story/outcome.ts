@@ -7,7 +7,7 @@ import type { Scenario } from '../../../engine/internal.ts';
 import type { State } from '../../../app/state/state.ts';
 import { formatSimTime } from '../../../ui/text/format.ts';
 import { placeName } from '../../../ui/text/names.ts';
-import { explainOverwrite, explainSplit } from '../../../ui/proof/balances.ts';
+import { explainOverwrite, explainDivergedBalances } from '../../../ui/proof/balances.ts';
 import type { ShownOutcomes } from '../../../worker/shared/metrics.ts';
 import type { RunSummary } from '../../../worker/shared/summary-types.ts';
 import { hostNameList } from '../../../ui/wording/caption-facts.ts';
@@ -141,7 +141,7 @@ function anomaliesOf({ words, proof }: StoryWording, story: Story, { example }: 
     };
   }
   if (!split) return { lines: example ? [anomalyText(words, end.scenario, example)] : [] };
-  const { headline, cause, balances } = explainSplit(proof.overwrite!, evidence, split);
+  const { headline, cause, balances } = explainDivergedBalances(proof.overwrite!, evidence, split);
   return { lines: [headline, cause], balances };
 }
 

@@ -13,7 +13,7 @@ import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import type { MainButtonAction } from '../../../ui/story/main-button.tsx';
 import { StageBar, StageColumn, StageHeading } from '../../../ui/story/stage.tsx';
 import { CurrentStep, EarlierSteps } from '../../../ui/story/steps.tsx';
-import { useHeldDuringSeek } from '../../../ui/story/use-on-screen.ts';
+import { useValueHeldDuringSeek } from '../../../ui/story/use-on-screen.ts';
 import { StepFigure, LastAnswer } from './figures.tsx';
 import { activeClientIds, storyEventText, narrateStep } from './narration.ts';
 import type { Story } from './plan.ts';
@@ -36,7 +36,7 @@ function useStep(): Props | null {
   const telling = useStore(storyTellerOf(app).store);
   const index = useApp(({ guided }) => guided?.index) ?? 0;
   const story = telling?.story;
-  const shown = useHeldDuringSeek(useMemo(() => ({ story, index }), [story, index]));
+  const shown = useValueHeldDuringSeek(useMemo(() => ({ story, index }), [story, index]));
   // While the map is seeking, keep showing the previous step, which `shown` holds. But if the story
   // has been replaced by a replay in another mode, that step belongs to the old story. In that
   // case, use the new story's step at once.

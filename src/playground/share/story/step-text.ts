@@ -5,11 +5,11 @@ import type { Language } from '../../../ui/text/load.ts';
 import { loadProofMessages } from '../../../ui/proof/text/load.ts';
 import type { TwoBalancesData } from '../../../ui/proof/two-balances.tsx';
 import type { ShownOutcomes } from '../../../worker/shared/metrics.ts';
-import { loadStory } from './text/load.ts';
+import { loadStoryNarrationText } from './text/load.ts';
 
 export async function loadStoryCatalogues(language: Language) {
   const [text, dashboard, faults, proof] = await Promise.all([
-    loadStory(language),
+    loadStoryNarrationText(language),
     loadDashboardMessages(language),
     loadFaultMessages(language),
     loadProofMessages(language),

@@ -3,14 +3,14 @@ import { useState } from 'react';
 import type { App } from '../../../app/state/app.ts';
 import { isPlayingAnswer } from '../../../app/player/guided.ts';
 import { enabledBugs } from '../../../app/run/fault-status.ts';
-import { disableBugsChanges } from '../../../app/run/bugs.ts';
+import { changesToDisableBugs } from '../../../app/run/bugs.ts';
 import { isBoardRun } from '../../../engine/internal.ts';
 import { loadBugMessages } from '../../../ui/text/bugs/load.ts';
 import { useApp } from '../../../ui/kit/context.ts';
 import { useLazy } from '../../../ui/kit/lazy.ts';
 import { useAcrossRuns, useComparedApps } from '../../../ui/compare/compared-apps.ts';
 import { enabledBugsSentence } from '../bug-text.ts';
-import { ANNOUNCED } from '../../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 import './bug-banner.css';
 
 const namesIn = (apps: readonly App[]): string =>
@@ -30,7 +30,7 @@ export function BugBanner() {
   const isNamed = useApp((state) => isPlayingAnswer(state) || isBoardRun(state.run));
   const disableBugs = () => {
     for (const { store, actions } of apps) {
-      const changes = disableBugsChanges(store.getState().run);
+      const changes = changesToDisableBugs(store.getState().run);
       if (changes.length > 0) actions.changeSettings(changes);
     }
     // The clicked button disappears with the banner, so move the focus to the control bar's first button.
@@ -38,7 +38,7 @@ export function BugBanner() {
   };
   return (
     <>
-      <output {...ANNOUNCED} className="sr-only">
+      <output {...ANNOUNCED_PROPS} className="sr-only">
         {text && wasBroken && (names === '' ? text.isRight : enabledBugsSentence(text, bugs))}
       </output>
       {names !== '' && !isNamed && (

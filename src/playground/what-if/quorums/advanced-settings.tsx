@@ -1,6 +1,6 @@
 import { useId } from 'react';
 import type { ReactNode } from 'react';
-import { isSerial } from '../../../engine/internal.ts';
+import { isSerialLevel } from '../../../engine/internal.ts';
 import type { QuorumField } from './tunable-text.ts';
 import { mainService } from '../../../worker/shared/groups.ts';
 import { useApp } from '../../../ui/kit/context.ts';
@@ -49,7 +49,7 @@ export function AdvancedQuorumSettings({ tuner }: { readonly tuner: ModeSettings
   const { values, quorumAnalysis } = tuner.tunable;
   const idle = values.quorum === 'sloppy' && !quorumAnalysis.standIns;
   const isBare = useApp(({ scenario }) => mainService(scenario).dynamo?.rawTimestamps === true);
-  const serial = isSerial(values.write);
+  const serial = isSerialLevel(values.write);
   return (
     <>
       {serial ? (
@@ -68,7 +68,7 @@ export function AdvancedQuorumSettings({ tuner }: { readonly tuner: ModeSettings
           {idle && <p className="second">{text.sloppyIdle}</p>}
         </Choice>
       )}
-      {!isSerial(values.read) && values.readRepair !== 'off' && (
+      {!isSerialLevel(values.read) && values.readRepair !== 'off' && (
         <Choice
           tuner={tuner}
           field="readRepair"

@@ -1,5 +1,5 @@
 /** Tunable mode's settings: N, consistency levels and their consequences. A change replays the run. */
-import { hasPolicy, isSerial } from '../../../engine/internal.ts';
+import { hasPolicy, isSerialLevel } from '../../../engine/internal.ts';
 import type { QuorumAnalysis } from '../../../engine/internal.ts';
 import { displayedDataOf } from '../../../app/run/focus.ts';
 import { hasConsistencyLevels } from '../../../app/run/main-service.ts';
@@ -7,7 +7,7 @@ import type { MouseEvent } from 'react';
 import { useActions, useApp, useMessages } from '../../../ui/kit/context.ts';
 import { QuietButton } from '../../../ui/kit/buttons.tsx';
 import { QuorumFields } from './fields.tsx';
-import { PARTIAL_WRITE_LINK } from './pinned.ts';
+import { PARTIAL_WRITE_RUN_FRAGMENT } from './pinned.ts';
 import { QuorumPresets } from './presets.tsx';
 import { partitionAbilitiesText, quorumOverlapText, allowsSplitBrain } from './tunable-text.ts';
 import { AdvancedQuorumSettings } from './advanced-settings.tsx';
@@ -15,7 +15,7 @@ import { useModeSettingsEditor } from '../../../ui/mode/use-tunable.ts';
 import type { ModeSettingsEditor } from '../../../ui/mode/use-tunable.ts';
 import { useTunableWords } from '../words.ts';
 import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
-import { ANNOUNCED } from '../../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 import './quorums.css';
 
 export function QuorumSettings() {
@@ -26,14 +26,16 @@ export function QuorumSettings() {
     return <p>{text.locked}</p>;
   }
   const { quorumAnalysis, values } = tuner.tunable;
-  const serial = isSerial(values.write) ? values.write : null;
+  const serial = isSerialLevel(values.write) ? values.write : null;
   return linkGlossaryTerms(
     <div className="tunable">
       <OtherModeNote tuner={tuner} />
       <QuorumFields tuner={tuner} />
-      <p className="quorum-overlap" {...ANNOUNCED}>
-        {serial && !isSerial(values.read) && `${text.serial.writes[serial]} `}
-        {isSerial(values.read) ? text.serial[values.read] : quorumOverlapText(text, quorumAnalysis)}
+      <p className="quorum-overlap" {...ANNOUNCED_PROPS}>
+        {serial && !isSerialLevel(values.read) && `${text.serial.writes[serial]} `}
+        {isSerialLevel(values.read)
+          ? text.serial[values.read]
+          : quorumOverlapText(text, quorumAnalysis)}
       </p>
       {adapts && <p className="not-yet">{text.policy}</p>}
 
@@ -68,12 +70,12 @@ function CounterexampleLink({ quorumsOverlap }: { readonly quorumsOverlap: boole
   const follow = (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    actions.openLink(PARTIAL_WRITE_LINK, text.watch);
+    actions.openLink(PARTIAL_WRITE_RUN_FRAGMENT, text.watch);
   };
   return (
     <p className="not-yet">
       {quorumsOverlap ? text.notYet : text.notEven}{' '}
-      <a href={`#${PARTIAL_WRITE_LINK}`} onClick={follow}>
+      <a href={`#${PARTIAL_WRITE_RUN_FRAGMENT}`} onClick={follow}>
         {text.seeRun}
       </a>{' '}
       <small>{text.comeBack}</small>

@@ -128,7 +128,7 @@ export function mediansNote(
  * Describes which hosts could serve reads and payments during the fault. If there is no fault and
  * every request was answered, gives the median latencies instead.
  */
-export function cellServiceText(
+export function cellAvailabilityText(
   words: Messages,
   text: GridText,
   scenario: Scenario,

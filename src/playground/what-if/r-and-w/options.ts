@@ -3,7 +3,7 @@ import { tunableFieldChange } from '../../../app/run/tunable.ts';
 import type { TunableService } from '../../../app/run/tunable.ts';
 import { applySettingChanges } from '../../../app/run/tuning.ts';
 import type { SettingChange } from '../../../app/state/state.ts';
-import { isSerial, majorityOf } from '../../../engine/internal.ts';
+import { isSerialLevel, majorityThreshold } from '../../../engine/internal.ts';
 import type { Run } from '../../../engine/internal.ts';
 import type { QuorumSizes } from '../../../ui/quorum-grid/quorum-grid.tsx';
 
@@ -12,7 +12,7 @@ import type { QuorumSizes } from '../../../ui/quorum-grid/quorum-grid.tsx';
  * are all possible sizes.
  */
 export function offeredQuorumSizes(replicaCount: number): number[] {
-  const sizes = [1, 2, majorityOf(replicaCount), replicaCount - 1, replicaCount];
+  const sizes = [1, 2, majorityThreshold(replicaCount), replicaCount - 1, replicaCount];
   return [...new Set(sizes)]
     .filter((size) => size >= 1 && size <= replicaCount)
     .sort((a, b) => a - b);
@@ -41,7 +41,7 @@ export const runWithQuorumSizes = (run: Run, tunable: TunableService, sizes: Quo
 export function currentQuorumSizes({ quorumAnalysis, values }: TunableService): QuorumSizes | null {
   const { read, write } = quorumAnalysis;
   const isPlain =
-    read.where === 'anywhere' && write.where === 'anywhere' && !isSerial(values.write);
+    read.where === 'anywhere' && write.where === 'anywhere' && !isSerialLevel(values.write);
   return isPlain ? { read: read.need, write: write.need } : null;
 }
 

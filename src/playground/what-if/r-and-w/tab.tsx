@@ -17,7 +17,7 @@ import {
   isAvailableAndConsistent,
   mediansNote,
   cellRemark,
-  cellServiceText,
+  cellAvailabilityText,
   cellVerdict,
 } from './cell-text.ts';
 import { QuorumCellButton, SuccessTick } from './cell.tsx';
@@ -138,7 +138,11 @@ function Grid({ text, tunable }: { readonly text: GridText; readonly tunable: Tu
     const verdict = cell && cellVerdict(words, text, cell, overlaps);
     const description =
       cell &&
-      [cellServiceText(words, text, scenario, cell), cellRemark(text, cell, at), verdict!.sentence]
+      [
+        cellAvailabilityText(words, text, scenario, cell),
+        cellRemark(text, cell, at),
+        verdict!.sentence,
+      ]
         .filter(Boolean)
         .join(' ');
     return { cell, verdict, name: `R\u00a0${at.read}, W\u00a0${at.write}`, description };

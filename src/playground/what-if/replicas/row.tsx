@@ -1,4 +1,4 @@
-import { replicaTotal } from '../../../engine/internal.ts';
+import { totalReplicaCount } from '../../../engine/internal.ts';
 import { count } from '../../../ui/text/format.ts';
 import { ToolButton } from '../../../ui/kit/buttons.tsx';
 import { useShell } from '../../../ui/kit/context.ts';
@@ -56,7 +56,7 @@ export function LayoutRowView(props: {
       >
         <span className="sr-only">{title}:</span>{' '}
         <span className="layout-name" aria-hidden="true">
-          <b>{layout.map.hasRacks ? name : replicaTotal(layout.counts)}</b>
+          <b>{layout.map.hasRacks ? name : totalReplicaCount(layout.counts)}</b>
           <span className="layout-dots">{row && <Dots {...row} />}</span>
         </span>
         {isScored && (

@@ -17,7 +17,7 @@ import { useTagBoxes } from '../../../ui/map/components/map-tags.tsx';
 import { stepperTags } from './stepper-tags.ts';
 import type { ReplicasText } from './text/en.ts';
 import { useAdoptLayout } from './use-layouts.ts';
-import { NOT_ANNOUNCED } from '../../../ui/kit/announced.ts';
+import { NOT_ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 
 const usePlaces = () => useApp(({ run }) => LAYOUT_MAPS.get(run.scenario))?.places ?? [];
 
@@ -65,7 +65,7 @@ function Stepper({
       onPointerDown={(event) => event.stopPropagation()}
     >
       {step(-1, text.remove({ place }), '−')}
-      <output {...NOT_ANNOUNCED} aria-label={place}>
+      <output {...NOT_ANNOUNCED_PROPS} aria-label={place}>
         {counts[index]}
       </output>
       {step(1, text.add({ place }), '+')}

@@ -1,7 +1,7 @@
 import { placeName } from '../../../ui/text/names.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { useLazy } from '../../../ui/kit/lazy.ts';
-import { loadSafeguards } from './text/load.ts';
+import { loadSafeguardMessages } from './text/load.ts';
 import './at-work.css';
 
 /**
@@ -10,7 +10,7 @@ import './at-work.css';
  */
 export function SafeguardActivityNote() {
   const { app, words } = useShell();
-  const text = useLazy(loadSafeguards);
+  const text = useLazy(loadSafeguardMessages);
   const sentence = useApp(
     ({ summary: { safeguard } }) =>
       safeguard && text?.atWork[safeguard.id]({ place: placeName(words, safeguard.host) }),

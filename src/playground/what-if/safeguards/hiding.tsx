@@ -4,7 +4,7 @@ import { QuietButton } from '../../../ui/kit/buttons.tsx';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { useLazy } from '../../../ui/kit/lazy.ts';
 import { safeguardNames } from '../../../ui/wording/safeguards.ts';
-import { loadSafeguards } from './text/load.ts';
+import { loadSafeguardMessages } from './text/load.ts';
 
 /**
  * Lists the safeguards that would mask the effect of an injected bug, with a button that switches
@@ -12,7 +12,7 @@ import { loadSafeguards } from './text/load.ts';
  */
 export function MaskingSafeguardsNote({ bug }: { readonly bug: InjectedBugName }) {
   const { app, words } = useShell();
-  const text = useLazy(loadSafeguards);
+  const text = useLazy(loadSafeguardMessages);
   const scenario = useApp((state) => state.scenario);
   const hiding = safeguardsHidingBug(bug, scenario);
   if (!text || hiding.length === 0) return null;

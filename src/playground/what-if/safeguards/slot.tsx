@@ -9,13 +9,13 @@ const AtWork = lazyComponent(async () => (await import('./at-work.tsx')).Safegua
  * The `App` instances in which the user has opened the Safeguards tab. Captions mention safeguards
  * only after that, because the tab is what introduces their names.
  */
-export const hasSeenSafeguards = new WeakSet<App>();
+export const appsThatOpenedSafeguards = new WeakSet<App>();
 
 export function SafeguardSlot() {
   const { app } = useShell();
   const isWanted = useApp(
     ({ summary, guided, run, embedded }) =>
-      hasSeenSafeguards.has(app) &&
+      appsThatOpenedSafeguards.has(app) &&
       !!summary.safeguard &&
       !summary.election &&
       !guided &&

@@ -13,12 +13,12 @@ import { useReplays } from '../use-replays.ts';
 import { SafeguardCard } from './card.tsx';
 import { RaftRuleLinks } from './raft-runs.tsx';
 import { currentOutcomeText } from './sentences.ts';
-import { loadSafeguards } from './text/load.ts';
-import { hasSeenSafeguards } from './slot.tsx';
+import { loadSafeguardMessages } from './text/load.ts';
+import { appsThatOpenedSafeguards } from './slot.tsx';
 import './safeguards.css';
 
 export function SafeguardsTab() {
-  const text = usePanelChunk(loadSafeguards);
+  const text = usePanelChunk(loadSafeguardMessages);
   const words = useMessages();
   const run = useApp((state) => state.run);
   const service = useApp(({ scenario }) => mainServiceOf(scenario).id);
@@ -34,7 +34,7 @@ export function SafeguardsTab() {
   // or focuses the list, so that no card moves under the pointer.
   const { app } = useShell();
   const { store } = app;
-  useEffect(() => void hasSeenSafeguards.add(app), [app]);
+  useEffect(() => void appsThatOpenedSafeguards.add(app), [app]);
   const [order, setOrder] = useState<readonly unknown[]>([store.getState().summary.safeguard?.id]);
   const [isHeld, setHeld] = useState(false);
   const hold = (): void => setHeld(true);

@@ -5,7 +5,7 @@
 import type { CSSProperties } from 'react';
 import type { CauseStep, FailingRun } from '../../model.ts';
 import { shortPlaceName } from '../../../ui/text/names.ts';
-import { LogLegendEntry, appearanceForTerm } from '../../../ui/log-grid/cell.tsx';
+import { LogLegendEntry, cellAppearanceForTerm } from '../../../ui/log-grid/cell.tsx';
 import { LogGrid } from '../../../ui/log-grid/log-grid.tsx';
 import type { MechanismTextContext } from '../../../ui/mechanism/labels.ts';
 import { SpaceTimeDiagram } from '../../../ui/diagram/diagram.tsx';
@@ -75,7 +75,7 @@ export function ReplicaLogsAtStep({
         const isCommitted = index <= commitIndex;
         return (
           entry && {
-            ...appearanceForTerm(entry.term, isCommitted ? 'confirmed' : 'waiting'),
+            ...cellAppearanceForTerm(entry.term, isCommitted ? 'confirmed' : 'waiting'),
             name: `${writes.term(entry.term)}, ${isCommitted ? terms.committed : terms.uncommitted}`,
           }
         );

@@ -4,7 +4,7 @@ import { useWorkbench } from '../use-workbench.ts';
 import { lineInEditedSource } from './layout.ts';
 import { stepDetails, stepTitle } from './sentences.ts';
 import type { FailureTextContext } from './sentences.ts';
-import { ANNOUNCED } from '../../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 
 /** Reformats JSON with spaces between its parts, so that long lines can wrap. */
 const spaced = (json: string): string =>
@@ -35,7 +35,7 @@ export function StepDetailsView(props: {
   };
   return (
     <div className="cause-step">
-      <p {...ANNOUNCED}>
+      <p {...ANNOUNCED_PROPS}>
         <b>{title.text}</b> {linkTo(step.calls[0]?.line ?? title.line)}
       </p>
       {stepDetails(telling, step).map(({ text, line, kind }, index) => (

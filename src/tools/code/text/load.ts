@@ -5,7 +5,7 @@ export interface TextProps {
   readonly text: CodeMessages;
 }
 
-export const loadCode = catalogueLoader({
+export const loadCodePageText = catalogueLoader({
   en: () => import('./en.ts'),
   'hi-Latn': () => import('./hi-latn.ts'),
   hi: () => import('./hi.ts'),

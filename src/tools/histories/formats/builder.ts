@@ -21,7 +21,7 @@ import {
   findOrderConflict,
   splitConcatenatedLogs,
   eventOrdersByStamp,
-  separateClients,
+  splitSharedProcessNumbers,
 } from './event-order.ts';
 import {
   synthesizeOutsideWrites,
@@ -34,7 +34,7 @@ import { eventsInExactForm, disambiguateEdnValues } from './lookalikes.ts';
 import {
   convertToRegisterEvents,
   asTransaction,
-  hasRenamedTransactions,
+  hasOnlyMislabelledTransactions,
   inferModel,
   isUncheckedModel,
   findModelMismatch,
@@ -281,7 +281,7 @@ export class HistoryBuilder {
     if (!found) return undefined;
     const { field, at, isSlight, orders } = found;
     const notice = createHistoryWarning('out-of-order', { field }, this.lineNumbers[at]);
-    const clients = () => separateClients(this.events, times());
+    const clients = () => splitSharedProcessNumbers(this.events, times());
     if (isSlight) return { orders, clients: clients(), warning: notice };
     const [concurrent, strict] = orders;
     const moved = new Map(concurrent.map((from, to) => [from, to]));
@@ -377,7 +377,7 @@ export class HistoryBuilder {
       isKeyed ? withSplitKeys(events, this.lineNumbers) : events;
     const exact = eventsInExactForm(this.events, this.origins);
     this.events = split(this.events);
-    if (hasRenamedTransactions(this.events)) this.events = this.events.map(asTransaction);
+    if (hasOnlyMislabelledTransactions(this.events)) this.events = this.events.map(asTransaction);
     const register = convertToRegisterEvents(this.events, named);
     this.events = register?.events ?? this.events;
     const model = named ?? register?.model ?? inferModel(this.events, origin);

@@ -3,7 +3,7 @@
  * a history, and the validated history that is built from it.
  */
 import type { RecordedHistory, RecordedModel } from '../../../engine/internal.ts';
-import type { SeparateClients } from './event-order.ts';
+import type { ClientAssignment } from './event-order.ts';
 import type { InitialValueCandidates } from './initial.ts';
 import type { RecordedOrder } from './recorded-order.ts';
 import type { FileTiming } from './timing.ts';
@@ -58,7 +58,7 @@ export interface BuiltHistory {
    */
   readonly disorder?: {
     readonly orders: readonly (readonly number[])[];
-    readonly clients: SeparateClients | undefined;
+    readonly clients: ClientAssignment | undefined;
     /**
      * The event positions of each log, if the file concatenates several logs and does not show how
      * they interleave.

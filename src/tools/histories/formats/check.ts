@@ -30,7 +30,12 @@ import {
   createHistoryWarning,
   withoutIgnoredFieldWarnings,
 } from './warnings.ts';
-import { judgeHistory, judgeSessions, judgeWeaker, uncheckedRecord } from './record-checkers.ts';
+import {
+  judgeHistory,
+  judgeSessions,
+  judgeAgainstWeakerModel,
+  resultForUncheckedHistory,
+} from './record-checkers.ts';
 import type { HistoryRecord } from './record-checkers.ts';
 
 export type { JudgedRecord };
@@ -118,12 +123,12 @@ function judgeAsRead(record: ParsedHistoryRecord, options: HistoryCheckOptions):
       record.id,
     );
   if (record.kind === 'transactions') return judgeSessions(record);
-  if (isUncheckedModel(record.history.model)) return uncheckedRecord(record);
+  if (isUncheckedModel(record.history.model)) return resultForUncheckedHistory(record);
   const { weakerModel } = options;
   if (record.textbook && (weakerModel || !record.textbook.isTimed))
     return judgeTextbookHistory(record, record.textbook, weakerModel);
   const found = weakerModel
-    ? judgeWeaker(record, weakerModel, options)
+    ? judgeAgainstWeakerModel(record, weakerModel, options)
     : judgeHistory(record, options);
   if (found.kind !== 'history') return found;
   const operations = found.judgement.operations - (record.excerpt?.outsideWrites ?? 0);
@@ -191,7 +196,7 @@ function violationOnShownKey(
 }
 
 const bareVerdict = (record: ParsedHistoryRecord, options: HistoryCheckOptions) =>
-  recordVerdict(judgeAsRead(record, { ...options, explained: false }));
+  verdictOfRecord(judgeAsRead(record, { ...options, explained: false }));
 
 /**
  * Returns a reason to doubt a verdict, or null if the verdict can be trusted. A verdict is doubtful
@@ -228,7 +233,7 @@ function doubtAbout(
   return record.otherReadings?.some((other) => verdictOf(other) !== 'ok') ? 'ambiguous' : null;
 }
 
-export function recordVerdict(judged: JudgedRecord): Verdict | 'broken' {
+export function verdictOfRecord(judged: JudgedRecord): Verdict | 'broken' {
   if (judged.kind === 'broken') return 'broken';
   if (judged.kind === 'history') return judged.judgement.verdict;
   return worst(Object.values(judged.verdicts));

@@ -10,7 +10,8 @@ import { HistoryFileError } from './problem.ts';
 import { toBrokenRecord, buildRecord } from './record.ts';
 import type { HistoryParser, HistoryReadOptions, ParsedHistoryRecord } from './record.ts';
 
-export const QUOTED_TRANSACTION = /(?<![\w"])(T\d{1,6})\s{0,9}=\s{0,9}(?=(?:#[\w.]{1,99})?\{)/g;
+export const QUOTED_TRANSACTION_PATTERN =
+  /(?<![\w"])(T\d{1,6})\s{0,9}=\s{0,9}(?=(?:#[\w.]{1,99})?\{)/g;
 
 interface Quoted {
   readonly name: string;
@@ -25,7 +26,7 @@ interface Quoted {
  * anomalies may come from different test runs.
  */
 function anomaliesIn(text: string): Quoted[][] {
-  const matches = [...text.matchAll(QUOTED_TRANSACTION)];
+  const matches = [...text.matchAll(QUOTED_TRANSACTION_PATTERN)];
   const anomalies: Quoted[][] = [];
   const names = new Set<string>();
   let line = 1;

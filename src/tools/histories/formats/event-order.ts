@@ -8,7 +8,7 @@
  * client.
  */
 import type { RecordedEvent } from '../../../engine/internal.ts';
-import { findBackwardStamp } from './recorded-order.ts';
+import { findOutOfOrderStamp } from './recorded-order.ts';
 
 type Stamps = readonly (number | null)[];
 type Process = RecordedEvent['process'];
@@ -57,7 +57,7 @@ export const eventOrdersByStamp = (
   stamps: Stamps,
 ): EventOrderConflict['orders'] => [sorted(events, stamps, true), sorted(events, stamps, false)];
 
-export interface SeparateClients {
+export interface ClientAssignment {
   /** The client of each event. */
   readonly processes: readonly Process[];
   readonly orders: readonly (readonly number[])[];
@@ -68,10 +68,10 @@ export interface SeparateClients {
  * number their processes from 0. A new client starts wherever an invocation has an earlier time
  * than the previous invocation of the same process. Returns undefined if no number is shared.
  */
-export function separateClients(
+export function splitSharedProcessNumbers(
   events: readonly RecordedEvent[],
   times: Stamps,
-): SeparateClients | undefined {
+): ClientAssignment | undefined {
   const latest = new Map<Process, { time: number; client: Process }>();
   const apart = events.map((event, at) => {
     const before = latest.get(event.process);
@@ -100,8 +100,8 @@ export function findOrderConflict(
   times: Stamps,
   indexes: Stamps,
 ): EventOrderConflict | null {
-  const byTime = findBackwardStamp(times);
-  const byIndex = findBackwardStamp(indexes);
+  const byTime = findOutOfOrderStamp(times);
+  const byIndex = findOutOfOrderStamp(indexes);
   const isIndexed = !byIndex && indexes.some((index) => index !== null);
   if (byTime?.isSlight && isIndexed) return null;
   if (byTime) return { field: 'time', ...byTime, orders: eventOrdersByStamp(events, times) };

@@ -4,8 +4,8 @@
  */
 import { initialValueFor } from '../../../engine/internal.ts';
 import type { RecordedOperation } from '../../../engine/internal.ts';
-import { operationDescriber } from '../../../formats/history/explain.ts';
-import type { ExplainedRecordOperation, Explanation } from '../../../formats/history/explain.ts';
+import { createOperationDescriber } from '../../../formats/history/explain.ts';
+import type { ExplainedOperation, Explanation } from '../../../formats/history/explain.ts';
 import { isTransaction } from '../../../formats/history/transaction-steps.ts';
 
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
@@ -25,10 +25,7 @@ function valuesWritten({ f, asked }: RecordedOperation): readonly unknown[] {
     : [];
 }
 
-function hasSeen(
-  { f, invokedValue, returnedValue }: ExplainedRecordOperation,
-  value: unknown,
-): boolean {
+function hasSeen({ f, invokedValue, returnedValue }: ExplainedOperation, value: unknown): boolean {
   if (f === 'get') return value !== '' && String(returnedValue).includes(String(value));
   if (f === 'txn') return stepsOf(returnedValue, 'r').some((step) => isSame(step, value));
   if (f === 'cas' || f === 'update')
@@ -83,6 +80,6 @@ export function traceToFailedWrite(
       valuesWritten(operation).some((value) => hasSeen(reader, value) && !isRight(value)),
   );
   if (!failed) return explanation;
-  const pair = [reader, operationDescriber(operations)(failed.index)];
+  const pair = [reader, createOperationDescriber(operations)(failed.index)];
   return { ...explanation, operations: pair, offendingIndex: 0, flaw: 'refused' };
 }

@@ -3,12 +3,12 @@
  */
 import {
   groupByKey,
-  isEventualModel,
+  isEventuallyConsistentModel,
   isTransactional,
   judgeConvergence,
   judgeIsolation,
   judgeLinearizable,
-  judgePromisedModels,
+  judgeRequestedModels,
 } from '../../../engine/internal.ts';
 import type {
   ConvergenceJudgement,
@@ -17,7 +17,7 @@ import type {
   JudgeOptions,
   RecordedHistory,
   IsolationModel,
-  PromisedJudgement,
+  RequestedModelsJudgement,
 } from '../../../engine/internal.ts';
 import type { BuiltHistory } from './built-history.ts';
 import type { WeakerModel } from './judged.ts';
@@ -36,7 +36,7 @@ export interface HistoryCheckOptions extends JudgeOptions {
 export type AnyJudgement =
   | Judgement
   | IsolationJudgement
-  | PromisedJudgement
+  | RequestedModelsJudgement
   | ConvergenceJudgement;
 
 /**
@@ -86,8 +86,8 @@ export function runCheckerForModel(
   options: HistoryCheckOptions,
 ): AnyJudgement {
   if (options.requestedModels)
-    return judgePromisedModels(history, options.requestedModels, options);
-  if (isEventualModel(history.model)) return judgeConvergence(history);
+    return judgeRequestedModels(history, options.requestedModels, options);
+  if (isEventuallyConsistentModel(history.model)) return judgeConvergence(history);
   if (isTransactional(history.model)) return judgeIsolation(history, options);
   return judgeLinearizable(history, options);
 }

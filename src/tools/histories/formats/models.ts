@@ -241,7 +241,7 @@ export function inferModel(events: readonly RecordedEvent[], origin: HistoryForm
 }
 
 /** True if every operation is really a transaction, but is named `read` or `write` instead of `txn`. */
-export const hasRenamedTransactions = (events: readonly RecordedEvent[]): boolean =>
+export const hasOnlyMislabelledTransactions = (events: readonly RecordedEvent[]): boolean =>
   events.every(
     ({ type, f, value }) =>
       (f === 'read' || f === 'write') &&

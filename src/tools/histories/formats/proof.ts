@@ -7,7 +7,7 @@ import type { RecordedHistory, RecordedOperation } from '../../../engine/interna
 import {
   explainDivergence,
   explainHistory,
-  explainUnproven,
+  explainUnprovenViolation,
   flawOfAnomaly,
 } from '../../../formats/history/explain.ts';
 import type { Explanation } from '../../../formats/history/explain.ts';
@@ -64,7 +64,7 @@ export function explainHistoryViolation(
     options.explained !== false &&
     findShortSetProof(history, firstBad, options);
   if (short) return short;
-  if (!witness) return firstBad === null ? null : explainUnproven(firstBad, operations);
+  if (!witness) return firstBad === null ? null : explainUnprovenViolation(firstBad, operations);
   const proof = explainHistory(witness, operations);
   const flaw = 'anomalies' in judgement ? flawOfAnomaly(judgement.anomalies[0]?.name) : null;
   const members = proof.operations.map((operation) =>

@@ -8,7 +8,7 @@
  */
 import { looksLikeTextbook } from '../../model/textbook/parse.ts';
 import { EdnHistoryParser } from './edn-histories.ts';
-import { ElleExplanationParser, QUOTED_TRANSACTION } from './elle-explanations.ts';
+import { ElleExplanationParser, QUOTED_TRANSACTION_PATTERN } from './elle-explanations.ts';
 import { JsonHistoryParser } from './json-lines.ts';
 import { JepsenLogParser } from './log-lines.ts';
 import { isOmissionMark } from './omissions.ts';
@@ -73,7 +73,8 @@ function parserFor(text: string, options: HistoryReadOptions): HistoryParser | n
   const content = contentOf(text);
   const detected = formatOf(content);
   const isData = detected === 'jsonl' || /^[\s,]*(?:[{[(;]|#\w)/.test(content);
-  const isElles = !isData && text.slice(0, DETECTION_PREFIX_LENGTH).search(QUOTED_TRANSACTION) >= 0;
+  const isElles =
+    !isData && text.slice(0, DETECTION_PREFIX_LENGTH).search(QUOTED_TRANSACTION_PATTERN) >= 0;
   if (isElles && (options.format ?? 'edn') === 'edn') return new ElleExplanationParser(options);
   // The text may be copied from a discussion thread, with prose before its first Markdown code
   // block. In that case, detect the format from the block.

@@ -8,7 +8,7 @@ import {
   judgeLinearizable,
   judgeRecordedWeakModel,
   judgeRecordedDomain,
-  judgeTransactions,
+  judgeWeakIsolation,
   operationsOf,
   transactionsOf,
   needsRealTime,
@@ -23,7 +23,7 @@ import type {
 } from '../../../engine/internal.ts';
 import {
   divergenceKindOf,
-  explainCausal,
+  explainCausalViolation,
   explainTransactions,
 } from '../../../formats/history/explain.ts';
 import { explainHistoryViolation } from './proof.ts';
@@ -118,7 +118,12 @@ export function judgeHistory(record: HistoryRecord, options: HistoryCheckOptions
  * Builds the result for a history that is not checked for linearizability, such as a history of
  * CRDTs or payments. The verdict is `unknown`, since nothing was tested.
  */
-export function uncheckedRecord({ id, line, history, warnings }: HistoryRecord): JudgedRecord {
+export function resultForUncheckedHistory({
+  id,
+  line,
+  history,
+  warnings,
+}: HistoryRecord): JudgedRecord {
   const { model, init, events } = history;
   const isMerging = model === 'merging';
   const operations = operationsOf(events).length;
@@ -173,7 +178,7 @@ export function judgeSessions({
   sessions,
 }: ParsedHistoryRecord & { kind: 'transactions' }): JudgedRecord {
   const transactions = transactionsOf(sessions);
-  const judged: Readonly<Record<TransactionLevel, ModelVerdict>> = judgeTransactions(transactions);
+  const judged: Readonly<Record<TransactionLevel, ModelVerdict>> = judgeWeakIsolation(transactions);
   const first = TRANSACTION_LEVELS.find((level) => judged[level].proof !== null);
   return {
     kind: 'transactions',
@@ -187,7 +192,7 @@ export function judgeSessions({
 const IMPLIED: ModelVerdict = { verdict: 'ok', why: null, proof: null };
 
 /** Checks a register history for a weaker model, using each session's order and ignoring real time. */
-export function judgeWeaker(
+export function judgeAgainstWeakerModel(
   record: HistoryRecord,
   model: WeakerModel,
   options: JudgeOptions,
@@ -221,7 +226,8 @@ export function judgeWeaker(
     init: history.init,
     judgement: unsearched(model, verdict, operations.length, bad),
     explanation:
-      proof && traceToFailedWrite(explainCausal(proof, operations), operations, history.init),
+      proof &&
+      traceToFailedWrite(explainCausalViolation(proof, operations), operations, history.init),
     violationLine: lineOf(eventLines, bad),
     warnings: [...warnings, ...initialValueWarnings(record.initialCandidates, verdict)],
   };

@@ -48,7 +48,7 @@ export function eventIndexField({ otherFields }: RawEvent): number | null {
  * if the stamps never decrease. In the result, `isSlight` is true if no stamp is too low by more
  * than a thousandth of the range of all stamps.
  */
-export function findBackwardStamp(stamps: readonly (number | null)[]) {
+export function findOutOfOrderStamp(stamps: readonly (number | null)[]) {
   let earliest = Infinity;
   let latest = -Infinity;
   let largest = 0;
@@ -84,7 +84,7 @@ function withoutCopies(events: readonly FileEvent[]): readonly FileEvent[] {
   if (areDistinct(clientsOf(byIndex).map(eventIndexField))) return byIndex;
   const times = clientsOf(events).map(eventSortTime);
   if (times.includes(null)) return events;
-  const isNewestFirst = times[0]! > times.at(-1)! && !findBackwardStamp(times.toReversed());
+  const isNewestFirst = times[0]! > times.at(-1)! && !findOutOfOrderStamp(times.toReversed());
   const hasOrder = (some: readonly FileEvent[]): boolean =>
     takeTurns(clientsOf(sortedBy(isNewestFirst ? some.toReversed() : some, eventSortTime)));
   if (hasOrder(events)) return events;
@@ -109,7 +109,7 @@ function byStamps(events: readonly FileEvent[]): RecordedOrder {
   if (!areDistinct(indexes)) return byTime(events, clients) ?? { events };
   return {
     events: sortedBy(events, eventIndexField),
-    ...(findBackwardStamp(indexes) && { sortedBy: 'index' }),
+    ...(findOutOfOrderStamp(indexes) && { sortedBy: 'index' }),
   };
 }
 
@@ -119,9 +119,9 @@ function byStamps(events: readonly FileEvent[]): RecordedOrder {
  */
 function byTime(events: readonly FileEvent[], clients: readonly RawEvent[]): RecordedOrder | null {
   const times = clients.map(eventSortTime);
-  const disorder = times.includes(null) ? null : findBackwardStamp(times);
+  const disorder = times.includes(null) ? null : findOutOfOrderStamp(times);
   if (!disorder) return null;
-  const isNewestFirst = findBackwardStamp(times.toReversed())?.isSlight ?? true;
+  const isNewestFirst = findOutOfOrderStamp(times.toReversed())?.isSlight ?? true;
   const sorted = sortedBy(isNewestFirst ? events.toReversed() : events, eventSortTime);
   const own = clientsOf(sorted);
   const mayCrossMidnight =

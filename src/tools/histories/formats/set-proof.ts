@@ -9,7 +9,7 @@
  */
 import { judgeLinearizable, operationsOf } from '../../../engine/internal.ts';
 import type { JudgeOptions, RecordedEvent, RecordedHistory } from '../../../engine/internal.ts';
-import { explainHistory, operationDescriber } from '../../../formats/history/explain.ts';
+import { explainHistory, createOperationDescriber } from '../../../formats/history/explain.ts';
 import type { Explanation } from '../../../formats/history/explain.ts';
 
 const nameOf = (element: unknown): string => JSON.stringify(element);
@@ -103,7 +103,7 @@ export function findShortSetProof(
   const proof = explainHistory(witness, operationsOf(clash.history.events));
   const operations = operationsOf(history.events);
   const indexByCall = new Map(operations.map(({ call }, index) => [call, index]));
-  const describe = operationDescriber(operations);
+  const describe = createOperationDescriber(operations);
   return {
     ...proof,
     operations: proof.operations.map(({ at }) =>

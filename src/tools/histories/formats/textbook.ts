@@ -3,11 +3,11 @@
  * checkers as the whiteboard.
  */
 import { initialValueFor, operationsOf } from '../../../engine/internal.ts';
-import { explainCausal } from '../../../formats/history/explain.ts';
+import { explainCausalViolation } from '../../../formats/history/explain.ts';
 import { explainTextbookProblem } from '../../model/textbook/examples.ts';
 import { textbookKeysOf, recordedHistoryOf } from '../../model/textbook/history.ts';
 import type { TextbookHistory } from '../../model/textbook/history.ts';
-import { checkModelsOfTextbook } from '../../model/textbook/ladder.ts';
+import { checkTextbookHistoryModels } from '../../model/textbook/ladder.ts';
 import { TEXTBOOK_LIMITS, parseTextbookHistory } from '../../model/textbook/parse.ts';
 import type { JudgedRecord, WeakerModel } from './judged.ts';
 import { HistoryFileError } from './problem.ts';
@@ -85,11 +85,11 @@ export function judgeTextbookHistory(
   typed: TextbookHistory,
   weakerModel: WeakerModel | undefined,
 ): JudgedRecord {
-  const rung = checkModelsOfTextbook(typed)[weakerModel ?? 'linearizable'];
+  const rung = checkTextbookHistoryModels(typed)[weakerModel ?? 'linearizable'];
   const operations = operationsOf(history.events);
   const explanation =
     rung.verdict === 'violated'
-      ? explainCausal(
+      ? explainCausalViolation(
           {
             kind: rung.isUnwritten ? 'thin-air' : 'search',
             operations: rung.operations,

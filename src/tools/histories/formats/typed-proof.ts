@@ -4,9 +4,9 @@
  */
 import { sort } from 'd3-array';
 import { initialValueFor } from '../../../engine/internal.ts';
-import type { ExplainedRecordOperation } from '../../../formats/history/explain.ts';
+import type { ExplainedOperation } from '../../../formats/history/explain.ts';
 import type { TextbookOperation } from '../../model/textbook/history.ts';
-import { checkModelsOfTextbook } from '../../model/textbook/ladder.ts';
+import { checkTextbookHistoryModels } from '../../model/textbook/ladder.ts';
 import { parseTextbookHistory } from '../../model/textbook/parse.ts';
 import { printTextbookHistory } from '../../model/textbook/print.ts';
 import type { JudgedRecord } from './judged.ts';
@@ -20,7 +20,7 @@ const valueText = (value: unknown): string | null =>
 const nameText = (name: number | string, prefix: string): string =>
   /^\p{L}/u.test(String(name)) ? String(name) : `${prefix}${name}`;
 
-const isExpressible = ({ f, type, at }: ExplainedRecordOperation): boolean =>
+const isExpressible = ({ f, type, at }: ExplainedOperation): boolean =>
   at !== null && ((f === 'read' && type === 'ok') || (f === 'write' && type !== 'fail'));
 
 /**
@@ -58,6 +58,6 @@ export function toTextbookNotation(judged: JudgedRecord): string | null {
   // Parse and check the printed text, and use it only if it still shows the violation. A name or
   // value from the original history can mean something else in textbook notation.
   const reread = parseTextbookHistory(text);
-  const rung = reread.ok && checkModelsOfTextbook(reread.value).linearizable;
+  const rung = reread.ok && checkTextbookHistoryModels(reread.value).linearizable;
   return rung && rung.verdict === 'violated' && !rung.isUnwritten ? text : null;
 }

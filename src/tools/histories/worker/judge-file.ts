@@ -1,6 +1,6 @@
 /** Checks the histories in a file of any size, by streaming it and discarding each history once checked. */
 import { decodeTextStream } from '../../../formats/scenario/decode.ts';
-import { recordVerdict, judgeRecord } from '../formats/check.ts';
+import { verdictOfRecord, judgeRecord } from '../formats/check.ts';
 import { historyTimelineLanes } from '../formats/lanes.ts';
 import { HistoryFileReader } from '../formats/reader.ts';
 import { parseInitialValue } from '../formats/record.ts';
@@ -98,7 +98,7 @@ export async function judgeFile(question: CheckFileRequest, ports: JudgePorts): 
       const compatibleModels = record.kind === 'history' ? record.compatibleModels : [];
       progress.add({
         indexInFile: here,
-        finding: recordVerdict(judged),
+        finding: verdictOfRecord(judged),
         judged,
         // Build the timeline chart for only one history: the requested one, or the file's first if
         // none was requested. A file often has just one history, which the page then shows

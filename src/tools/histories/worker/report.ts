@@ -6,7 +6,7 @@ import {
 } from '../../../engine/internal.ts';
 import type { ModelProof } from '../../../engine/internal.ts';
 import type { JudgedRecord } from '../formats/check.ts';
-import { explainCausal, explainTransactions } from '../../../formats/history/explain.ts';
+import { explainCausalViolation, explainTransactions } from '../../../formats/history/explain.ts';
 import type { Explanation } from '../../../formats/history/explain.ts';
 import { isUncheckedModel } from '../formats/models.ts';
 import type { ParsedHistoryRecord } from '../formats/record.ts';
@@ -35,7 +35,8 @@ export function buildConsistencyModelReport(
     return null;
   const report = modelReportOfRecorded({ ...record.history, init }, { ...judgement, model });
   const operations = operationsOf(record.history.events);
-  const found = report && withExplanations(report, (proof) => explainCausal(proof, operations));
+  const found =
+    report && withExplanations(report, (proof) => explainCausalViolation(proof, operations));
   if (!found) return null;
   // Reuse the explanation from the linearizability check that has already run.
   const linearizable = { ...found.resultByModel.linearizable, explanation };

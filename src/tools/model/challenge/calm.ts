@@ -18,7 +18,7 @@ import { CHALLENGE_KEY } from './schedules.ts';
 import { isMajority } from '../../../engine/quorum.ts';
 
 /** A fault-free period at the end of a run, in which the member replicas must make progress. */
-export interface CalmPeriod {
+export interface FaultFreePeriod {
   /** The start of the period. Every crash and pause has ended by this time. */
   readonly from: Micros;
   /** The replicas that can reach each other. Every other replica is isolated. */
@@ -35,18 +35,18 @@ export interface CalmPeriod {
 }
 
 /** The usual length of a calm, as a multiple of the protocol's longest timeout. */
-export const TIMEOUTS_PER_CALM = 20;
+export const TIMEOUTS_PER_FAULT_FREE_PERIOD = 20;
 /**
  * The maximum value of a calm's `timeout`. The page can play at most ten minutes of a run, and this
- * cap keeps even a calm from `prolongCalm` within that limit.
+ * cap keeps even a calm from `extendFaultFreePeriod` within that limit.
  */
-export const CALM_TIMEOUT_MAX = 4 * SECOND;
+export const MAX_FAULT_FREE_TIMEOUT = 4 * SECOND;
 
 /**
  * Returns a calm that is at least five times as long. Split votes can repeat by chance any number
  * of times, so a stall counts as a failure only if it also lasts through the longer calm.
  */
-export const prolongCalm = (calm: CalmPeriod): CalmPeriod => ({
+export const extendFaultFreePeriod = (calm: FaultFreePeriod): FaultFreePeriod => ({
   ...calm,
   // Assume a timeout of at least 1.2 s. Some code implements its election timeout by counting the
   // ticks of a short timer, so the longest timer that it sets understates its real timeout.
@@ -59,7 +59,7 @@ export const prolongCalm = (calm: CalmPeriod): CalmPeriod => ({
  * replicas and release all held messages. They are computed from the simulation's current faults,
  * so they stay correct after shrinking has removed some faults.
  */
-function repairsOf(simulation: Simulation, { members }: CalmPeriod): Intervention[] {
+function repairsOf(simulation: Simulation, { members }: FaultFreePeriod): Intervention[] {
   const { faults, scenario } = simulation;
   const at = simulation.now + 1;
   const hosts = scenario.hosts.map(({ id }) => id);
@@ -100,7 +100,7 @@ function repairsOf(simulation: Simulation, { members }: CalmPeriod): Interventio
  * client with a long deadline, which the scenario lists first, and an ordinary client. The ordinary
  * client is therefore used only while the other one is waiting for a reply.
  */
-function askMembers(simulation: Simulation, { members, change }: CalmPeriod): void {
+function askMembers(simulation: Simulation, { members, change }: FaultFreePeriod): void {
   const { scenario, history, now } = simulation;
   const busy = new Set(
     history.filter(({ outcome }) => outcome === null).map(({ client }) => client),
@@ -121,7 +121,7 @@ function askMembers(simulation: Simulation, { members, change }: CalmPeriod): vo
 
 function hasProgress(
   { history, replicas }: Simulation,
-  { from, members, change }: CalmPeriod,
+  { from, members, change }: FaultFreePeriod,
 ): boolean {
   if (change)
     return history.some(
@@ -143,9 +143,9 @@ const CHECKS_PER_TIMEOUT = 4;
  * `advance` must run the simulation up to the given time. It can return false to abandon the test,
  * in which case the result is false.
  */
-export function isStuckDuringCalm(
+export function runAndDetectNoProgress(
   simulation: Simulation,
-  calm: CalmPeriod,
+  calm: FaultFreePeriod,
   advance: (until: Micros) => boolean,
 ): boolean {
   if (!advance(calm.from)) return false;
@@ -162,7 +162,7 @@ export function isStuckDuringCalm(
  * Lets the members serve `rounds` rounds of requests while the other replicas are isolated, so that
  * those replicas fall far behind.
  */
-export function runBusyPeriod(simulation: Simulation, calm: CalmPeriod, rounds: number): void {
+export function runBusyPeriod(simulation: Simulation, calm: FaultFreePeriod, rounds: number): void {
   simulation.runUntil(calm.from);
   for (const repair of repairsOf(simulation, calm)) simulation.replay(repair);
   simulation.runUntil(calm.from + 2 * calm.timeout);

@@ -6,7 +6,7 @@
 import type { OperationRecord } from '../../../engine/history/history.ts';
 import type { FoundViolation } from '../../../engine/measure/measures.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
-import type { CalmPeriod } from './calm.ts';
+import type { FaultFreePeriod } from './calm.ts';
 import type {
   RaftProperty,
   RaftSafetyChecker,
@@ -35,7 +35,7 @@ export interface GoalFailure {
   readonly violation?: FoundViolation;
   readonly raft?: RaftViolation;
   /** For the kind `stuck`, the fault-free period in which the replicas made no progress. */
-  readonly calm?: CalmPeriod;
+  readonly calm?: FaultFreePeriod;
 }
 
 export type ChallengeGoal = (

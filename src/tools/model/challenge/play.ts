@@ -12,8 +12,8 @@ import { createSimulation } from '../../../engine/run/create.ts';
 import type { Intervention, Run, Scenario } from '../../../engine/scenario/types.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import { shrinkList } from '../swarm/shrink.ts';
-import { isStuckDuringCalm } from './calm.ts';
-import type { CalmPeriod } from './calm.ts';
+import { runAndDetectNoProgress } from './calm.ts';
+import type { FaultFreePeriod } from './calm.ts';
 import type { GoalFailure, ChallengeGoal } from './goals.ts';
 import { RaftSafetyChecker } from '../../../engine/measure/raft-safety.ts';
 import type { RaftProperty } from '../../../engine/measure/raft-safety.ts';
@@ -31,7 +31,7 @@ export interface ChallengeTrial {
    */
   readonly until?: Micros;
   /** A fault-free period to append after `until`, in which the replicas must make progress. */
-  readonly calm?: CalmPeriod;
+  readonly calm?: FaultFreePeriod;
   readonly goals: readonly ChallengeGoal[];
   readonly properties: readonly RaftProperty[];
 }
@@ -119,7 +119,7 @@ export function playTrial({
   });
   let stuck: GoalFailure | undefined;
   try {
-    if (advance(end) && calm && isStuckDuringCalm(simulation, calm, advance))
+    if (advance(end) && calm && runAndDetectNoProgress(simulation, calm, advance))
       stuck = { kind: 'stuck', others: [], calm };
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;

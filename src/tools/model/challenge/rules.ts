@@ -22,7 +22,7 @@ import {
   electionSchedule,
   partitionOrCrashSchedule,
   partitionSchedule,
-  registerSchedule,
+  scheduleForRegister,
   restartSchedule,
 } from './schedules.ts';
 import type { ScheduleStep } from './schedules.ts';
@@ -112,7 +112,7 @@ export const RULES_BY_CHALLENGE: Readonly<
   'never-wrong': CP,
   'survive-a-crash': {
     ...CP,
-    schedule: registerSchedule,
+    schedule: scheduleForRegister,
     goals: [checkAnswersLinearizable, checkAnswersDespiteCrash],
     faults: { ...CP.faults, stopped: 1, oneCrash: true, change: 'set' },
     budget: FULL_BUDGET / 2,

@@ -246,7 +246,7 @@ function drawPartialWrite(dice: SeededRandom, round: number): ScheduleStep[] {
   ];
 }
 
-export function registerSchedule(dice: SeededRandom, seed: number): ScheduleStep[] {
+export function scheduleForRegister(dice: SeededRandom, seed: number): ScheduleStep[] {
   if (seed % 2 === 1) return [...drawRounds(dice, 'set'), drawCrash(dice, crashingHost(seed))];
   // Include partitions, which expose quorums that do not overlap.
   if (seed % 4 === 0) return [...drawRounds(dice, 'set'), drawPartition(dice)];

@@ -16,7 +16,7 @@ import type { DeclaredRaftState } from '../../../engine/protocol/custom/declarat
 import { HandlerResultCache } from '../../../engine/protocol/custom/event-cache.ts';
 import { PROTOCOL_LIMITS } from '../../../engine/protocol/custom/limits.ts';
 import { getLoadedSandbox } from '../../../engine/protocol/custom/load.ts';
-import { ProtocolError, checkSize } from '../../../engine/protocol/custom/problem.ts';
+import { ProtocolError, assertSizeWithinLimit } from '../../../engine/protocol/custom/problem.ts';
 import type { ProtocolProblem } from '../../../engine/protocol/custom/problem.ts';
 import { RAFT_STATE_FUNCTION_NAME } from '../../../engine/protocol/custom/types.ts';
 import type { CustomState } from '../../../engine/protocol/custom/types.ts';
@@ -24,7 +24,7 @@ import { withProtocol } from '../../../engine/scenario/custom-protocol.ts';
 import { ENGINE_REVISION } from '../../../engine/scenario/types.ts';
 import type { Run, Scenario } from '../../../engine/scenario/types.ts';
 import { SeededRandom } from '../../../engine/dice.ts';
-import { prolongCalm } from './calm.ts';
+import { extendFaultFreePeriod } from './calm.ts';
 import { explainFailure } from './cause/cause.ts';
 import type { FailureExplanation } from './cause/types.ts';
 import { CHALLENGES } from './challenges.ts';
@@ -270,7 +270,7 @@ function isConfirmed(trial: ChallengeTrial, { run, failure }: TrialResult): bool
   // Play the trial again with a longer fault-free period. Any failure in that run confirms the
   // stall, even a failure of another kind. For example, the waiting requests may pile up and exceed
   // a limit of the sandbox before the run ends.
-  return fails(playTrial({ ...trial, steps, calm: prolongCalm(calm) }));
+  return fails(playTrial({ ...trial, steps, calm: extendFaultFreePeriod(calm) }));
 }
 
 function shrunk(trial: ChallengeTrial, played: TrialResult, limits: ShrinkLimits): TrialResult {
@@ -412,7 +412,7 @@ function* reportingErrors(
   test: () => Iterable<ChallengeProgress>,
 ): Generator<ChallengeProgress> {
   try {
-    checkSize('source', source.length, PROTOCOL_LIMITS.source);
+    assertSizeWithinLimit('source', source.length, PROTOCOL_LIMITS.source);
     yield* test();
   } catch (error) {
     if (!(error instanceof ProtocolError)) throw error;

@@ -5,8 +5,8 @@
  */
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Run, Scenario } from '../../../engine/scenario/types.ts';
-import { CALM_TIMEOUT_MAX } from './calm.ts';
-import { longestTimer } from './explore/moves.ts';
+import { MAX_FAULT_FREE_TIMEOUT } from './calm.ts';
+import { longestTimerDuration } from './explore/moves.ts';
 import { playTrial } from './play.ts';
 import type { TrialResult, ChallengeTrial } from './play.ts';
 
@@ -19,7 +19,7 @@ const COURSE_TIMEOUT = { min: ms(600), max: ms(1200) };
  */
 export function slowdownFactorOf(run: Run): number {
   const started = playTrial({ run, steps: [], until: 1, goals: [], properties: [] });
-  const timeout = longestTimer(started, CALM_TIMEOUT_MAX);
+  const timeout = longestTimerDuration(started, MAX_FAULT_FREE_TIMEOUT);
   return timeout > COURSE_TIMEOUT.max ? Math.ceil(timeout / COURSE_TIMEOUT.min) : 1;
 }
 

@@ -20,7 +20,7 @@ import {
 import type { Estimate } from './estimate.ts';
 import type { CellSummary, GridCells, GridPlan, SiteSummary } from './grid.ts';
 import { isConflictFree, usesPaxos } from './placement.ts';
-import { columnHoursOf, hoursLeftFor } from './year.ts';
+import { yearlyHoursByColumn, hoursLeftFor } from './year.ts';
 import type { BreakEvenPoint } from './year.ts';
 
 /**
@@ -96,7 +96,7 @@ export function hourlyFailureCost(
 export const totalOutcomeCost = ({ refused, lost, late }: OutcomeCosts): Estimate =>
   weightedSum([refused, lost, late]);
 
-export const machineCostOf = ({ prices, sites }: DecisionInput): number =>
+export const yearlyMachineCostOf = ({ prices, sites }: DecisionInput): number =>
   12 * prices.machineMonth * sum(sites, ({ replicas }) => replicas);
 
 /**
@@ -110,7 +110,7 @@ export function yearlyOutcomeCosts(
   hours = plan.decision.hours,
 ): OutcomeCosts {
   const hourly = row.map((cell, i) => hourlyFailureCost(plan, level, plan.columns[i]!.kind, cell));
-  const weights = columnHoursOf(plan, hours);
+  const weights = yearlyHoursByColumn(plan, hours);
   const year = (part: keyof OutcomeCosts) =>
     weightedSum(
       hourly.map((costs) => costs[part]),
@@ -119,7 +119,7 @@ export function yearlyOutcomeCosts(
   return { refused: year('refused'), lost: year('lost'), late: year('late') };
 }
 
-export interface YearCost extends OutcomeCosts {
+export interface YearlyLevelCost extends OutcomeCosts {
   readonly level: DecisionLevel;
   readonly machines: number;
   readonly total: Estimate;
@@ -148,7 +148,10 @@ const isCheaper = (a: Estimate, b: Estimate): boolean =>
  * baseline level. It searches from 0 to `most` hours. `gapAt` returns the level's cost minus the
  * baseline's, and is linear in the hours.
  */
-function breakEvenOf(gapAt: (hours: number) => Estimate, most: number): YearCost['breakEven'] {
+function breakEvenOf(
+  gapAt: (hours: number) => Estimate,
+  most: number,
+): YearlyLevelCost['breakEven'] {
   const first = gapAt(0);
   const last = gapAt(most);
   const more = first.low > 0 && last.high < 0;
@@ -164,10 +167,14 @@ function breakEvenOf(gapAt: (hours: number) => Estimate, most: number): YearCost
 }
 
 /** Returns each level's yearly cost, compared with that of the baseline level `against`. */
-export function yearCostsOf(plan: GridPlan, cells: GridCells, against: DecisionLevel): YearCost[] {
+export function yearlyLevelCostsOf(
+  plan: GridPlan,
+  cells: GridCells,
+  against: DecisionLevel,
+): YearlyLevelCost[] {
   const { decision, rows } = plan;
   const { hours } = decision;
-  const machines = machineCostOf(decision);
+  const machines = yearlyMachineCostOf(decision);
   const losses = (row: number, siteIsolated = hours.siteIsolated) =>
     yearlyOutcomeCosts(plan, rows[row]!.level, cells[row]!, { ...hours, siteIsolated });
   const baseline = rows.findIndex(({ level }) => level === against);

@@ -169,12 +169,12 @@ export const DEFAULT_DECISION = {
 } satisfies DecisionFile;
 
 /** The start and end of the failure in each simulated run. */
-export const FAILURE_SPAN = { from: 5 * SECOND, to: 20 * SECOND };
+export const FAILURE_PERIOD = { from: 5 * SECOND, to: 20 * SECOND };
 /**
  * The earliest time from which availability and latency are measured. By then the failure has been
  * detected.
  */
-export const MEASURE_FROM = 8 * SECOND;
+export const MEASUREMENT_START = 8 * SECOND;
 /**
  * The time at which the machines of a lost data centre are destroyed. The data centre is cut off
  * earlier, at the start of the failure, so that unreplicated writes can accumulate. If both
@@ -185,9 +185,9 @@ export const SITE_DESTROYED_AT = 8 * SECOND;
 /** A city counts as served if at least this share of its reads, and of its writes, is answered. */
 export const MIN_SERVED_SHARE = 0.5;
 export const GRID_RUN_END = 25 * SECOND;
-/** Number of seeds for a quick preliminary result. The final result uses `DECISION_RUNS` seeds. */
-export const PRELIMINARY_RUNS = 4;
-export const DECISION_RUNS = 20;
+/** Number of seeds for a quick preliminary result. The final result uses `FINAL_RUN_COUNT` seeds. */
+export const PRELIMINARY_RUN_COUNT = 4;
+export const FINAL_RUN_COUNT = 20;
 
 export const totalRateOf = ({ sites }: DecisionInput): number => sum(sites, ({ rate }) => rate);
 

@@ -4,12 +4,12 @@
  */
 import type { Micros } from '../../../engine/model.ts';
 import {
-  blockBetweenDataCentres,
-  isolateDataCentres,
+  dataCentreBlockInterventions,
+  isolationInterventions,
   failureDomainsOf,
 } from '../../../engine/scenario/failures.ts';
 import type { Intervention, Scenario } from '../../../engine/scenario/types.ts';
-import { SITE_DESTROYED_AT, FAILURE_SPAN, simulatesPairPartitions } from './decision.ts';
+import { SITE_DESTROYED_AT, FAILURE_PERIOD, simulatesPairPartitions } from './decision.ts';
 import type { DecisionInput, FailureKind } from './decision.ts';
 
 /** The delay that a slow replica adds to each message, in each direction. */
@@ -59,16 +59,16 @@ export function interventionsForColumn(
   { kind, affectedSites }: GridColumn,
   slowSite: number,
 ): Intervention[] {
-  const { from, to } = FAILURE_SPAN;
+  const { from, to } = FAILURE_PERIOD;
   const places = failureDomainsOf(scenario);
   const place = places[affectedSites[0] ?? slowSite]!;
   switch (kind) {
     case 'none':
       return [];
     case 'siteIsolated':
-      return isolateDataCentres(scenario, [place], FAILURE_SPAN);
+      return isolationInterventions(scenario, [place], FAILURE_PERIOD);
     case 'pairPartitioned':
-      return blockBetweenDataCentres(place, places[affectedSites[1]!]!, FAILURE_SPAN);
+      return dataCentreBlockInterventions(place, places[affectedSites[1]!]!, FAILURE_PERIOD);
     case 'slow': {
       const path = `fibres.${scenario.fibres.find(({ a }) => a === place.hosts[0])!.id}.extra`;
       return [
@@ -84,7 +84,7 @@ export function interventionsForColumn(
     }
     case 'siteLost':
       return [
-        ...isolateDataCentres(scenario, [place], FAILURE_SPAN).filter(
+        ...isolationInterventions(scenario, [place], FAILURE_PERIOD).filter(
           (intervention) => intervention.kind === 'cut',
         ),
         ...place.hosts.map((host): Intervention => ({

@@ -8,13 +8,13 @@ import { nearestRankQuantile } from '../../../engine/measure/latency.ts';
 import type { Intervention, Run, Scenario } from '../../../engine/scenario/types.ts';
 import { MIN_SERVED_SHARE, totalRateOf } from './decision.ts';
 import type { DecisionInput, DecisionLevel, FailureKind } from './decision.ts';
-import type { GridTask, RunFigures, SiteFigures } from './measure.ts';
+import type { GridTask, RunMeasurements, SiteMeasurements } from './measure.ts';
 import { designEffectOf } from './estimate.ts';
 import { failureColumnsOf, interventionsForColumn } from './failures.ts';
 import type { GridColumn } from './failures.ts';
 import { leaderSiteOf, servingSitesOf } from './placement.ts';
 import { buildLevelRun } from './scenario.ts';
-import { totalRequestRate, sampleTraffic } from './traffic.ts';
+import { totalRequestRate, scaleTrafficForSimulation } from './traffic.ts';
 
 export interface GridRow {
   readonly level: DecisionLevel;
@@ -46,7 +46,7 @@ export function planGrid(
   isWanted: (kind: FailureKind) => boolean = () => true,
 ): GridPlan {
   const { sites, levels } = decision;
-  const { traffic, keys: keyCount } = sampleTraffic(decision);
+  const { traffic, keys: keyCount } = scaleTrafficForSimulation(decision);
   const leaderSite = leaderSiteOf(decision);
   const first = servingSitesOf(decision)[0]!;
   const busiest = sites[leaderSite]!.rate === sites[first]!.rate ? leaderSite : first;
@@ -103,7 +103,7 @@ const COUNTS = [
   'contendedUnanswered',
   'contendedTimeouts',
 ] as const;
-type Counts = Pick<SiteFigures, (typeof COUNTS)[number]>;
+type Counts = Pick<SiteMeasurements, (typeof COUNTS)[number]>;
 
 /** One data centre's results for one consistency level and failure. Counts are summed over all seeds. */
 export interface SiteSummary extends Counts {
@@ -119,7 +119,7 @@ export interface SiteSummary extends Counts {
    */
   readonly uptime: number | null;
   readonly designEffect: number;
-  readonly messagesPerRequest: SiteFigures['messagesPerRequest'];
+  readonly messagesPerRequest: SiteMeasurements['messagesPerRequest'];
   readonly readMs: Percentiles;
   readonly writeMs: Percentiles;
   readonly outageMs: number;
@@ -153,7 +153,7 @@ const countsOf = (parts: readonly Counts[]): Counts =>
 const answeredShare = (ms: readonly number[]): number | null =>
   ms.length === 0 ? null : ms.filter(Number.isFinite).length / ms.length;
 
-function availabilityOf(figures: readonly SiteFigures[]) {
+function availabilityOf(figures: readonly SiteMeasurements[]) {
   const reads = figures.flatMap(({ readMs }) => readMs);
   const writes = figures.flatMap(({ writeMs }) => writeMs);
   const availability = answeredShare([...reads, ...writes]);
@@ -168,7 +168,7 @@ function availabilityOf(figures: readonly SiteFigures[]) {
   };
 }
 
-export function summariseCell(runs: readonly RunFigures[]): CellSummary {
+export function summariseCell(runs: readonly RunMeasurements[]): CellSummary {
   const sites = runs[0]!.sites.map((_, site): SiteSummary => {
     const figures = runs.map((run) => run.sites[site]!);
     const requests = sum(figures, ({ readMs, writeMs }) => readMs.length + writeMs.length);
@@ -206,7 +206,7 @@ export function summariseCell(runs: readonly RunFigures[]): CellSummary {
 }
 
 /** Returns true if any data centre's p99 latency, of reads or of writes, exceeds the deadline. */
-export const hasLateP99 = ({ sites }: CellSummary): boolean =>
+export const isP99OverDeadline = ({ sites }: CellSummary): boolean =>
   sites.some(({ readMs, writeMs }) => readMs.p99 === Infinity || writeMs.p99 === Infinity);
 
 /** The results of a grid, indexed by consistency level (row), then by failure (column). */

@@ -17,7 +17,7 @@ import { DEFAULT_SURVIVAL_GOAL, goalStatusOf } from '../survival/table.ts';
 import type { SurvivalTable } from '../survival/table.ts';
 import { normalizeName } from '../../../engine/scenario/cities.ts';
 import { isInIndia } from './cities.ts';
-import { machineCostOf, totalOutcomeCost, yearlyOutcomeCosts } from './cost.ts';
+import { yearlyMachineCostOf, totalOutcomeCost, yearlyOutcomeCosts } from './cost.ts';
 import { DECISION_LIMITS, HOURS_A_YEAR, LOCAL_ROUND_TRIP_MS, isUserSupplied } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
 import { subtractEstimates } from './estimate.ts';
@@ -33,7 +33,7 @@ import {
 import { sortByClosestFit } from './recommend.ts';
 import type { Recommendation } from './recommend.ts';
 import { assessLevel } from './standing.ts';
-import type { LevelRanking } from './standing.ts';
+import type { LevelAssessment } from './standing.ts';
 import { hoursLeftFor, scaleHoursToLayout, layoutSizeOf } from './year.ts';
 
 /**
@@ -162,7 +162,7 @@ export function candidateLayoutChanges(
 export interface LayoutChange {
   readonly plan: GridPlan;
   readonly row: readonly CellSummary[];
-  readonly standing: LevelRanking;
+  readonly standing: LevelAssessment;
   /**
    * True if the simulation confirms that the change works. With the new layout, the level must meet
    * the requirements, survive the failures that the user requires, and survive more failures than
@@ -228,7 +228,9 @@ export function evaluateLayoutChange(
     );
   const standing = assessLevel(plan, level, row, survival);
   const yearlyCost =
-    machineCostOf(plan.decision) - machineCostOf(today.plan.decision) + prices.changeYear;
+    yearlyMachineCostOf(plan.decision) -
+    yearlyMachineCostOf(today.plan.decision) +
+    prices.changeYear;
   const known = today.recommendation.standings[levels.indexOf(level)]!.survival;
   // Compute the saving per hour of site loss, as the slope between two points. Put the first point
   // at 1 hour instead of 0. With 0, `hours` could equal the defaults. Default hours are not scaled

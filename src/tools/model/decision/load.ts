@@ -11,7 +11,7 @@ import { percentilesOf } from './grid.ts';
 import { latencyMsOf } from './measure.ts';
 import { homeSitesOf } from './placement.ts';
 import { buildLevelRun, replicaSitesOf } from './scenario.ts';
-import { WORKLOAD_CLIENTS_MAX, keyCountOf, totalRequestRate } from './traffic.ts';
+import { WORKLOAD_CLIENTS_MAX, keyCountForTraffic, totalRequestRate } from './traffic.ts';
 
 const IN_TIME = 0.99;
 const FIRST_RATE = 30;
@@ -26,7 +26,7 @@ const SAMPLE_INTERVAL: Micros = 1999;
  */
 const SATURATED = 0.8;
 
-export interface LoadPoint {
+export interface LoadTestPoint {
   /** Writes sent per second. `answered` is the number per second answered within the deadline. */
   readonly offered: number;
   readonly answered: number;
@@ -47,7 +47,11 @@ export interface LoadPoint {
  * Simulates a consistency level at `offered` writes per second. Returns null if that rate exceeds
  * the simulator's limits.
  */
-function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number): LoadPoint | null {
+function loadAt(
+  decision: DecisionInput,
+  level: DecisionLevel,
+  offered: number,
+): LoadTestPoint | null {
   const { sites, deadline } = decision;
   const total = sum(sites, ({ rate }) => rate);
   // Spread the load over as many clients as the limit allows; with only a few, requests would arrive in bursts.
@@ -66,7 +70,7 @@ function loadAt(decision: DecisionInput, level: DecisionLevel, offered: number):
   const serviceMicros = serviceMicrosOf(decision);
   const shape = {
     traffic,
-    keyCount: keyCountOf(traffic),
+    keyCount: keyCountForTraffic(traffic),
     readShare: 0,
     serviceMicros,
     endTime: TO,
@@ -116,7 +120,7 @@ export function* measureLoad({
 }: {
   readonly decision: DecisionInput;
   readonly level: DecisionLevel;
-}): Generator<LoadPoint> {
+}): Generator<LoadTestPoint> {
   let held = 0;
   let failed = Infinity;
   for (let left = BISECTIONS; left > 0;) {

@@ -22,11 +22,11 @@ import { createSimulation } from '../../../engine/run/create.ts';
 import { countLostCrdtUpdates } from '../../../engine/money/missing.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import type { Intervention, Run, Scenario } from '../../../engine/scenario/types.ts';
-import { FAILURE_SPAN, GRID_RUN_END, MEASURE_FROM } from './decision.ts';
+import { FAILURE_PERIOD, GRID_RUN_END, MEASUREMENT_START } from './decision.ts';
 import { replicaSitesOf } from './scenario.ts';
 import { MessageTally, isDuringFailure } from './tally.ts';
 
-export interface SiteFigures {
+export interface SiteMeasurements {
   /** The latency in ms of each read between `settledAtOf` and the end of the failure; Infinity if unanswered. */
   readonly readMs: readonly number[];
   readonly writeMs: readonly number[];
@@ -60,8 +60,8 @@ export interface SiteFigures {
   readonly messagesPerRequest: readonly number[];
 }
 
-export interface RunFigures {
-  readonly sites: readonly SiteFigures[];
+export interface RunMeasurements {
+  readonly sites: readonly SiteMeasurements[];
   /** Messages sent for clients' requests during the failure. */
   readonly messages: number;
   /** Number of acknowledged CRDT updates that were lost: no replica holds them. */
@@ -127,7 +127,7 @@ function outageMsOf(requests: readonly OperationRecord[]): number {
   let since = Infinity;
   let longest = 0;
   for (const request of requests) {
-    if (request.outcome === null || request.invokedAt < FAILURE_SPAN.from) continue;
+    if (request.outcome === null || request.invokedAt < FAILURE_PERIOD.from) continue;
     longest = Math.max(longest, request.invokedAt - since);
     since = isServed(request) ? Infinity : Math.min(since, request.invokedAt);
   }
@@ -201,13 +201,13 @@ function workOf(
  * time that an election takes is reported separately, as the recovery time (RTO).
  */
 function settledAtOf({ services, clients }: Scenario): Micros {
-  const elected = FAILURE_SPAN.from + 2 * (services['main']!.raft?.electionTimeoutMax ?? 0);
+  const elected = FAILURE_PERIOD.from + 2 * (services['main']!.raft?.electionTimeoutMax ?? 0);
   const latest =
-    FAILURE_SPAN.to - Math.max(...clients.map(({ deadline }) => deadline)) - 5 * SECOND;
-  return Math.max(MEASURE_FROM, Math.min(elected, latest));
+    FAILURE_PERIOD.to - Math.max(...clients.map(({ deadline }) => deadline)) - 5 * SECOND;
+  return Math.max(MEASUREMENT_START, Math.min(elected, latest));
 }
 
-function figuresOf(simulation: Simulation, sites: number, isCalm: boolean): RunFigures {
+function figuresOf(simulation: Simulation, sites: number, isCalm: boolean): RunMeasurements {
   const { history, scenario, replicas } = simulation;
   const tally = simulation.observer(MessageTally)!;
   const merges = hasMergingKeys(scenario);
@@ -221,7 +221,7 @@ function figuresOf(simulation: Simulation, sites: number, isCalm: boolean): RunF
   // Skip the register checks for a CRDT: its updates have no total order and do not overwrite each other.
   const doubled = doubledIn(merges ? [] : history);
   const lost = new Set(merges ? [] : lostWritesIn(simulation, tally));
-  const ofSite = (site: number): SiteFigures => {
+  const ofSite = (site: number): SiteMeasurements => {
     const all = history.filter(({ place }) => place === site);
     const exposed = all.filter(({ invokedAt }) => isDuringFailure(invokedAt));
     const settled = exposed.filter(
@@ -264,8 +264,8 @@ function figuresOf(simulation: Simulation, sites: number, isCalm: boolean): RunF
  * a data centre, which never recovers.
  */
 function endOf(failure: readonly Intervention[]): Micros {
-  if (failure.some(({ kind }) => kind === 'crash')) return FAILURE_SPAN.to;
-  return failure.every(({ kind }) => kind === 'set') ? FAILURE_SPAN.to + SECOND : GRID_RUN_END;
+  if (failure.some(({ kind }) => kind === 'crash')) return FAILURE_PERIOD.to;
+  return failure.every(({ kind }) => kind === 'set') ? FAILURE_PERIOD.to + SECOND : GRID_RUN_END;
 }
 
 /**
@@ -276,7 +276,7 @@ export function* measureFailures({
   run,
   siteCount,
   interventionsByColumn,
-}: GridTask): Generator<RunFigures> {
+}: GridTask): Generator<RunMeasurements> {
   const tally = new MessageTally(replicaSitesOf(run.scenario as Scenario));
   const start = createSimulation(run, {
     measured: canFork(run.scenario as Scenario),
@@ -285,7 +285,7 @@ export function* measureFailures({
     observers: () => [tally],
   });
   let nth = 0;
-  for (const branch of simulateBranches(start, interventionsByColumn, FAILURE_SPAN.to)) {
+  for (const branch of simulateBranches(start, interventionsByColumn, FAILURE_PERIOD.to)) {
     const failure = interventionsByColumn[nth++]!;
     branch.runUntil(endOf(failure));
     yield figuresOf(branch, siteCount, failure.length === 0);

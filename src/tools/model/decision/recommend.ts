@@ -17,10 +17,10 @@ import { isUserSupplied } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
 import type { GridCells, GridPlan } from './grid.ts';
 import { assessLevel } from './standing.ts';
-import type { LevelRanking } from './standing.ts';
+import type { LevelAssessment } from './standing.ts';
 import {
   ACTUAL_FAILURE_KINDS,
-  columnHoursOf,
+  yearlyHoursByColumn,
   yearlyDowntimeOf,
   hoursLeftFor,
   unansweredSharesOf,
@@ -29,10 +29,10 @@ import type { BreakEvenPoint } from './year.ts';
 
 export interface Recommendation {
   /** Each consistency level's assessment, in the order of the grid's rows. */
-  readonly standings: readonly LevelRanking[];
-  readonly chosen: LevelRanking | null;
+  readonly standings: readonly LevelAssessment[];
+  readonly chosen: LevelAssessment | null;
   /** The other levels that did equally well on every preference, and lost only on latency. */
-  readonly tied: readonly LevelRanking[];
+  readonly tied: readonly LevelAssessment[];
   /**
    * Shows how sensitive the choice is to the assumed hours of failure. It holds the smallest change
    * to the hours of one kind of failure that makes another level win, and that level. It is null if
@@ -43,11 +43,11 @@ export interface Recommendation {
    * Among the levels that were ruled out only because they can lose writes, the one with the
    * highest availability. It is null unless that level is more available than the chosen one.
    */
-  readonly mostAvailableUnsafe: LevelRanking | null;
+  readonly mostAvailableUnsafe: LevelAssessment | null;
   /**
    * If no consistency level meets the requirements, the two levels that come closest, best first.
    */
-  readonly leastUnsafe: readonly LevelRanking[];
+  readonly leastUnsafe: readonly LevelAssessment[];
 }
 
 const MINUTE = 1 / 60;
@@ -58,23 +58,24 @@ const MINUTE = 1 / 60;
  * not overlap.
  */
 const hasLessDowntime = (
-  { downHours: own }: LevelRanking,
-  { downHours: other }: LevelRanking,
+  { downHours: own }: LevelAssessment,
+  { downHours: other }: LevelAssessment,
 ): boolean => own.value < 0.8 * other.value - MINUTE && own.high < other.low;
 
-const byHours = (a: LevelRanking, b: LevelRanking): number => a.downHours.value - b.downHours.value;
+const byHours = (a: LevelAssessment, b: LevelAssessment): number =>
+  a.downHours.value - b.downHours.value;
 
 /**
  * Narrows down the eligible levels by one preference after another. Returns the remaining levels,
  * fastest first.
  */
-function bestOf(decision: DecisionInput, fitting: readonly LevelRanking[]): LevelRanking[] {
+function bestOf(decision: DecisionInput, fitting: readonly LevelAssessment[]): LevelAssessment[] {
   let left = fitting;
-  const prefer = (scoreOf: (standing: LevelRanking) => number | boolean): void => {
+  const prefer = (scoreOf: (standing: LevelAssessment) => number | boolean): void => {
     const scores = left.map((standing) => Number(scoreOf(standing)));
     left = left.filter((_, i) => scores[i] === Math.max(...scores));
   };
-  const meetsGoal = ({ survival }: LevelRanking) =>
+  const meetsGoal = ({ survival }: LevelAssessment) =>
     goalStatusOf(survival, decision.survive) === 'met';
   prefer(meetsGoal);
   prefer(({ writeP99 }) => writeP99 < Infinity);
@@ -88,7 +89,7 @@ function bestOf(decision: DecisionInput, fitting: readonly LevelRanking[]): Leve
  * Returns a weighted count of the requirements that a level misses. A missed safety requirement
  * outweighs deadline and capacity together, since those two can be met with more time or machines.
  */
-export const missedRequirementScore = ({ requirements }: LevelRanking): number =>
+export const missedRequirementScore = ({ requirements }: LevelAssessment): number =>
   sum(
     requirements.filter(({ status }) => status === 'missed'),
     ({ id }) => (id === 'deadline' || id === 'capacity' ? 1 : requirements.length),
@@ -99,12 +100,12 @@ export const missedRequirementScore = ({ requirements }: LevelRanking): number =
  * similar to those that rank the eligible levels.
  */
 export function sortByClosestFit(
-  standings: readonly LevelRanking[],
+  standings: readonly LevelAssessment[],
   goal: FailureFamily | undefined,
-): LevelRanking[] {
-  const meetsGoal = (standing: LevelRanking): number =>
+): LevelAssessment[] {
+  const meetsGoal = (standing: LevelAssessment): number =>
     Number(goalStatusOf(standing.survival, goal) === 'met');
-  const harm = (standing: LevelRanking): number =>
+  const harm = (standing: LevelAssessment): number =>
     standing.ruledOutBecause === 'breaks' ? standing.lostWrites + standing.doubledWrites : 0;
   return standings.toSorted(
     (a, b) =>
@@ -149,8 +150,8 @@ function firstChange(
 function rivalOf(
   plan: GridPlan,
   cells: GridCells,
-  standings: readonly LevelRanking[],
-  chosen: LevelRanking,
+  standings: readonly LevelAssessment[],
+  chosen: LevelAssessment,
 ) {
   const { hours } = plan.decision;
   const fitting = standings.flatMap((standing, row) =>
@@ -158,7 +159,7 @@ function rivalOf(
   );
   const crossings = ACTUAL_FAILURE_KINDS.flatMap((kind) => {
     const winnerAt = (changed: number): DecisionLevel => {
-      const weights = columnHoursOf(plan, { ...hours, [kind]: changed });
+      const weights = yearlyHoursByColumn(plan, { ...hours, [kind]: changed });
       const then = fitting.map(({ standing, unanswered }) => ({
         ...standing,
         downHours: yearlyDowntimeOf(unanswered, weights).worst,

@@ -6,13 +6,13 @@
 import { DECISION_LIMITS, totalRateOf } from './decision.ts';
 import type { DecisionInput, DecisionLevel } from './decision.ts';
 import { roundToTwoFigures } from './estimate.ts';
-import { hasLateP99, planGrid, realKeyCountOf } from './grid.ts';
+import { isP99OverDeadline, planGrid, realKeyCountOf } from './grid.ts';
 import type { CellSummary, GridCells, GridPlan } from './grid.ts';
 import { usesPaxos } from './placement.ts';
 import { missedRequirementScore, sortByClosestFit } from './recommend.ts';
 import type { Recommendation } from './recommend.ts';
 import { assessLevel } from './standing.ts';
-import type { LevelRanking } from './standing.ts';
+import type { LevelAssessment } from './standing.ts';
 
 /** A change of consistency level or of inputs that helped in simulation. */
 export interface Remedy {
@@ -34,7 +34,7 @@ const MORE_KEYS_FACTOR = 20;
  * increasingly large changes of one kind. For a Paxos level, the last list combines more keys with
  * a longer deadline, in case neither is enough alone.
  */
-function stepsFor(plan: GridPlan, slow: LevelRanking): Remedy['change'][][] {
+function stepsFor(plan: GridPlan, slow: LevelAssessment): Remedy['change'][][] {
   const { decision } = plan;
   const rate = totalRateOf(decision);
   if (slow.shortfall === 'over-capacity') {
@@ -79,7 +79,7 @@ export function findRemedies(
    * Returns the first of `remedies` that helps. It stops at the first remedy whose measurement is
    * pending, so that no unnecessary runs are requested.
    */
-  const firstOf = (remedies: readonly Remedy[], before?: LevelRanking): Remedy[] => {
+  const firstOf = (remedies: readonly Remedy[], before?: LevelAssessment): Remedy[] => {
     for (const remedy of isComplete ? remedies : []) {
       const { level, change } = remedy;
       const plan = planGrid({ ...decision, ...change, levels: [level] }, () => false);
@@ -90,14 +90,14 @@ export function findRemedies(
       const helps =
         before && !chosen
           ? !after.shortfall && missedRequirementScore(after) < missedRequirementScore(before)
-          : !after.ruledOutBecause && !(chosen && hasLateP99(calm));
+          : !after.ruledOutBecause && !(chosen && isP99OverDeadline(calm));
       if (helps) return [remedy];
     }
     return [];
   };
 
   const slow = chosen
-    ? hasLateP99(today.cells[standings.indexOf(chosen)]![0]!) && chosen
+    ? isP99OverDeadline(today.cells[standings.indexOf(chosen)]![0]!) && chosen
     : sortByClosestFit(standings, decision.survive).find(({ shortfall }) => shortfall);
   const found: Remedy[] = [];
   if (slow)

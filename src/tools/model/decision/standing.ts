@@ -17,9 +17,9 @@ import {
   sitesThatConfirmAlone,
   usesPaxos,
 } from './placement.ts';
-import { columnHoursOf, yearlyDowntimeOf, unansweredSharesOf } from './year.ts';
+import { yearlyHoursByColumn, yearlyDowntimeOf, unansweredSharesOf } from './year.ts';
 
-export interface LevelRanking {
+export interface LevelAssessment {
   readonly level: DecisionLevel;
   readonly survival: SurvivalTable;
   /**
@@ -41,7 +41,7 @@ export interface LevelRanking {
     | 'not-guaranteed'
     | 'site-loss'
     | 'one-replica'
-    | LevelRanking['shortfall'];
+    | LevelAssessment['shortfall'];
   /**
    * Why the level cannot serve the traffic even when nothing fails. Safety plays no part in this.
    * `too-slow` means that in some city, over half of the reads or over half of the writes miss the
@@ -110,21 +110,24 @@ function shortfallOf(
   plan: GridPlan,
   level: DecisionLevel,
   calm: CellSummary,
-): LevelRanking['shortfall'] {
+): LevelAssessment['shortfall'] {
   if (calm.availability < MIN_SERVED_SHARE) return 'too-slow';
   if (usesPaxos(level) && hasHotKeys(plan, calm)) return 'hot-keys';
   return capacityOf(plan.decision, calm) <= totalRateOf(plan.decision) ? 'over-capacity' : null;
 }
 
-type Reason = LevelRanking['ruledOutBecause'];
+type Reason = LevelAssessment['ruledOutBecause'];
 
 /**
  * Converts a reason for each requirement into its status. A reason of null means that the
  * requirement is met, and undefined that it was not tested.
  */
 function judged(
-  reasons: readonly (readonly [LevelRanking['requirements'][number]['id'], Reason | undefined])[],
-): Pick<LevelRanking, 'requirements' | 'ruledOutBecause'> {
+  reasons: readonly (readonly [
+    LevelAssessment['requirements'][number]['id'],
+    Reason | undefined,
+  ])[],
+): Pick<LevelAssessment, 'requirements' | 'ruledOutBecause'> {
   return {
     requirements: reasons.map(([id, reason]) => ({
       id,
@@ -139,7 +142,7 @@ export function assessLevel(
   level: DecisionLevel,
   row: readonly CellSummary[],
   survival: SurvivalTable,
-): LevelRanking {
+): LevelAssessment {
   const { decision } = plan;
   const calm = row[0]!;
   const lostWrites = sum(row, (cell) => cell.lostWrites);
@@ -152,7 +155,7 @@ export function assessLevel(
   const seenToLose = survival
     .flatMap(({ outcomes }) => outcomes.filter(({ destroyedWrites }) => destroyedWrites > 0))
     .map(({ failure }) => hubs.findIndex(({ id }) => id === failure.sites[0]));
-  const { cities, worst } = yearlyDowntimeOf(unansweredSharesOf(row), columnHoursOf(plan));
+  const { cities, worst } = yearlyDowntimeOf(unansweredSharesOf(row), yearlyHoursByColumn(plan));
   const soleHolders = [...new Set([...sitesThatConfirmAlone(decision, level), ...seenToLose])];
   const unguaranteed = isConflictFree(decision, level) ? null : 'not-guaranteed';
   const isConfirmedByOne = isConfirmedByOneReplica(decision, level);

@@ -10,7 +10,10 @@ import { raftTimersOf } from './timers.ts';
  * Returns the input for testing which failures one consistency level survives. The input makes use
  * of the protocol's known timers to keep each simulated failure short.
  */
-export function survivalSubjectOf(decision: DecisionInput, level: DecisionLevel): SurvivalInput {
+export function survivalInputForLevel(
+  decision: DecisionInput,
+  level: DecisionLevel,
+): SurvivalInput {
   const { sites, deadline } = decision;
   const traffic = sites.map(({ rate }) => ({
     clientCount: Math.sign(rate),

@@ -1,10 +1,10 @@
 import type { Flight, CloneableObserver, Slot } from '../../../engine/kernel/ports.ts';
 import type { HeldVersion, Micros, OperationId, VersionId } from '../../../engine/model.ts';
-import { SITE_DESTROYED_AT, FAILURE_SPAN } from './decision.ts';
+import { SITE_DESTROYED_AT, FAILURE_PERIOD } from './decision.ts';
 
 /** Returns true if the time lies within the simulated failure. */
 export const isDuringFailure = (at: Micros): boolean =>
-  at >= FAILURE_SPAN.from && at < FAILURE_SPAN.to;
+  at >= FAILURE_PERIOD.from && at < FAILURE_PERIOD.to;
 
 /**
  * Observes a run's messages, and records the facts about them that its history of requests does not

@@ -43,7 +43,7 @@ const wholeKeys = (keys: number): number =>
   Math.max(1, Math.min(KEYS_MAX, Math.ceil(keys - 0.001)));
 
 /** Returns the number of keys at which each key gets a request about every 2 s. */
-export const keyCountOf = (traffic: readonly SiteTraffic[]): number =>
+export const keyCountForTraffic = (traffic: readonly SiteTraffic[]): number =>
   wholeKeys(2 * totalRequestRate(traffic));
 
 function trafficOf(decision: DecisionInput, growth: number): SiteTraffic[] {
@@ -69,9 +69,12 @@ function trafficOf(decision: DecisionInput, growth: number): SiteTraffic[] {
  * Returns the simulated traffic and number of keys. They are scaled together, because conflicts
  * depend on the request rate per key.
  */
-export function sampleTraffic(decision: DecisionInput): { traffic: SiteTraffic[]; keys: number } {
+export function scaleTrafficForSimulation(decision: DecisionInput): {
+  traffic: SiteTraffic[];
+  keys: number;
+} {
   const usual = trafficOf(decision, 1);
-  if (decision.keys === undefined) return { traffic: usual, keys: keyCountOf(usual) };
+  if (decision.keys === undefined) return { traffic: usual, keys: keyCountForTraffic(usual) };
   const keyRate = totalRateOf(decision) / decision.keys;
   // Simulate as many keys as it takes for each key to get its real request rate (`keyRate`). That
   // number is usually a fraction. So round it down, and scale the traffic by the same factor.

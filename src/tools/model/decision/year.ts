@@ -22,7 +22,10 @@ export const ACTUAL_FAILURE_KINDS: readonly ActualFailureKind[] = [
  * divided equally among the columns of that kind. The first column, which has no failure, gets the
  * rest of the year.
  */
-export function columnHoursOf({ columns, decision }: GridPlan, hours = decision.hours): number[] {
+export function yearlyHoursByColumn(
+  { columns, decision }: GridPlan,
+  hours = decision.hours,
+): number[] {
   const hoursPerColumn = Object.fromEntries(
     ACTUAL_FAILURE_KINDS.map((kind) => [
       kind,

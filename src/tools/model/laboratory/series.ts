@@ -1,4 +1,4 @@
-import { firstElection } from '../../../engine/measure/first-election.ts';
+import { firstElectionOf } from '../../../engine/measure/first-election.ts';
 import { latencies } from '../../../engine/measure/latency.ts';
 import { missedWritesByReadDelay } from '../../../engine/measure/read-back.ts';
 import type { Micros } from '../../../engine/model.ts';
@@ -77,10 +77,10 @@ function validated(run: Run & { readonly scenario: Scenario }): Scenario {
 
 function election(simulation: Simulation, { records }: Notes): Series {
   const { duration } = simulation.scenario;
-  let first = firstElection(records);
+  let first = firstElectionOf(records);
   while (first === null && simulation.now < duration) {
     simulation.runUntil(Math.min(duration, simulation.now + STEP));
-    first = firstElection(records);
+    first = firstElectionOf(records);
   }
   return first ? { leader: [first.at / 1000], split: [Number(first.split)] } : {};
 }

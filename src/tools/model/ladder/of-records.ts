@@ -14,7 +14,7 @@ import type { ConsistencyModelVerdicts, LadderOperation } from './types.ts';
  * `hasImpossibleValue` must return true for a reply whose value does not match its version. Such a
  * reply violates every model.
  */
-export function checkModelsOfRecords(
+export function checkSimulatedHistoryModels(
   all: readonly OperationRecord[],
   hasImpossibleValue: (record: OperationRecord) => boolean,
 ): { readonly records: readonly OperationRecord[]; readonly ladder: ConsistencyModelVerdicts } {

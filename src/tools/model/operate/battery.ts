@@ -8,12 +8,12 @@ import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
 import { createSimulation } from '../../../engine/run/create.ts';
 import {
-  blockBetweenDataCentres,
-  isolateDataCentres,
+  dataCentreBlockInterventions,
+  isolationInterventions,
   failureDomainsOf,
   interDataCentreLinkIds,
   failureDomainsWithHosts,
-  stormOnInterDataCentreLinks,
+  dataCentreStormInterventions,
 } from '../../../engine/scenario/failures.ts';
 import type { FailureSpan, FailureDomain } from '../../../engine/scenario/failures.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
@@ -31,7 +31,7 @@ import type { RunWithScenario } from '../survival/calm.ts';
 import { planSplitBrain } from './minority.ts';
 import { interventionsForFailure, repairsForFaults } from '../survival/failures.ts';
 import type { BatteryCase, BatteryPlan } from './verdicts.ts';
-import { majorityOf } from '../../../engine/quorum.ts';
+import { majorityThreshold } from '../../../engine/quorum.ts';
 import { leaderOf } from '../../../engine/simulation/leader.ts';
 
 /**
@@ -180,7 +180,7 @@ export function planBattery(given: Run): BatteryPlan {
   const [, other] = ofPeers.length > 1 ? ofPeers : places;
   const majority = [leader.host, ...peers.filter((host) => host !== leader.host)].slice(
     0,
-    majorityOf(peers.length),
+    majorityThreshold(peers.length),
   );
   const every = Math.min(CRASH_EVERY, Math.floor((TO - FROM) / (majority.length + 1)));
   const {
@@ -209,15 +209,15 @@ export function planBattery(given: Run): BatteryPlan {
   add('split-brain', side, other ? partition : [], calm, { split });
   add('latency-spike', [], spike(scenario, span));
   for (const place of other ? all : [])
-    add('isolation', [place.id], isolateDataCentres(scenario, [place], span));
+    add('isolation', [place.id], isolationInterventions(scenario, [place], span));
   if (other) {
-    add('partial-partition', ids([home, other]), blockBetweenDataCentres(home, other, span));
-    add('one-way', ids([home, other]), blockBetweenDataCentres(home, other, span, true));
+    add('partial-partition', ids([home, other]), dataCentreBlockInterventions(home, other, span));
+    add('one-way', ids([home, other]), dataCentreBlockInterventions(home, other, span, true));
   }
   // Add a one-way partition between services: the called service receives the calls, but its replies are lost.
   const callee = places.find((place) => !ofPeers.includes(place));
   if (callee)
-    add('one-way', ids([callee, home]), blockBetweenDataCentres(callee, home, span, true));
+    add('one-way', ids([callee, home]), dataCentreBlockInterventions(callee, home, span, true));
   // If no writing client uses a surviving replica, move the clients to a survivor. Requests to
   // crashed replicas do not count towards availability, so the test would otherwise measure
   // nothing.
@@ -230,7 +230,7 @@ export function planBattery(given: Run): BatteryPlan {
     ({ id: client }): Intervention => ({ kind: 'move', at: from, client, host: survivors[0]! }),
   );
   add('cascade', majority, [...moves, ...crashes(majority, from, every, to)]);
-  add('monsoon', [], stormOnInterDataCentreLinks(scenario, span));
+  add('monsoon', [], dataCentreStormInterventions(scenario, span));
   if (leader.leads) add('leader-crash', [leader.host], crashes([leader.host], from, 0, to));
   const hosts = scenario.hosts.map(({ id }) => id);
   add('restart', [], crashes(hosts, to - RESTART_AFTER, 0, to));

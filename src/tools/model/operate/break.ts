@@ -8,7 +8,10 @@
  */
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
-import { isolateDataCentres, failureDomainsWithHosts } from '../../../engine/scenario/failures.ts';
+import {
+  isolationInterventions,
+  failureDomainsWithHosts,
+} from '../../../engine/scenario/failures.ts';
 import type { FailureSpan } from '../../../engine/scenario/failures.ts';
 import type { Intervention, Run, Scenario } from '../../../engine/scenario/types.ts';
 import { SeededRandom } from '../../../engine/dice.ts';
@@ -99,7 +102,7 @@ function drawFaults(
   const partitions = [
     ...cuts.filter(({ oneWay }) => !oneWay).map((cut) => cut.fibres),
     ...around.map((place) =>
-      isolateDataCentres(scenario, [place], span).flatMap((fault) =>
+      isolationInterventions(scenario, [place], span).flatMap((fault) =>
         fault.kind === 'cut' ? fault.fibres : [],
       ),
     ),
@@ -280,7 +283,7 @@ function lossIn(table: SurvivalTable): BreakFinding | null {
  * Searches random runs for faults that cause the failure named by `goal`, and yields its progress after each run. Once
  * it has found such a run, it tries only runs with fewer faults.
  */
-export function* searchForBreak({
+export function* searchForHarmfulFaults({
   run: given,
   goal,
   maxRuns,

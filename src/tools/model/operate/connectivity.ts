@@ -36,7 +36,7 @@ export interface ConnectivityPeriod {
  * Returns the index of the last item whose time is at most `time`, or -1. The items must be sorted
  * by time.
  */
-export function lastAtOrBefore<T>(
+export function lastIndexAtOrBefore<T>(
   items: readonly T[],
   time: Micros,
   timeOf: (item: T) => Micros,
@@ -84,7 +84,7 @@ export class ConnectivityObserver implements RunObserver {
   }
 
   during(from: Micros, to: Micros): readonly ConnectivityPeriod[] {
-    const indexAt = (time: Micros) => lastAtOrBefore(this.epochs, time, ({ since }) => since);
+    const indexAt = (time: Micros) => lastIndexAtOrBefore(this.epochs, time, ({ since }) => since);
     return this.epochs.slice(indexAt(from), indexAt(to) + 1);
   }
 

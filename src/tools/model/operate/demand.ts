@@ -3,7 +3,7 @@
  * queued. Each entry has the times that are needed to compute alerts and outages.
  */
 import { isServed } from '../../../engine/history/history.ts';
-import { isSent, settledAt } from '../../../engine/measure/outcomes/judge.ts';
+import { isSent, finishOrDueTimeOf } from '../../../engine/measure/outcomes/judge.ts';
 import type { AnyRequest } from '../../../engine/measure/outcomes/judge.ts';
 import type { ClientId, Micros, OperationId } from '../../../engine/model.ts';
 import { outcomeCounterFor } from '../../../engine/analysis/outcomes.ts';
@@ -58,7 +58,7 @@ export function dueRequestsOf(simulation: Simulation): DueRequest[] {
   const backoffs = backoffEnds(simulation);
   const timed = (request: AnyRequest, state: DueRequest['state']): DueRequest => {
     const dueAt = judge.dueAt(request);
-    const until = state === 'waiting' ? now : settledAt(request);
+    const until = state === 'waiting' ? now : finishOrDueTimeOf(request);
     const deadline = judge.deadlineOf(request);
     const isMissed = state === 'unanswered' || until > deadline;
     const waitedUntil = (isSent(request) && backoffs.get(request.id)) || until;

@@ -2,7 +2,7 @@
  * Measures the longest outage over all requests that were due, including those that failed, stalled
  * or were never sent.
  */
-import { longestOutageAmong } from '../../../engine/measure/outages.ts';
+import { longestOutageInAnyStream } from '../../../engine/measure/outages.ts';
 import { isSent } from '../../../engine/measure/outcomes/judge.ts';
 import type { Micros } from '../../../engine/model.ts';
 import type { UnansweredReason } from './classes.ts';
@@ -95,5 +95,5 @@ export function longestDowntime(
     };
   });
   spans.sort((a, b) => a.invokedAt - b.invokedAt);
-  return longestOutageAmong(spans, ({ isFailed }) => isFailed).duration;
+  return longestOutageInAnyStream(spans, ({ isFailed }) => isFailed).duration;
 }

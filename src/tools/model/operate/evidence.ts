@@ -2,7 +2,7 @@
 import type { Flight, RunObserver, Slot } from '../../../engine/kernel/ports.ts';
 import { parentOperation } from '../../../engine/model.ts';
 import type { Micros, OperationId, Request } from '../../../engine/model.ts';
-import { lastAtOrBefore } from './connectivity.ts';
+import { lastIndexAtOrBefore } from './connectivity.ts';
 import type { ConnectivityObserver } from './connectivity.ts';
 
 /**
@@ -53,7 +53,7 @@ export class EvidenceObserver implements RunObserver {
   /** Returns true if any message of the service had this problem between `from` and `to`. */
   hadMessageFault(service: number, messageFault: MessageFault, from: Micros, to: Micros): boolean {
     const times = this.messageFaultTimes.get(`${service} ${messageFault}`) ?? [];
-    return (times[lastAtOrBefore(times, to, (time) => time)] ?? -Infinity) >= from;
+    return (times[lastIndexAtOrBefore(times, to, (time) => time)] ?? -Infinity) >= from;
   }
 
   sent({ serves, dueAt, kind, from, to }: Flight): void {

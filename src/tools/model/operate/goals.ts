@@ -11,7 +11,7 @@ export type BreakGoal = (typeof BREAK_GOALS)[number];
 
 /** Minimum duration of an outage, long enough that an ordinary failover does not count. */
 export const MIN_OUTAGE_MICROS: Micros = 3_000_000;
-export const BREAK_RUNS = 200;
+export const BREAK_SEARCH_RUN_COUNT = 200;
 
 export interface BreakSearchInput {
   readonly run: Run;

@@ -2,7 +2,10 @@
  * Plans the split-brain test: a partition with the leader on one side, and on the other side a
  * quorum that can replace it.
  */
-import { blockBetweenDataCentres, isolateDataCentres } from '../../../engine/scenario/failures.ts';
+import {
+  dataCentreBlockInterventions,
+  isolationInterventions,
+} from '../../../engine/scenario/failures.ts';
 import type { FailureSpan, FailureDomain } from '../../../engine/scenario/failures.ts';
 import { partitionSidesOf } from '../../../engine/scenario/sides.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
@@ -39,7 +42,7 @@ export function planSplitBrain(
     );
   };
   const cutAround = (side: readonly FailureDomain[]) => {
-    const faults = isolateDataCentres(scenario, side, span);
+    const faults = isolationInterventions(scenario, side, span);
     const minorityHosts = side.flatMap(({ hosts }) => hosts);
     const links = faults.flatMap((fault) => (fault.kind === 'cut' ? fault.fibres : []));
     const parts = partitionSidesOf(scenario, links).filter(({ hosts }) =>
@@ -65,6 +68,6 @@ export function planSplitBrain(
   // The leader's whole place cannot be cut off, because it is a network hub or holds too many
   // replicas. Block only the leader's host, so that the other hosts keep their routes.
   const group = (hosts: string[]): FailureDomain => ({ id: '', sites: [], hosts });
-  const faults = blockBetweenDataCentres(group([leader]), group(others), span);
+  const faults = dataCentreBlockInterventions(group([leader]), group(others), span);
   return { failureTargets: [leader], faults, minorityHosts: [leader], othersKeepQuorum: true };
 }

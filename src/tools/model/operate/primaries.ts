@@ -1,6 +1,6 @@
 /** Records when a service had several primaries, and on which hosts. */
 import type { RunObserver, ReplicaView, Slot } from '../../../engine/kernel/ports.ts';
-import { rivalPrimaries } from '../../../engine/measure/replication.ts';
+import { splitBrainLeadersOf } from '../../../engine/measure/replication.ts';
 import { LEADER_CHANGE_NOTE_KINDS } from '../../../engine/measure/split-brain.ts';
 import type { Micros } from '../../../engine/model.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
@@ -33,7 +33,9 @@ export class SplitBrainObserver implements RunObserver {
 
   private updateSplitBrains(now: Micros): void {
     Object.keys(this.scenario.services).forEach((service, index) => {
-      const rivals = rivalPrimaries(this.replicas().filter((replica) => replica.service === index));
+      const rivals = splitBrainLeadersOf(
+        this.replicas().filter((replica) => replica.service === index),
+      );
       const hosts = rivals.map(({ host }) => this.scenario.hosts[host]!.id);
       const open = this.splitBrains.find(
         (brain) => brain.service === service && brain.until === null,

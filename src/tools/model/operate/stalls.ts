@@ -6,7 +6,7 @@
 import { group } from 'd3-array';
 import type { Micros } from '../../../engine/model.ts';
 import type { LatencyBaseline } from './baseline.ts';
-import { lastAtOrBefore } from './connectivity.ts';
+import { lastIndexAtOrBefore } from './connectivity.ts';
 import { siteServiceKeyOf } from './demand.ts';
 import type { DueRequest } from './demand.ts';
 
@@ -94,7 +94,7 @@ export function duringStallPredicate(
   const byOrigin = group(stalls, ({ request }) => siteServiceKeyOf(request));
   return ({ request, dueAt, settledAt }) => {
     const own = byOrigin.get(siteServiceKeyOf(request)) ?? [];
-    const latest = own[lastAtOrBefore(own, settledAt - 1, ({ since }) => since)];
+    const latest = own[lastIndexAtOrBefore(own, settledAt - 1, ({ since }) => since)];
     return latest !== undefined && dueAt < latest.until;
   };
 }

@@ -137,7 +137,7 @@ export function unreachableReasonAt(
  * Returns why a request was never sent. When the request was due, its client was still waiting for
  * the operation `blocking`. So the reason is whatever was delaying that operation at the time.
  */
-export function whySkipped(
+export function skippedRequestReason(
   watched: RunObservers,
   request: UnsentRequest,
   blocking: OperationId,

@@ -57,7 +57,7 @@ export interface BatteryRun extends BatteryCase {
 }
 
 /** Returns why a run could not have shown an anomaly, or null if it could have. */
-export function whyUntested(
+export function untestedReasonOf(
   { test, split }: BatteryCase,
   { coverage, splitBrains }: IncidentReport,
 ) {
@@ -76,7 +76,7 @@ function verdictOf(testCase: BatteryCase, incident: IncidentReport): BatteryVerd
   const { violatedGuarantees, inconsistent, violatedInvariants } = incident;
   if (violatedGuarantees.length > 0) return 'broken';
   if (inconsistent > 0 || violatedInvariants.length > 0) return 'not-promised';
-  return whyUntested(testCase, incident) ? 'untested' : 'kept';
+  return untestedReasonOf(testCase, incident) ? 'untested' : 'kept';
 }
 
 const AVAILABILITY_VERDICTS = ['missed', 'met', 'untested'] as const;
@@ -215,7 +215,7 @@ function siteLossAnswerOf(
   return { name: 'site-loss', answer, run, value, limit };
 }
 
-export function checklistOf(
+export function checklistAnswersOf(
   plan: BatteryPlan,
   all: readonly BatteryRun[],
   targets: KpiTargets,

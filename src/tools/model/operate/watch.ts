@@ -19,7 +19,7 @@ import { LagSampler } from './replication-lag.ts';
 import { RuleObserver } from './rule-changes.ts';
 import { SuspicionObserver } from './suspicions.ts';
 import { ALERT_TICK_MICROS } from './targets.ts';
-import { unreachableReasonOf, whySkipped } from './unanswered.ts';
+import { unreachableReasonOf, skippedRequestReason } from './unanswered.ts';
 
 /** The state of the run at a whole multiple of `ALERT_TICK_MICROS`. */
 export interface TickSample {
@@ -112,7 +112,7 @@ export class MonitoredSimulation {
         if (request.dueAt >= time) return;
         this.skippedRequests.set(
           request,
-          whySkipped(this, request, this.latestOperation.get(request.client) ?? 0),
+          skippedRequestReason(this, request, this.latestOperation.get(request.client) ?? 0),
         );
       }
     };

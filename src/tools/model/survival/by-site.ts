@@ -5,7 +5,7 @@
 import type { Micros } from '../../../engine/model.ts';
 import type { LayoutFailure, FailureFamily, SurvivalTable } from './table.ts';
 
-export interface SiteStop {
+export interface SiteWriteOutage {
   readonly family: FailureFamily;
   readonly failure: LayoutFailure;
   readonly dependsOnLeader: boolean;
@@ -16,7 +16,7 @@ export interface SiteStop {
  * the site in an isolated minority, although the table counts those as survived. It excludes
  * failures of the whole of `site` itself.
  */
-export const failuresThatStopSite = (table: SurvivalTable, site: string): SiteStop[] =>
+export const failuresThatStopSite = (table: SurvivalTable, site: string): SiteWriteOutage[] =>
   table.flatMap(({ family, outcomes }) =>
     outcomes.flatMap(({ failure, stoppedSites, stoppedUnderSomeLeaders }) => {
       const dependsOnLeader = stoppedUnderSomeLeaders.includes(site);

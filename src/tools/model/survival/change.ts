@@ -17,7 +17,7 @@ import {
   goalStatusOf,
   losesWrites,
   stopsWrites,
-  mostImportantMiss,
+  mostImportantUnsurvivedRow,
   survivalStatusOf,
 } from './table.ts';
 import type { FailureFamily, SurvivalInput, SurvivalTable } from './table.ts';
@@ -39,7 +39,7 @@ interface Candidate {
   readonly cables?: readonly (readonly string[])[];
 }
 
-export interface ScenarioChange extends Candidate {
+export interface SurvivalFix extends Candidate {
   readonly table: SurvivalTable;
 }
 
@@ -101,14 +101,14 @@ function candidatesOf(run: Run, scenario: Scenario, goal: FailureFamily): Candid
  * Returns the first change that lets the system survive the most important failure that it does not
  * survive in `table`. Returns null if it survives every failure, or if no change helps.
  */
-export function findSurvivalChange({
+export function findSurvivalFix({
   table: before,
   ...subject
 }: SurvivalInput & {
   readonly table: SurvivalTable;
   readonly goal: FailureFamily;
-}): ScenarioChange | null {
-  const missed = mostImportantMiss(before, subject.goal);
+}): SurvivalFix | null {
+  const missed = mostImportantUnsurvivedRow(before, subject.goal);
   const written = scenarioAsSaved(subject.run);
   if (!missed || !written.ok) return null;
   const isStop = missed.outcomes.some(stopsWrites);

@@ -5,8 +5,8 @@
  */
 import type { Micros } from '../../../engine/model.ts';
 import {
-  blockBetweenDataCentres,
-  isolateDataCentres,
+  dataCentreBlockInterventions,
+  isolationInterventions,
   failureDomainsOf,
 } from '../../../engine/scenario/failures.ts';
 import type { FailureDomain } from '../../../engine/scenario/failures.ts';
@@ -119,11 +119,11 @@ export function interventionsForFailure(
   if (kind === 'crashed') return [crash(machine!)];
   if (kind === 'paused') return [{ kind: 'pause', at, host: machine! }];
   if (kind === 'apart' || kind === 'one-way')
-    return blockBetweenDataCentres(place, other, span, kind === 'one-way').slice(
+    return dataCentreBlockInterventions(place, other, span, kind === 'one-way').slice(
       0,
       place.hosts[0] && other.hosts[0] ? 1 : 0,
     );
-  const cut = isolateDataCentres(scenario, [place], span).slice(0, 1);
+  const cut = isolationInterventions(scenario, [place], span).slice(0, 1);
   if (kind === 'cut-off') return cut;
   // Besides cutting the site's cables, block messages between its hosts and all others. A cut alone
   // still delivers the messages that have already passed it. The test should cover the worst case,
@@ -131,7 +131,7 @@ export function interventionsForFailure(
   const rest = { id: '', sites: [], hosts: machines.filter((id) => !place.hosts.includes(id)) };
   const dropped =
     rest.hosts.length * place.hosts.length > 0
-      ? blockBetweenDataCentres(place, rest, span).slice(0, 1)
+      ? dataCentreBlockInterventions(place, rest, span).slice(0, 1)
       : [];
   return [...cut, ...dropped, ...[...place.hosts, ...(machine ? [machine] : [])].map(crash)];
 }

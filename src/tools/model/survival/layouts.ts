@@ -3,7 +3,7 @@
  * survive more failures. The result is only a candidate, which callers must confirm by simulation.
  */
 import { sum } from 'd3-array';
-import { majorityOf } from '../../../engine/quorum.ts';
+import { majorityThreshold } from '../../../engine/quorum.ts';
 import { familiesOfGoal, extraSurvivedFamilies, goalStatusOf, countPassedChecks } from './table.ts';
 import type { FailureFamily, SurvivalTable } from './table.ts';
 
@@ -33,7 +33,7 @@ export function replicasNeededBy(level: Level, all: number): number {
   if (typeof level === 'number') return level;
   return (
     { ONE: 1, TWO: 2, THREE: 3, EACH_QUORUM: all, ALL: all }[isLocal(level) ? 'ONE' : level] ??
-    majorityOf(all)
+    majorityThreshold(all)
   );
 }
 

@@ -36,7 +36,7 @@ import {
   countWritesLostByFailure,
   probedServicesOf,
 } from './losses.ts';
-import { withProbes } from './probes.ts';
+import { runWithWriteProbes } from './probes.ts';
 import type { WriteProbe } from './probes.ts';
 import { longestRoundTripOf, reachabilityUnder } from './reach.ts';
 import { losesWrites, stopsWrites } from './table.ts';
@@ -350,7 +350,7 @@ function levelsIn(scenario: Scenario): string[] {
  * probes then get deadlines long enough for the round trips of any protocol.
  */
 function measureRow(task: FamilyTask, late?: readonly LayoutFailure[]): SurvivalRow {
-  const { run, probes, coversAllData } = withProbes(task.run);
+  const { run, probes, coversAllData } = runWithWriteProbes(task.run);
   const { scenario } = run;
   const ample = late ? Math.min(LIMITS.timer, 8 * longestRoundTripOf(scenario)) : 0;
   for (const { client } of probes) client.deadline = Math.max(client.deadline, ample);

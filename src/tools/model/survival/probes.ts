@@ -166,7 +166,7 @@ function layoutOf(scenario: Scenario): Scenario {
   return layout;
 }
 
-export function withProbes(given: Run): {
+export function runWithWriteProbes(given: Run): {
   run: Run & { scenario: Scenario };
   probes: WriteProbe[];
   coversAllData: boolean;

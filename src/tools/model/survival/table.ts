@@ -154,7 +154,7 @@ export interface SurvivalInput {
   };
 }
 
-export const survivalTasks = ({ goal, ...subject }: SurvivalInput) =>
+export const survivalTasksByFamily = ({ goal, ...subject }: SurvivalInput) =>
   FAILURE_FAMILIES.map((family) => ({ ...subject, family, ...(family === goal && { goal }) }));
 
 /**
@@ -168,7 +168,7 @@ export const stopsWrites = ({ writing, stoppedShare }: FailureOutcome): boolean 
  * Returns true if some failures in the row stop writes, and none of them does so under every
  * possible leader.
  */
-export const isMissLeaderDependent = (row: SurvivalRow | undefined): boolean => {
+export const isOutageLeaderDependent = (row: SurvivalRow | undefined): boolean => {
   const missed = row?.outcomes.filter(stopsWrites) ?? [];
   return missed.length > 0 && missed.every(({ leader }) => leader);
 };
@@ -215,13 +215,13 @@ export const goalStatusOf = (
  * requires come first, and among them the rows that fail under every leader. After those, the order
  * is `restart`, `site`, `link`.
  */
-export const mostImportantMiss = (
+export const mostImportantUnsurvivedRow = (
   table: SurvivalTable,
   goal = DEFAULT_SURVIVAL_GOAL,
 ): SurvivalRow | undefined =>
   [
     ...familiesOfGoal(goal).filter(
-      (family) => !isMissLeaderDependent(table.find((row) => row.family === family)),
+      (family) => !isOutageLeaderDependent(table.find((row) => row.family === family)),
     ),
     ...familiesOfGoal(goal),
     'restart',

@@ -18,7 +18,7 @@ export interface BrokenInvariant {
   readonly stack: string;
 }
 
-export interface AssertedFailure extends SwarmFailure {
+export interface FailureWithAssertion extends SwarmFailure {
   readonly assertion?: BrokenInvariant;
 }
 
@@ -46,7 +46,7 @@ export function trySeedWithAssertions(
   seed: number,
   profile: RandomRunProfile,
   only?: string,
-): AssertedFailure | null {
+): FailureWithAssertion | null {
   const outcome = tryWithAssertions(() => checkSwarmSeed(seed, profile, only));
   if ('result' in outcome) return outcome.result;
   const { assertion } = outcome;

@@ -18,7 +18,7 @@ import type {
   Scenario,
   Site,
 } from '../../../engine/scenario/types.ts';
-import { isSerial } from '../../../engine/validation/level.ts';
+import { isSerialLevel } from '../../../engine/validation/level.ts';
 import { adaptToBlockchain } from './blocks.ts';
 import { SeededRandom } from '../../../engine/dice.ts';
 import {
@@ -28,7 +28,7 @@ import {
   repairAllFaults,
   drawModeSwitches,
   drawMessageFaults,
-  drawTransfers,
+  drawLeadershipTransfers,
 } from './faults.ts';
 import { withContention } from './dynamo/serial.ts';
 import { withPartitionsAfterElections } from './nemesis.ts';
@@ -309,7 +309,7 @@ export function drawSwarmRun(seed: number, profile: RandomRunProfile): SwarmRun 
   const rare = new SeededRandom(seed, 4);
   const times = profile.switches ?? rare.oneOf([0, 0, 0, 0, 1, 2, 3]);
   const switches = drawModeSwitches(rare, mode, isBlockchainMode(mode) ? 0 : times, REPAIRED_AT);
-  const transfers = drawTransfers(
+  const transfers = drawLeadershipTransfers(
     new SeededRandom(seed, 12),
     ids.hosts,
     profile.transfers,
@@ -344,7 +344,7 @@ export function drawSwarmRun(seed: number, profile: RandomRunProfile): SwarmRun 
     SECOND / 2,
   );
   scenario.timeline.unshift(...touches);
-  const ofWallets = isSerial(profile.service.write)
+  const ofWallets = isSerialLevel(profile.service.write)
     ? withContention(scenario, new SeededRandom(seed, 11), REPAIRED_AT, RECOVERED_AT)
     : isBlockchainMode(mode)
       ? onBlocks(scenario, new SeededRandom(seed, 48), profile)

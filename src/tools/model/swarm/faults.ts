@@ -133,7 +133,7 @@ export function drawMembershipChanges(
   return changes;
 }
 
-export function drawTransfers(
+export function drawLeadershipTransfers(
   dice: SeededRandom,
   hosts: readonly string[],
   pace: Micros,

@@ -52,7 +52,7 @@ export function propertyBuildersFor(protocol: string) {
  * Returns true if no operation that began after the recovery failed or timed out. A declined
  * payment counts as answered.
  */
-export const answeredAfterRecovery = ({ simulation }: SwarmObservation): boolean =>
+export const isAvailableAfterRecovery = ({ simulation }: SwarmObservation): boolean =>
   simulation.history.every(
     ({ invokedAt, outcome }) =>
       invokedAt < RECOVERED_AT || outcome === null || outcome === 'ok' || outcome === 'declined',

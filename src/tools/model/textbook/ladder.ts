@@ -25,7 +25,7 @@ function sourcesOf(history: TextbookHistory, read: TextbookOperation): number[] 
  * Checks a textbook history against every consistency model. In the result, operations are indices
  * into `history.operations`, and sessions are indices into `history.processes`.
  */
-export function checkModelsOfTextbook(history: TextbookHistory): ConsistencyModelVerdicts {
+export function checkTextbookHistoryModels(history: TextbookHistory): ConsistencyModelVerdicts {
   const operations = history.operations.map((operation): LadderOperation => ({
     session: history.processes.indexOf(operation.process),
     key: operation.key,

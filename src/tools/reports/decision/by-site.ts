@@ -9,9 +9,9 @@ import {
   worstLeaderFor,
 } from '../../model.ts';
 import type { Scenario } from '../../../engine/internal.ts';
-import type { CellSummary, GridPlan, LevelRanking, SiteStop } from '../../model.ts';
+import type { CellSummary, GridPlan, LevelAssessment, SiteWriteOutage } from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
-import { trafficShareText, siteList } from '../survival.ts';
+import { trafficShareText, siteListText } from '../survival.ts';
 import type { SiteTable, SurvivalWording } from '../survival.ts';
 import { siteName, siteNames, writeP99Text } from './text.ts';
 
@@ -19,7 +19,7 @@ import { siteName, siteNames, writeP99Text } from './text.ts';
  * Returns the outcome for each site that has clients. `calm` holds the level's results without any
  * failure.
  */
-export function siteOutcomesOf(plan: GridPlan, { survival }: LevelRanking, calm: CellSummary) {
+export function siteOutcomesOf(plan: GridPlan, { survival }: LevelAssessment, calm: CellSummary) {
   const { decision } = plan;
   const hubs = (plan.rows[0]!.run.scenario as Scenario).sites.map(({ id }) => id);
   return decision.sites.flatMap(({ id, rate }, i) => {
@@ -43,23 +43,27 @@ export function siteOutcomesOf(plan: GridPlan, { survival }: LevelRanking, calm:
  * Lists the kinds of failure that stop a site's writes, naming each kind once. "A site and a
  * machine" is left out if the loss of just a site, or of just a machine, already stops them.
  */
-function stopsText({ bySite }: DecideMessages, w: SurvivalWording, stops: readonly SiteStop[]) {
+function stopsText(
+  { bySite }: DecideMessages,
+  w: SurvivalWording,
+  stops: readonly SiteWriteOutage[],
+) {
   const families = new Set(stops.map(({ family }) => family));
   if (families.has('machine') || families.has('site')) families.delete('site-and-machine');
   const causes = [...families].map((family) => {
     const own = stops.filter((stop) => stop.family === family);
     const sites = [...new Set(own.flatMap(({ failure }) => failure.sites.slice(0, 1)))];
-    const cause = bySite.causes[family]({ names: siteList(w, sites, w.text.or) });
+    const cause = bySite.causes[family]({ names: siteListText(w, sites, w.text.or) });
     return own.every((stop) => stop.dependsOnLeader) ? bySite.underSomeLeaders({ cause }) : cause;
   });
   return causes.join('; ');
 }
 
-export function bySiteTable(
+export function siteOutcomeTable(
   text: DecideMessages,
   wording: SurvivalWording,
   plan: GridPlan,
-  standing: LevelRanking,
+  standing: LevelAssessment,
   calm: CellSummary,
 ): SiteTable {
   const { bySite } = text;

@@ -1,10 +1,10 @@
 import { sum } from 'd3-array';
 import {
-  DECISION_RUNS,
+  FINAL_RUN_COUNT,
   goalStatusOf,
   simulatesPairPartitions,
   isUserSupplied,
-  hasLateP99,
+  isP99OverDeadline,
   raftTimersOf,
   totalRateOf,
 } from '../../model.ts';
@@ -47,7 +47,7 @@ export function caveatsOf(outcome: MeasuredGrid) {
     'capacity-untested': shown.exceedsAssumedCeiling || shown.shortfall === 'too-slow',
     'near-ceiling':
       isUserSupplied(decision, 'machine') && totalRateOf(decision) > NEAR_CEILING_SHARE * ceiling,
-    'late-p99': hasLateP99(cellsOfLevel(outcome, shown)[0]!),
+    'late-p99': isP99OverDeadline(cellsOfLevel(outcome, shown)[0]!),
     'stale-reads': cellsOfLevel(outcome, shown).some(({ staleReads }) => staleReads > 0),
     'retries-double': usesCounters(decision, level),
     'ordinary-column': needsOrdinaryColumn(decision, level),
@@ -60,6 +60,6 @@ export function caveatsOf(outcome: MeasuredGrid) {
       level === 'RAFT' && sum(decision.sites, (site) => site.replicas) > ETCD_MEMBERS_MAX,
     'other-key-rate': plan.keyRateRatio !== 1,
     'pairs-not-run': !simulatesPairPartitions(decision),
-    'few-runs': runs < DECISION_RUNS,
+    'few-runs': runs < FINAL_RUN_COUNT,
   }).flatMap(([kind, applies]) => (applies ? { kind, parameters: { level } } : []));
 }

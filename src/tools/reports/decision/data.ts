@@ -5,7 +5,7 @@ import {
   goalStatusOf,
   dynamoTimersOf,
   raftTimersOf,
-  yearCostsOf,
+  yearlyLevelCostsOf,
 } from '../../model.ts';
 import type { Scenario } from '../../../engine/internal.ts';
 import type {
@@ -14,7 +14,7 @@ import type {
   LayoutChange,
   GridPlan,
   Percentiles,
-  LevelRanking,
+  LevelAssessment,
 } from '../../model.ts';
 import { toCsv } from '../../../formats/csv.ts';
 import { survivalJson } from '../survival.ts';
@@ -30,7 +30,7 @@ const times = ({ p50, p99 }: Percentiles) => ({ p50: finite(p50), p99: finite(p9
 
 const rangeOf = ({ low, high }: Estimate) => [low, high];
 
-function levelData(plan: GridPlan, standing: LevelRanking, row: readonly CellSummary[]) {
+function levelData(plan: GridPlan, standing: LevelAssessment, row: readonly CellSummary[]) {
   const { decision, columns, rows } = plan;
   const {
     level,
@@ -108,9 +108,9 @@ const layoutChangeData = ({
   ...levelData(plan, standing, row),
 });
 
-export function decisionData(outcome: MeasuredGrid, warnings: readonly DecisionNote[]) {
+export function decisionJson(outcome: MeasuredGrid, warnings: readonly DecisionNote[]) {
   const { plan, cells, recommendation, runs, change } = outcome;
-  const years = yearCostsOf(
+  const years = yearlyLevelCostsOf(
     plan,
     cells,
     (recommendation.chosen ?? recommendation.leastUnsafe[0]!).level,
@@ -183,7 +183,7 @@ export function decisionData(outcome: MeasuredGrid, warnings: readonly DecisionN
 }
 
 export function decisionCsv(outcome: MeasuredGrid): string {
-  const rows = decisionData(outcome, []).cells.map(
+  const rows = decisionJson(outcome, []).cells.map(
     ({ readMs, writeMs, readAvailability, writeAvailability, ...others }) => ({
       ...others,
       readP50Ms: readMs.p50,

@@ -3,14 +3,19 @@
  * assumptions.
  */
 import { isUserSupplied, isInIndia, roundToTwoFigures } from '../../model.ts';
-import type { DecisionInput, LayoutChange, LevelRanking } from '../../model.ts';
+import type { DecisionInput, LayoutChange, LevelAssessment } from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
 import { rupees } from '../../../ui/text/format.ts';
-import { hoursEstimate, roughHours, roughRupees, rupeeEstimate } from './rounding.ts';
+import {
+  formatHoursEstimate,
+  formatRoughHours,
+  formatRoughRupees,
+  formatRupeeEstimate,
+} from './rounding.ts';
 import {
   decisionLevelName,
   failureHoursText,
-  hoursList,
+  failureHoursListText,
   latencyText,
   joinSentences,
 } from './text.ts';
@@ -20,15 +25,17 @@ import type { MeasuredGrid } from './text.ts';
 function addedLossText(text: DecideMessages, { yearlySaving: { low, value, high } }: LayoutChange) {
   if (high > 0 || Math.round(value) >= 0) return null;
   const loss = { low: Math.abs(high), value: -value, high: -low };
-  return text.extra.addsLoss({ loss: rupeeEstimate(text, loss) });
+  return text.extra.addsLoss({ loss: formatRupeeEstimate(text, loss) });
 }
 
 function savingText(text: DecideMessages, { yearlySaving: { low, value, high } }: LayoutChange) {
-  const range = text.range({ from: roughRupees(low), to: roughRupees(high) });
+  const range = text.range({ from: formatRoughRupees(low), to: formatRoughRupees(high) });
   const { saves, noSaving, withinNoise } = text.extra;
-  if (low >= 0 || high <= 0) return saves({ saving: rupeeEstimate(text, { low, value, high }) });
+  if (low >= 0 || high <= 0)
+    return saves({ saving: formatRupeeEstimate(text, { low, value, high }) });
   return saves({
-    saving: value > 0 ? withinNoise({ saving: roughRupees(value), range }) : noSaving({ range }),
+    saving:
+      value > 0 ? withinNoise({ saving: formatRoughRupees(value), range }) : noSaving({ range }),
   });
 }
 
@@ -43,7 +50,7 @@ function paybackText(text: DecideMessages, today: DecisionInput, change: LayoutC
   if (from === null) return text.extra.unpriced;
   if (from <= today.hours.siteLost) return text.extra.unclear;
   return text.extra.paysFrom({
-    hours: roughHours(text, from),
+    hours: formatRoughHours(text, from),
     given: failureHoursText(text, today, 'siteLost'),
   });
 }
@@ -55,7 +62,7 @@ function paybackText(text: DecideMessages, today: DecisionInput, change: LayoutC
 function priceText(
   text: DecideMessages,
   today: DecisionInput,
-  before: LevelRanking,
+  before: LevelAssessment,
   change: LayoutChange,
 ): string {
   const { extra } = text;
@@ -101,8 +108,8 @@ export function layoutChangeText(text: DecideMessages, outcome: MeasuredGrid) {
       isUserSupplied(today.decision, 'hours') &&
       extra.effect({
         level: decisionLevelName(text, standing.level),
-        hours: hoursEstimate(text, standing.downHours),
-        hoursNow: hoursEstimate(text, before.downHours),
+        hours: formatHoursEstimate(text, standing.downHours),
+        hoursNow: formatHoursEstimate(text, before.downHours),
         p99: writeP99Text(text, plan, standing.writeP99),
         p99Now: writeP99Text(text, today, before.writeP99),
       }),
@@ -112,7 +119,7 @@ export function layoutChangeText(text: DecideMessages, outcome: MeasuredGrid) {
       change.returnOnCost !== null &&
       extra.returns({
         percent: String(roundToTwoFigures(Math.round(100 * change.returnOnCost))),
-        saving: roughRupees(change.yearlySaving.value),
+        saving: formatRoughRupees(change.yearlySaving.value),
         cost: rupees(change.yearlyCost),
       }),
   );
@@ -120,7 +127,7 @@ export function layoutChangeText(text: DecideMessages, outcome: MeasuredGrid) {
     extra.runs({ runCount: row[0]!.runs }),
     fits &&
       extra[isUserSupplied(today.decision, 'hours') ? 'ownHours' : 'sameHours']({
-        hours: hoursList(text, plan.decision.hours),
+        hours: failureHoursListText(text, plan.decision.hours),
       }),
     hasWitness && extra.assumed({ trips: witnessRoundTripsText(text, plan.decision) }),
     hasWitness && fits && plan.decision.prices.changeYear === 0 && extra.onlyMachines,

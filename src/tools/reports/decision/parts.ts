@@ -4,23 +4,28 @@ import {
   throughputLimitOf,
   isUserSupplied,
   totalOutcomeCost,
-  yearCostsOf,
+  yearlyLevelCostsOf,
 } from '../../model.ts';
-import type { DecisionInput, GridPlan, LoadPoint, Prices } from '../../model.ts';
+import type { DecisionInput, GridPlan, LoadTestPoint, Prices } from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
 import { count } from '../../../ui/text/format.ts';
 import { el, table } from '../report.ts';
 import type { ReportElement } from '../report.ts';
-import { roughNumber, roughHours, roughRupees, rupeeEstimate } from './rounding.ts';
+import {
+  formatRoughNumber,
+  formatRoughHours,
+  formatRoughRupees,
+  formatRupeeEstimate,
+} from './rounding.ts';
 import {
   latencyText,
   decisionLevelName,
-  flooredPercent,
+  formatFlooredPercent,
   failureHoursText,
   siteName,
-  sourceText,
+  inputSourceLabel,
 } from './text.ts';
-import { stepRows } from './verdict.ts';
+import { recommendationStepRows } from './verdict.ts';
 import type { MeasuredGrid } from './text.ts';
 
 /**
@@ -35,7 +40,7 @@ export function recommendationStepsTable(
   const available =
     text.steps[isUserSupplied(outcome.plan.decision, 'hours') ? 'byHours' : 'available'];
   const { standings, chosen } = outcome.recommendation;
-  const rows = stepRows(text, outcome).map(([name, ...steps], i) => {
+  const rows = recommendationStepRows(text, outcome).map(([name, ...steps], i) => {
     const { ruledOutBecause } = standings[i]!;
     const isChosen = standings[i] === chosen;
     const tag = ruledOutBecause ? 's' : isChosen ? 'b' : 'span';
@@ -57,14 +62,15 @@ export function yearlyCostTable(
 ) {
   const { rupees } = text;
   const { chosen, leastUnsafe, standings } = recommendation;
-  const years = yearCostsOf(plan, cells, (chosen ?? leastUnsafe[0]!).level);
+  const years = yearlyLevelCostsOf(plan, cells, (chosen ?? leastUnsafe[0]!).level);
   const hasPrices = isUserSupplied(plan.decision, 'prices');
   const parts = ['refused', 'lost', 'late'] as const;
   const comparisons = years.flatMap(({ level, ranking, breakEven }, i) => {
     const name = decisionLevelName(text, level);
     if (standings[i]!.shortfall) return rupees.unpriced({ level: name });
     if (!hasPrices || !chosen || level === chosen.level) return [];
-    const [from = '', to = ''] = breakEven?.range.map((hours) => roughHours(text, hours)) ?? [];
+    const [from = '', to = ''] =
+      breakEven?.range.map((hours) => formatRoughHours(text, hours)) ?? [];
     return [
       rupees[ranking ?? 'withinNoise']({
         level: name,
@@ -74,7 +80,7 @@ export function yearlyCostTable(
         rupees.breakEven({
           level: ranking === 'dearer' ? name : decisionLevelName(text, chosen.level),
           isAbove: breakEven.more === (ranking === 'dearer'),
-          hours: roughHours(text, breakEven.hours),
+          hours: formatRoughHours(text, breakEven.hours),
           given: failureHoursText(text, plan.decision, 'siteIsolated'),
         }),
       from !== to && rupees.breakEvenRange({ from, to }),
@@ -96,10 +102,10 @@ export function yearlyCostTable(
     rows: years.map((year, i) => [
       decisionLevelName(text, year.level),
       ...[
-        ...parts.map((part) => roughRupees(year[part].value)),
-        rupeeEstimate(text, totalOutcomeCost(year)),
-        roughRupees(year.machines),
-        roughRupees(year.total.value),
+        ...parts.map((part) => formatRoughRupees(year[part].value)),
+        formatRupeeEstimate(text, totalOutcomeCost(year)),
+        formatRoughRupees(year.machines),
+        formatRoughRupees(year.total.value),
       ].map((amount) => (standings[i]!.shortfall ? '–' : amount)),
     ]),
     notes: [
@@ -124,19 +130,19 @@ export function trafficText(
   const sample = text.report.traffic({
     rate: count(requestsPerSecond),
     keyCount,
-    keyRate: roughNumber(requestsPerSecond / keyCount),
+    keyRate: formatRoughNumber(requestsPerSecond / keyCount),
   });
   if (keyRateRatio === 1) return sample;
-  return `${sample} ${text.report.otherKeyRate({ keyRate: roughNumber((keyRateRatio * requestsPerSecond) / keyCount), isHigher: keyRateRatio > 1 })}`;
+  return `${sample} ${text.report.otherKeyRate({ keyRate: formatRoughNumber((keyRateRatio * requestsPerSecond) / keyCount), isHigher: keyRateRatio > 1 })}`;
 }
 
 /** The results of the load test so far, with one list of points per consistency level. */
-export type LoadPoints = readonly (readonly LoadPoint[])[];
+export type LoadTestPointsByLevel = readonly (readonly LoadTestPoint[])[];
 
 export function loadTestTable(
   text: DecideMessages,
   { levels, sites }: DecisionInput,
-  points: LoadPoints,
+  points: LoadTestPointsByLevel,
   isDone = true,
 ) {
   const { load: messages } = text;
@@ -154,18 +160,18 @@ export function loadTestTable(
       decisionLevelName(text, level),
       isReached ? rate : isDone ? messages.atLeast({ rate }) : `${rate}…`,
       latencyText(text, top.p99),
-      `${siteName(text, sites[top.site]!.id)} ${top.replica} (${flooredPercent(Math.round(top.busy * 100) / 100)})`,
+      `${siteName(text, sites[top.site]!.id)} ${top.replica} (${formatFlooredPercent(Math.round(top.busy * 100) / 100)})`,
     ];
   });
   return { head: [text.steps.level, messages.ceiling, messages.p99, messages.busiest], rows };
 }
 
-export const priceSource = (text: DecideMessages, name: string, isUsual: boolean) =>
-  name === 'latePenalty' && isUsual ? text.rupees.rbi : sourceText(text, !isUsual);
+export const priceSourceLabel = (text: DecideMessages, name: string, isUsual: boolean) =>
+  name === 'latePenalty' && isUsual ? text.rupees.rbi : inputSourceLabel(text, !isUsual);
 
 export const priceLines = (text: DecideMessages, { prices }: DecisionInput) =>
   (Object.keys(DEFAULT_PRICES) as (keyof Prices)[]).map((name) => ({
     label: text.rupees.prices[name],
     value: prices[name] < 1000 ? String(prices[name]) : count(prices[name]),
-    source: priceSource(text, name, prices[name] === DEFAULT_PRICES[name]),
+    source: priceSourceLabel(text, name, prices[name] === DEFAULT_PRICES[name]),
   }));

@@ -3,7 +3,7 @@ import { serviceMicrosOf } from '../../model.ts';
 import type { Language } from '../../../engine/internal.ts';
 import type { GridPlan } from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
-import { exactTime } from '../../../ui/text/problems.ts';
+import { formatExactDuration } from '../../../ui/text/problems.ts';
 import { bullets, el, section, table } from '../report.ts';
 import type { Report } from '../report.ts';
 import {
@@ -13,10 +13,10 @@ import {
   recommendationStepsTable,
   trafficText,
 } from './parts.ts';
-import type { LoadPoints } from './parts.ts';
+import type { LoadTestPointsByLevel } from './parts.ts';
 import {
   runCountText,
-  cellFigures,
+  formatCellMetrics,
   columnName,
   shownColumnIndices,
   gridLegendText,
@@ -26,7 +26,7 @@ import {
 } from './text.ts';
 import {
   isResidencyNote,
-  machineSource,
+  machineSourceLabel,
   provenanceText,
   siteName,
   decisionSubtitle,
@@ -36,7 +36,7 @@ import { layoutChangeText } from './layout-change.ts';
 import { settingsElements } from './settings.ts';
 import { summaryElements } from '../survival.ts';
 import { decisionSummary } from './summary.ts';
-import { safetyRequirementText, recommendationText, stepNotes } from './verdict.ts';
+import { safetyRequirementText, recommendationText, recommendationStepNotes } from './verdict.ts';
 import type { DecisionNote, MeasuredGrid } from './text.ts';
 
 export interface ReportExtras {
@@ -45,7 +45,7 @@ export interface ReportExtras {
   readonly warnings: readonly DecisionNote[];
   /** The inputs of the consistency level comparison, encoded for a URL query parameter. */
   readonly encodedDecision: string;
-  readonly load: LoadPoints | null;
+  readonly load: LoadTestPointsByLevel | null;
   readonly hasCosts: boolean;
 }
 
@@ -57,7 +57,7 @@ function gridTable(text: DecideMessages, { plan, cells }: MeasuredGrid) {
   const rows = shownColumnIndices(plan).map((i) => [
     columnName(text, plan.decision, plan.columns[i]!),
     ...cells.map((row) => {
-      const [availability, p99, lost, stale] = cellFigures(text, plan, row[i]!);
+      const [availability, p99, lost, stale] = formatCellMetrics(text, plan, row[i]!);
       return el(
         `td.${cellTone(row[i]!)}`,
         el('b', availability),
@@ -86,8 +86,8 @@ function loadSection(
   load: ReturnType<typeof loadTestTable>,
 ) {
   const lead = text.load.lead({
-    time: exactTime(serviceMicrosOf(decision)),
-    source: machineSource(text, decision),
+    time: formatExactDuration(serviceMicrosOf(decision)),
+    source: machineSourceLabel(text, decision),
   });
   return section(text.load.title, table(load.head, load.rows), el('p.note', lead));
 }
@@ -131,7 +131,7 @@ function findingsOf(
     section(
       text.steps.title,
       recommendationStepsTable(text, outcome),
-      el('p.note', stepNotes(text, outcome)),
+      el('p.note', recommendationStepNotes(text, outcome)),
     ),
     section(
       text.grid.title,

@@ -3,13 +3,13 @@
  * runs showed.
  */
 import { isUserSupplied, totalRateOf, roundToTwoFigures } from '../../model.ts';
-import type { CellSummary, GridPlan, LevelRanking, RequirementStatus } from '../../model.ts';
+import type { CellSummary, GridPlan, LevelAssessment, RequirementStatus } from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
 import { count } from '../../../ui/text/format.ts';
 import { STATUS_MARKS } from '../survival.ts';
-import { roughNumber } from './rounding.ts';
+import { formatRoughNumber } from './rounding.ts';
 import { usesCounters } from './settings.ts';
-import { flooredPercent, siteNames } from './text.ts';
+import { formatFlooredPercent, siteNames } from './text.ts';
 
 export interface RequirementLine {
   readonly status: RequirementStatus;
@@ -20,7 +20,7 @@ export interface RequirementLine {
 function capacityText(
   { steps, requirements }: DecideMessages,
   { decision }: GridPlan,
-  standing: LevelRanking,
+  standing: LevelAssessment,
 ) {
   const rate = totalRateOf(decision);
   const { shortfall, maxRequestsPerSecond: most } = standing;
@@ -31,11 +31,11 @@ function capacityText(
   const isOver = most <= rate;
   const isClear = isOver ? roundToTwoFigures(most) < rate : roundToTwoFigures(most) > rate;
   const figures = {
-    ceiling: isClear ? roughNumber(most) : count(isOver ? Math.floor(most) : Math.ceil(most)),
-    rate: rate < 10 ? roughNumber(rate) : count(rate),
+    ceiling: isClear ? formatRoughNumber(most) : count(isOver ? Math.floor(most) : Math.ceil(most)),
+    rate: rate < 10 ? formatRoughNumber(rate) : count(rate),
   };
   return shortfall
-    ? steps['over-capacity']({ ...figures, writes: roughNumber(most / 2) })
+    ? steps['over-capacity']({ ...figures, writes: formatRoughNumber(most / 2) })
     : requirements.ceiling({ ...figures, isOwn: isUserSupplied(decision, 'machine') });
 }
 
@@ -46,14 +46,14 @@ function capacityText(
 export const guaranteeText = (
   { steps }: DecideMessages,
   { decision }: GridPlan,
-  { level, runs }: LevelRanking,
+  { level, runs }: LevelAssessment,
 ): string =>
   steps[usesCounters(decision, level) ? 'withoutRetries' : 'guaranteed']({ runCount: runs });
 
 export function requirementLines(
   text: DecideMessages,
   plan: GridPlan,
-  standing: LevelRanking,
+  standing: LevelAssessment,
   row: readonly CellSummary[],
 ): RequirementLine[] {
   const { steps, requirements } = text;
@@ -62,13 +62,13 @@ export function requirementLines(
   const { sites, worstSite } = row[0]!;
   const inTime = {
     name: siteNames(text, plan, [worstSite]),
-    reads: flooredPercent(sites[worstSite]!.readAvailability),
-    writes: flooredPercent(sites[worstSite]!.writeAvailability),
+    reads: formatFlooredPercent(sites[worstSite]!.readAvailability),
+    writes: formatFlooredPercent(sites[worstSite]!.writeAvailability),
   };
   // Take the minimum separately for reads and writes, because a different city may be the worst for
   // each.
   const lowest = (share: 'readAvailability' | 'writeAvailability'): string =>
-    flooredPercent(Math.min(1, ...sites.flatMap((site) => site[share] ?? [])));
+    formatFlooredPercent(Math.min(1, ...sites.flatMap((site) => site[share] ?? [])));
   const found = { runCount, lost: count(lostWrites - destroyed), doubled: count(doubledWrites) };
   const names = siteNames(text, plan, standing.sitesWithUnreplicatedWrites);
   const isUnsafe = ruledOutBecause === 'breaks' || ruledOutBecause === 'not-guaranteed';

@@ -6,25 +6,26 @@ import { count, rupees } from '../../../ui/text/format.ts';
 import { hoursText } from './text.ts';
 
 /** Formats a number with two significant digits. */
-export const roughNumber = (value: number): string =>
+export const formatRoughNumber = (value: number): string =>
   value < 10 ? String(roundToTwoFigures(value)) : count(roundToTwoFigures(value));
 
-export const roughRupees = (value: number): string => rupees(roundToTwoFigures(Math.round(value)));
+export const formatRoughRupees = (value: number): string =>
+  rupees(roundToTwoFigures(Math.round(value)));
 
-export const roughHours = (text: DecideMessages, hours: number): string =>
-  text.hours({ hours: roughNumber(hours) });
+export const formatRoughHours = (text: DecideMessages, hours: number): string =>
+  text.hours({ hours: formatRoughNumber(hours) });
 
-export function rupeeEstimate(text: DecideMessages, { low, value, high }: Estimate): string {
-  const from = roughRupees(low);
-  const to = roughRupees(high);
-  return from === to ? from : `${roughRupees(value)} (${text.range({ from, to })})`;
+export function formatRupeeEstimate(text: DecideMessages, { low, value, high }: Estimate): string {
+  const from = formatRoughRupees(low);
+  const to = formatRoughRupees(high);
+  return from === to ? from : `${formatRoughRupees(value)} (${text.range({ from, to })})`;
 }
 
 /**
  * Formats an estimate of hours with its range. The range has fewer digits than the value, so it is
  * rounded outwards to be sure to contain the value.
  */
-export function hoursEstimate(text: DecideMessages, { low, value, high }: Estimate): string {
+export function formatHoursEstimate(text: DecideMessages, { low, value, high }: Estimate): string {
   if (high - low < 0.01) return hoursText(text, value);
   const end = (hours: number, round: (x: number) => number): string =>
     hours < 10 ? String(round(Number((hours * 10).toFixed(6))) / 10) : count(round(hours));

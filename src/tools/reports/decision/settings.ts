@@ -33,7 +33,7 @@ function hostingSitesOf({ sites }: DecisionInput) {
     .filter(({ members }) => members.length > 0);
 }
 
-export function etcdLines(decision: DecisionInput): string[] {
+export function etcdConfigLines(decision: DecisionInput): string[] {
   const { heartbeatMs, electionMs } = raftTimersOf(decision);
   const sites = hostingSitesOf(decision);
   const members = sites.flatMap((site) => site.members);
@@ -185,7 +185,7 @@ function keyspaceLine(decision: DecisionInput): string {
 function partsOf(decision: DecisionInput, level: DecisionLevel) {
   if (level === 'RAFT')
     return [
-      { place: 'etcd', lines: etcdLines(decision) },
+      { place: 'etcd', lines: etcdConfigLines(decision) },
       { place: 'Go', lines: etcdClientLines(decision) },
     ];
   const yaml = [

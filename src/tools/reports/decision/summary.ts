@@ -6,21 +6,21 @@ import {
   DEFAULT_SURVIVAL_GOAL,
   sortByClosestFit,
   goalStatusOf,
-  hasLateP99,
+  isP99OverDeadline,
   candidateLayoutChanges,
 } from '../../model.ts';
 import type { Scenario } from '../../../engine/internal.ts';
-import type { DecisionInput, GridPlan, LevelRanking } from '../../model.ts';
+import type { DecisionInput, GridPlan, LevelAssessment } from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
 import {
   changeEffectText,
   layoutActionText,
   machineCountsText,
-  noChangeText,
+  noLayoutChangeText,
 } from '../survival-change.ts';
-import { survivalFinding, clauseToSentence } from '../survival.ts';
+import { survivalSummaryTexts, clauseToSentence } from '../survival.ts';
 import type { SurvivalSummary, SurvivalWording } from '../survival.ts';
-import { bySiteTable, changedWriteLatenciesText } from './by-site.ts';
+import { siteOutcomeTable, changedWriteLatenciesText } from './by-site.ts';
 import { undecidedText } from './doubts.ts';
 import { witnessRoundTripsText } from './layout-change.ts';
 import { missedRequirementsText, requirementLines } from './requirements.ts';
@@ -69,14 +69,14 @@ function runnerUpText(text: DecideMessages, { plan, recommendation }: MeasuredGr
   return (other.ruledOutBecause ? unsafe : weaker)(figures);
 }
 
-function changeText(text: DecideMessages, outcome: MeasuredGrid, shown: LevelRanking): string {
+function changeText(text: DecideMessages, outcome: MeasuredGrid, shown: LevelAssessment): string {
   const { change, recommendation } = outcome;
   const { decision } = outcome.plan;
   const { tried, measuring } = text.survival.change;
   if (!change) {
     if (candidateLayoutChanges(decision, recommendation, false).length > 0) return measuring;
     const w = survivalWordingOf(text, outcome.plan);
-    return recommendation.chosen ? noChangeText(w, shown.survival, decision.survive) : '';
+    return recommendation.chosen ? noLayoutChangeText(w, shown.survival, decision.survive) : '';
   }
   const { plan, row, standing, isCure, recommended } = change;
   const w = survivalWordingOf(text, plan);
@@ -92,7 +92,7 @@ function changeText(text: DecideMessages, outcome: MeasuredGrid, shown: LevelRan
   if (!isCure)
     return joinSentences(
       tried({ change: action }),
-      clauseToSentence(w, misses || survivalFinding(w, survival, decision.survive).whole),
+      clauseToSentence(w, misses || survivalSummaryTexts(w, survival, decision.survive).whole),
     );
   const isMet =
     shown === recommendation.chosen && goalStatusOf(shown.survival, decision.survive) === 'met';
@@ -124,7 +124,7 @@ export function decisionSummary(
   const row = cellsOfLevel(outcome, shown);
   const wording = survivalWordingOf(text, plan);
   const level = decisionLevelName(text, shown.level);
-  const { bad, whole, why } = survivalFinding(wording, shown.survival, decision.survive);
+  const { bad, whole, why } = survivalSummaryTexts(wording, shown.survival, decision.survive);
   const status = goalStatusOf(shown.survival, decision.survive);
   const advice =
     status === 'met'
@@ -139,7 +139,7 @@ export function decisionSummary(
       undecided?.headline ??
       joinSentences(
         clauseToSentence(wording, chosen ? advice : verdict.none),
-        chosen && hasLateP99(row[0]!) && clauseToSentence(wording, verdict.lateP99),
+        chosen && isP99OverDeadline(row[0]!) && clauseToSentence(wording, verdict.lateP99),
       ),
     reason: joinSentences(
       undecided?.reason,
@@ -156,6 +156,6 @@ export function decisionSummary(
     title: survival.titleOf({ level }),
     goal: decision.survive ?? DEFAULT_SURVIVAL_GOAL,
     table: shown.survival,
-    bySite: bySiteTable(text, wording, plan, shown, row[0]!),
+    bySite: siteOutcomeTable(text, wording, plan, shown, row[0]!),
   };
 }

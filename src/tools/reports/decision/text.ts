@@ -1,7 +1,7 @@
 /** Text and figures for the consistency-level comparison, shared by the UI, the report and the CLI. */
 import { ENGINE_REVISION } from '../../../engine/internal.ts';
 import {
-  DECISION_RUNS,
+  FINAL_RUN_COUNT,
   DEFAULT_DECISION,
   MIN_SERVED_SHARE,
   ACTUAL_FAILURE_KINDS,
@@ -22,7 +22,7 @@ import type {
 } from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
 import { count, list, shortDuration } from '../../../ui/text/format.ts';
-import { exactTime, problemText } from '../../../ui/text/problems.ts';
+import { formatExactDuration, problemText } from '../../../ui/text/problems.ts';
 import type { ProblemMessages } from '../../../ui/text/problems/en.ts';
 
 /** The complete results of simulating each consistency level under each failure case. */
@@ -104,7 +104,7 @@ export function columnName(
 }
 
 /** Formats a fraction as a percentage, rounding down so that only exactly 1 shows as 100%. */
-export const flooredPercent = (share: number | null): string =>
+export const formatFlooredPercent = (share: number | null): string =>
   share === null ? '–' : `${Math.floor(share * 1000 + 1e-6) / 10}%`;
 
 export function latencyText(text: DecideMessages, ms: number | null): string {
@@ -121,16 +121,16 @@ export const hoursText = (text: DecideMessages, hours: number): string =>
  * Returns the label that says whether a number was given by the user or assumed. A number counts as
  * assumed only if it equals its default.
  */
-export const sourceText = ({ rupees }: DecideMessages, isOwn: boolean): string =>
+export const inputSourceLabel = ({ rupees }: DecideMessages, isOwn: boolean): string =>
   isOwn ? rupees.yours : rupees.assumed;
 
-export const machineSource = (text: DecideMessages, decision: DecisionInput): string =>
-  sourceText(text, isUserSupplied(decision, 'machine'));
+export const machineSourceLabel = (text: DecideMessages, decision: DecisionInput): string =>
+  inputSourceLabel(text, isUserSupplied(decision, 'machine'));
 
 type Hours = DecisionInput['hours'];
 
-export const hoursSource = (text: DecideMessages, hours: Hours, kind: keyof Hours): string =>
-  sourceText(text, hours[kind] !== DEFAULT_DECISION.hours[kind]);
+export const hoursSourceLabel = (text: DecideMessages, hours: Hours, kind: keyof Hours): string =>
+  inputSourceLabel(text, hours[kind] !== DEFAULT_DECISION.hours[kind]);
 
 /**
  * Formats the yearly hours of one kind of failure together with their source, as in "assumed: 3 h".
@@ -142,12 +142,12 @@ export function failureHoursText(
 ): string {
   const { hours, hoursFor } = decision;
   const isDerived = hoursFor && kind !== 'slow' && kind !== 'storm';
-  const source = isDerived ? text.rupees.derived : hoursSource(text, hours, kind);
+  const source = isDerived ? text.rupees.derived : hoursSourceLabel(text, hours, kind);
   return `${source}: ${hoursText(text, hours[kind])}`;
 }
 
 /** Lists the hours of each kind of failure, and marks those that equal their default. */
-export const hoursList = (text: DecideMessages, hours: Hours): string =>
+export const failureHoursListText = (text: DecideMessages, hours: Hours): string =>
   ACTUAL_FAILURE_KINDS.map((kind) => {
     const mark = hours[kind] === DEFAULT_DECISION.hours[kind] ? ` (${text.rupees.assumed})` : '';
     return `${text.troubles[kind]}: ${hoursText(text, hours[kind])}${mark}`;
@@ -181,7 +181,7 @@ export const shownColumnIndices = ({ columns }: GridPlan): number[] =>
  * Formats a cell's availability, p99 write latency, lost writes and, for data that merges, stale reads. If some cities
  * are not served, their count replaces the latency.
  */
-export function cellFigures(text: DecideMessages, plan: GridPlan, cell: CellSummary) {
+export function formatCellMetrics(text: DecideMessages, plan: GridPlan, cell: CellSummary) {
   const { lostWrites, doubledWrites, staleReads } = cell;
   const doubled = doubledWrites > 0 ? text.grid.doubled({ doubled: count(doubledWrites) }) : '';
   const lost = lostWrites > 0 ? text.grid.lost({ lost: count(lostWrites) }) : doubled;
@@ -189,7 +189,7 @@ export function cellFigures(text: DecideMessages, plan: GridPlan, cell: CellSumm
   const cityCount = shares.filter((share) => share < MIN_SERVED_SHARE).length;
   const down = cityCount === shares.length ? text.grid.allDown : text.grid.down({ cityCount });
   return [
-    flooredPercent(cell.availability),
+    formatFlooredPercent(cell.availability),
     cityCount > 0 ? down : writeP99Text(text, plan, cell.writeP99),
     lost,
     plan.decision.data === 'merges' && staleReads > 0
@@ -208,7 +208,7 @@ export function provenanceText(text: DecideMessages, now: Date): string {
 
 /** Says how many runs the result is based on, and whether it is preliminary. */
 export const runCountText = ({ verdict }: DecideMessages, runs: number): string =>
-  (runs < DECISION_RUNS ? verdict.firstLook : verdict.result)({ runCount: runs });
+  (runs < FINAL_RUN_COUNT ? verdict.firstLook : verdict.result)({ runCount: runs });
 
 export const gridLegendText = ({ grid }: DecideMessages, { decision }: GridPlan): string =>
   grid.key({ hasStale: decision.data === 'merges' });
@@ -239,5 +239,6 @@ export const decisionSubtitle = (
   text.report.subtitle({
     sites: sites.map(({ id }) => siteName(text, id)).join(', '),
     data: text.answers.kinds[data],
-    deadline: deadline % 100_000 === 0 ? exactTime(deadline) : `${deadline / 1000}\u00a0ms`,
+    deadline:
+      deadline % 100_000 === 0 ? formatExactDuration(deadline) : `${deadline / 1000}\u00a0ms`,
   });

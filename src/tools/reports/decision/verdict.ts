@@ -4,12 +4,12 @@
  */
 import {
   MIN_SERVED_SHARE,
-  columnHoursOf,
+  yearlyHoursByColumn,
   isUserSupplied,
   survivalStatusOf,
   totalRateOf,
 } from '../../model.ts';
-import type { CellSummary, LevelRanking, Remedy } from '../../model.ts';
+import type { CellSummary, LevelAssessment, Remedy } from '../../model.ts';
 import type { DecideMessages } from '../../test-layout/text/decide/en.ts';
 import { count, list, shortDuration } from '../../../ui/text/format.ts';
 import { STATUS_MARKS } from '../survival.ts';
@@ -20,10 +20,10 @@ import {
   requirementLines,
   requirementText,
 } from './requirements.ts';
-import { hoursEstimate, roughNumber, roughHours } from './rounding.ts';
+import { formatHoursEstimate, formatRoughNumber, formatRoughHours } from './rounding.ts';
 import { needsOrdinaryColumn } from './settings.ts';
-import { columnName, decisionLevelName, flooredPercent, hoursText } from './text.ts';
-import { failureHoursText, hoursList, machineSource } from './text.ts';
+import { columnName, decisionLevelName, formatFlooredPercent, hoursText } from './text.ts';
+import { failureHoursText, failureHoursListText, machineSourceLabel } from './text.ts';
 import { joinSentences, siteName, siteNames, writeP99Text } from './text.ts';
 import type { MeasuredGrid, DecisionNote } from './text.ts';
 
@@ -34,14 +34,14 @@ import type { MeasuredGrid, DecisionNote } from './text.ts';
 export const NEAR_CEILING_SHARE = 0.7;
 
 /** Returns a consistency level's results, with one cell for each failure case. */
-export const cellsOfLevel = ({ cells, recommendation }: MeasuredGrid, standing: LevelRanking) =>
+export const cellsOfLevel = ({ cells, recommendation }: MeasuredGrid, standing: LevelAssessment) =>
   cells[recommendation.standings.indexOf(standing)]!;
 
-const linesOf = (text: DecideMessages, outcome: MeasuredGrid, standing: LevelRanking) =>
+const linesOf = (text: DecideMessages, outcome: MeasuredGrid, standing: LevelAssessment) =>
   requirementLines(text, outcome.plan, standing, cellsOfLevel(outcome, standing));
 
 /** Says whether a level meets the requirements, which is the first step of the recommendation. */
-function fitText(text: DecideMessages, outcome: MeasuredGrid, standing: LevelRanking): string {
+function fitText(text: DecideMessages, outcome: MeasuredGrid, standing: LevelAssessment): string {
   const { ruledOutBecause, shortfall, sitesWithUnreplicatedWrites: sole } = standing;
   const lines = linesOf(text, outcome, standing);
   if (!ruledOutBecause)
@@ -84,7 +84,7 @@ export interface VerdictText {
   readonly details: readonly (readonly [label: string, text: string])[];
 }
 
-const requirementsOf = (text: DecideMessages, outcome: MeasuredGrid, standing: LevelRanking) =>
+const requirementsOf = (text: DecideMessages, outcome: MeasuredGrid, standing: LevelAssessment) =>
   linesOf(text, outcome, standing)
     .sort((a, b) => Number(a.status === 'met') - Number(b.status === 'met'))
     .map((line) => requirementText(text, line));
@@ -154,7 +154,7 @@ export function recommendationText(
   const { data } = plan.decision;
   if (!chosen) return noFitText(text, outcome);
   const row = cellsOfLevel(outcome, chosen);
-  const figures = ({ level, downHours, writeP99 }: LevelRanking) => ({
+  const figures = ({ level, downHours, writeP99 }: LevelAssessment) => ({
     level: decisionLevelName(text, level),
     hours: hoursText(text, downHours.value),
     p99: writeP99Text(text, plan, writeP99),
@@ -167,7 +167,7 @@ export function recommendationText(
         level: decisionLevelName(text, closestRival.level),
         failure: text.troubles[closestRival.kind],
         isAbove: closestRival.more,
-        hours: roughHours(text, closestRival.hours),
+        hours: formatRoughHours(text, closestRival.hours),
         given: failureHoursText(text, plan.decision, closestRival.kind),
       }),
     data === 'merges' &&
@@ -185,11 +185,11 @@ export function recommendationText(
     hasHours && verdict.costs(figures(chosen)),
     hasHours && mostAvailableUnsafe && verdict.forgone(figures(mostAvailableUnsafe)),
     row[0]!.availability < 0.99 &&
-      verdict.missesAlways({ share: flooredPercent(row[0]!.availability) }),
+      verdict.missesAlways({ share: formatFlooredPercent(row[0]!.availability) }),
     staleText(text, outcome, row),
     isUserSupplied(plan.decision, 'machine') &&
       utilisation > NEAR_CEILING_SHARE &&
-      verdict.nearCeiling({ percent: roughNumber(100 * utilisation) }),
+      verdict.nearCeiling({ percent: formatRoughNumber(100 * utilisation) }),
   );
   const isOnly = standings.filter(({ ruledOutBecause }) => !ruledOutBecause).length === 1;
   const levels = tied.map(({ level }) => decisionLevelName(text, level)).join(', ');
@@ -214,7 +214,7 @@ export function recommendationText(
  * Returns one table row per consistency level: whether the level meets the requirements, which
  * failures it survives, and its write latency.
  */
-export const stepRows = (text: DecideMessages, outcome: MeasuredGrid): string[][] =>
+export const recommendationStepRows = (text: DecideMessages, outcome: MeasuredGrid): string[][] =>
   outcome.recommendation.standings.map((standing) => [
     decisionLevelName(text, standing.level),
     `${standing.ruledOutBecause ? '✕' : standing.sitesWithUnreplicatedWrites.length > 0 ? '!' : '✓'} ${fitText(text, outcome, standing)}`,
@@ -223,7 +223,7 @@ export const stepRows = (text: DecideMessages, outcome: MeasuredGrid): string[][
         (row) => `${STATUS_MARKS[survivalStatusOf(row)]} ${text.survival.families[row.family]}`,
       ),
       ...(isUserSupplied(outcome.plan.decision, 'hours')
-        ? [hoursEstimate(text, standing.downHours)]
+        ? [formatHoursEstimate(text, standing.downHours)]
         : []),
     ].join('\n'),
     writeP99Text(text, outcome.plan, standing.writeP99),
@@ -234,7 +234,7 @@ export const stepRows = (text: DecideMessages, outcome: MeasuredGrid): string[][
  * results. They give the yearly hours of each failure, each city's total downtime, and each level's
  * maximum throughput.
  */
-export function stepNotes(text: DecideMessages, outcome: MeasuredGrid): string {
+export function recommendationStepNotes(text: DecideMessages, outcome: MeasuredGrid): string {
   const { plan, cells } = outcome;
   const { standings, chosen } = outcome.recommendation;
   const { hours, machine } = plan.decision;
@@ -247,7 +247,7 @@ export function stepNotes(text: DecideMessages, outcome: MeasuredGrid): string {
       name: siteNames(text, plan, [worstSite]),
       missed: count(unanswered),
       of: count(requests),
-      hours: hoursText(text, (unanswered / requests) * columnHoursOf(plan)[0]!),
+      hours: hoursText(text, (unanswered / requests) * yearlyHoursByColumn(plan)[0]!),
     });
   });
   const cities = (chosen?.downHoursByCity ?? []).flatMap((own, i) =>
@@ -259,10 +259,10 @@ export function stepNotes(text: DecideMessages, outcome: MeasuredGrid): string {
     .filter((_, row) => cells[row]![0]!.availability >= MIN_SERVED_SHARE)
     .map(
       ({ level, maxRequestsPerSecond }) =>
-        `${decisionLevelName(text, level)} ${roughNumber(maxRequestsPerSecond)}`,
+        `${decisionLevelName(text, level)} ${formatRoughNumber(maxRequestsPerSecond)}`,
     );
   const year = joinSentences(
-    text.steps.hours({ hours: hoursList(text, hours) }),
+    text.steps.hours({ hours: failureHoursListText(text, hours) }),
     chosen &&
       text.steps.byCity({
         level: decisionLevelName(text, chosen.level),
@@ -275,7 +275,7 @@ export function stepNotes(text: DecideMessages, outcome: MeasuredGrid): string {
     ceilings.length > 0 &&
       text.steps.ceilings({
         ceilings: ceilings.join('; '),
-        source: machineSource(text, plan.decision),
+        source: machineSourceLabel(text, plan.decision),
         rate: count(machine.rate),
         busy: String(machine.busyPercent),
       }),

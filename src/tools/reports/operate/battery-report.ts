@@ -4,7 +4,7 @@
  */
 import {
   TEAM_CHECKLIST_ITEMS,
-  checklistOf,
+  checklistAnswersOf,
   goalStatusOf,
   mostHarmfulRun,
   settingsText,
@@ -14,7 +14,7 @@ import type {
   BatteryPlan,
   BatteryRun,
   FailureFamily,
-  ScenarioChange,
+  SurvivalFix,
   SurvivalTable,
   KpiTargets,
 } from '../../model.ts';
@@ -25,9 +25,9 @@ import {
   changeEffectText,
   layoutActionText,
   machineCountsText,
-  noChangeText,
+  noLayoutChangeText,
 } from '../survival-change.ts';
-import { survivalFinding, clauseToSentence } from '../survival.ts';
+import { survivalSummaryTexts, clauseToSentence } from '../survival.ts';
 import { joinSentences, summaryElements } from '../survival.ts';
 import type { SurvivalSummary } from '../survival.ts';
 import {
@@ -36,7 +36,7 @@ import {
   batteryRunText,
   guaranteeLines,
 } from './wording.ts';
-import { survivalWordingIn } from './wording.ts';
+import { toSurvivalWording } from './wording.ts';
 import type { OperateWording } from './wording.ts';
 
 /** The results of the battery, which is the standard set of failure tests. */
@@ -50,7 +50,7 @@ export interface BatteryResult {
    * The smallest change that would improve the layout. It is null if none is needed or none was
    * found, and undefined while the search is running.
    */
-  readonly change: ScenarioChange | null | undefined;
+  readonly change: SurvivalFix | null | undefined;
 }
 
 function harmText(w: OperateWording, run: BatteryRun): string {
@@ -62,11 +62,11 @@ function harmText(w: OperateWording, run: BatteryRun): string {
 
 export function batterySummary(w: OperateWording, result: BatteryResult): SurvivalSummary {
   const { runs, table, goal, change } = result;
-  const wording = survivalWordingIn(w);
+  const wording = toSurvivalWording(w);
   const { text, name } = wording;
   const named = ([row]: SurvivalTable) =>
     row!.layout.map(([site, machines]) => [name(site), machines] as const);
-  const { whole, why } = survivalFinding(wording, table, goal);
+  const { whole, why } = survivalSummaryTexts(wording, table, goal);
   const latencyIn = ([row]: SurvivalTable): string =>
     row?.writeLatency ? text.latency({ time: shortDuration(row.writeLatency) }) : '';
   const harmful = mostHarmfulRun(runs);
@@ -75,7 +75,7 @@ export function batterySummary(w: OperateWording, result: BatteryResult): Surviv
     // Do not say that no change is needed if a run did harm, such as losing writes, or if the runs
     // have not finished.
     if (change === null)
-      return harmful || runs.length === 0 ? '' : noChangeText(wording, table, goal);
+      return harmful || runs.length === 0 ? '' : noLayoutChangeText(wording, table, goal);
     const { settings, promoted = [], cables = [], emptySites = [] } = change;
     const empty = [...table[0]!.clientSites, ...emptySites].map((site) => [name(site), 0] as const);
     const steps = [
@@ -107,7 +107,7 @@ export function batterySummary(w: OperateWording, result: BatteryResult): Surviv
   };
 }
 
-export function testHeading(
+export function failureTestHeading(
   { messages }: OperateWording,
   test: ReturnType<typeof summariseBatteryTests>[number],
 ): string {
@@ -125,11 +125,11 @@ export function batteryReport(
   const tests = summariseBatteryTests(runs, targets).map((test) => {
     const lines = test.runs.map((run) => batteryRunText(w, run));
     return section(
-      testHeading(w, test),
+      failureTestHeading(w, test),
       bullets(lines.map(({ title, text }) => `${title}: ${text}`)),
     );
   });
-  const answers = checklistOf(plan, runs, targets, result.table).map(
+  const answers = checklistAnswersOf(plan, runs, targets, result.table).map(
     (item) =>
       `${checklist.questions[item.name]} ${checklist.answers[item.answer]}. ${checklistAnswerText(w, item, plan, runs)}`,
   );

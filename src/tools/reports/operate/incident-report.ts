@@ -308,7 +308,7 @@ export const KPI_NAMES = Object.keys(KPI_UNITS) as KpiName[];
 /** Maximum length of the share link in a printed report. A longer URL would take more paper than the report. */
 const LINK_MAX = 600;
 
-export interface IncidentFacts {
+export interface IncidentReportInput {
   readonly language: string;
   readonly system: string;
   /** The name of the run's mode or strategy. */
@@ -325,7 +325,7 @@ export interface IncidentFacts {
   readonly advice: { list: readonly Advice[]; rerunCount: number; before: IncidentReport } | null;
 }
 
-export function incidentReport(w: OperateWording, facts: IncidentFacts): Report {
+export function incidentReport(w: OperateWording, facts: IncidentReportInput): Report {
   const { report, kpis, advice: messages } = w.messages;
   const { incident, targets, advice } = facts;
   const kpiRows = KPI_NAMES.map((name) => [

@@ -6,7 +6,7 @@ import {
   liveReplicaAvailability,
   overallStatusOf,
   repairsFault,
-  whyUntested,
+  untestedReasonOf,
   lowestAvailabilitySite,
 } from '../../model.ts';
 import type { Intervention } from '../../../engine/internal.ts';
@@ -35,7 +35,7 @@ export interface OperateWording {
   readonly name: (kind: 'place' | 'link' | 'person' | 'mode' | 'strategy', id: string) => string;
 }
 
-export const survivalWordingIn = ({ messages, name }: OperateWording): SurvivalWording => ({
+export const toSurvivalWording = ({ messages, name }: OperateWording): SurvivalWording => ({
   text: messages.survival,
   name: (id) => name('place', id),
 });
@@ -219,7 +219,7 @@ export function batteryRunText(w: OperateWording, run: BatteryRun) {
           incident.violatedInvariants.length === 0 &&
           report.fine({ requestCount }),
       ];
-  const untested = verdict === 'untested' && whyUntested(run, incident);
+  const untested = verdict === 'untested' && untestedReasonOf(run, incident);
   // Whether the text names the violation. A broken guarantee is always named. An invariant that was never guaranteed is
   // named only if there are no inconsistent replies to report instead.
   const isNamed = incident.violatedGuarantees.length > 0 || incident.inconsistent === 0;
@@ -323,7 +323,7 @@ export function faultSearchLines(w: OperateWording, goal: BreakGoal, progress: B
   if (!counterexample)
     return [(isOver ? messages.none : messages.searching)({ runCount: runsTried })];
   const { faults, incident, outcome } = counterexample;
-  if (outcome) return [failureCaseText(survivalWordingIn(w), outcome)];
+  if (outcome) return [failureCaseText(toSurvivalWording(w), outcome)];
   const { firstViolation, causes, sites, kpis, violatedGuarantees } = incident;
   const loser = causes.find(({ reason }) => reason === 'lost-write');
   const silenced = sites.filter(({ longestOutage }) => longestOutage === kpis.longestOutage);

@@ -21,7 +21,7 @@ import {
 } from '../../model.ts';
 import type { DecisionInput, DecisionFile } from '../../model.ts';
 import { parseMigratedJson } from '../../../formats/scenario/migrated-json.ts';
-import { decisionFailure } from './decision-notes.ts';
+import { decisionErrorResult } from './decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from './decision-notes.ts';
 import { FILE_TOO_LONG_PROBLEM } from '../../../formats/scenario/json.ts';
 import { roundTripsAmong } from './round-trip-table.ts';
@@ -60,7 +60,7 @@ export function estimatedRoundTrip(a: string, b: string): number | null {
  * Returns true if the text looks like a decision file, even a malformed one, instead of a table of
  * round-trip times.
  */
-export const isDecisionText = (text: string): boolean =>
+export const looksLikeDecisionFile = (text: string): boolean =>
   /"kind"\s*:\s*"decision|"sites"\s*:\s*\[\s*\{|"(?:roundTripsMs|levels|hours|prices)"\s*:/i.test(
     text,
   ) ||
@@ -108,16 +108,16 @@ function problemOf({ sites, levels, roundTripsMs }: DecisionFile) {
   const names = sites.map(({ id }) => normalizeName(id));
   const twice = sites.find((_, i) => names.indexOf(names[i]!) < i);
   const n = sites.length;
-  if (n < 2) return decisionFailure('too-few-sites');
-  if (twice) return decisionFailure('site-twice', { name: twice.id });
+  if (n < 2) return decisionErrorResult('too-few-sites');
+  if (twice) return decisionErrorResult('site-twice', { name: twice.id });
   if (replicas + n > DECISION_LIMITS.nodes)
-    return decisionFailure('too-many-replicas', { n, limit: DECISION_LIMITS.nodes - n });
-  if (sites.every(({ rate }) => rate === 0)) return decisionFailure('no-clients');
-  if (levels.length === 0) return decisionFailure('no-levels');
-  if (replicas < (levels.includes('THREE') ? 3 : 2)) return decisionFailure('too-few-replicas');
+    return decisionErrorResult('too-many-replicas', { n, limit: DECISION_LIMITS.nodes - n });
+  if (sites.every(({ rate }) => rate === 0)) return decisionErrorResult('no-clients');
+  if (levels.length === 0) return decisionErrorResult('no-levels');
+  if (replicas < (levels.includes('THREE') ? 3 : 2)) return decisionErrorResult('too-few-replicas');
   const isSquare =
     !roundTripsMs || [roundTripsMs, ...roundTripsMs].every(({ length }) => length === n);
-  return isSquare ? null : decisionFailure('matrix-shape', { n });
+  return isSquare ? null : decisionErrorResult('matrix-shape', { n });
 }
 
 export interface ResolvedDecision {
@@ -147,7 +147,7 @@ export function resolveDecision(written: DecisionFile): ResultWithNotes<Resolved
       const [there = 0, back = there] = known;
       const estimate = both.includes('estimate') ? estimatedRoundTrip(a, b) : null;
       const ms = there > 0 ? Number(((there + back) / 2).toPrecision(12)) : estimate;
-      if (ms === null) return decisionFailure('no-round-trip', { a, b });
+      if (ms === null) return decisionErrorResult('no-round-trip', { a, b });
       const least = tenths((kmBetween(a, b) ?? 0) * LIGHT_MS);
       if (there === 0) warnings.push({ kind: 'estimated', parameters: { a, b, ms } });
       if (Math.abs(there - back) > UNEVEN * Math.min(there, back) + 1e-9)
@@ -173,7 +173,7 @@ export function resolveDecision(written: DecisionFile): ResultWithNotes<Resolved
     ? { ...own, hoursFor, hours: scaleHoursToLayout({ ...own, hoursFor }) }
     : own;
   if (sum(Object.values(decision.hours), Number) > HOURS_A_YEAR)
-    return decisionFailure('too-many-hours');
+    return decisionErrorResult('too-many-hours');
   warnings.push(...placed.value.warnings);
   const total = sum(decision.sites, ({ replicas }) => replicas);
   const [a, b] = decision.sites.filter(({ replicas }) => 2 * replicas === total);

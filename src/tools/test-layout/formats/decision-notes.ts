@@ -60,7 +60,7 @@ export type ResultWithNotes<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly problem: DecisionNote | Problem };
 
-export const decisionFailure = (
+export const decisionErrorResult = (
   kind: DecisionNote['kind'],
   parameters: Problem['parameters'] = {},
 ) => ({ ok: false, problem: { kind, parameters } }) as const;

@@ -5,7 +5,7 @@
 import { sum } from 'd3-array';
 import { isInIndia } from '../../model.ts';
 import type { DecisionInput } from '../../model.ts';
-import { decisionFailure } from './decision-notes.ts';
+import { decisionErrorResult } from './decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from './decision-notes.ts';
 
 /**
@@ -29,11 +29,11 @@ export function applyDataResidency(decision: DecisionInput): ResultWithNotes<{
   const sites = all
     .filter(stays)
     .map((site) => (abroad.includes(site) ? { ...site, replicas: 0 } : site));
-  if (!isMixed || sites.length < 2) return decisionFailure('too-few-in-india', parameters);
+  if (!isMixed || sites.length < 2) return decisionErrorResult('too-few-in-india', parameters);
   if (levels.includes('THREE') && sum(sites, ({ replicas }) => replicas) < 3)
-    return decisionFailure('too-few-replicas');
+    return decisionErrorResult('too-few-replicas');
   if (sum(sites, ({ replicas }) => replicas) < 2)
-    return decisionFailure('too-few-in-india', parameters);
+    return decisionErrorResult('too-few-in-india', parameters);
   const roundTripsMs = decision.roundTripsMs.filter(stays).map((row) => row.filter(stays));
   const warnings = [{ kind: 'replicas-in-india' as const, parameters }];
   return { ok: true, value: { decision: { ...decision, sites, roundTripsMs }, warnings } };

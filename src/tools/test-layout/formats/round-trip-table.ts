@@ -12,7 +12,7 @@
  */
 import { LIMITS, normalizeName } from '../../../engine/internal.ts';
 import { MAX_LOCAL_ROUND_TRIP_MS, DECISION_LIMITS } from '../../model.ts';
-import { decisionFailure } from './decision-notes.ts';
+import { decisionErrorResult } from './decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from './decision-notes.ts';
 import { FILE_TOO_LONG_PROBLEM } from '../../../formats/scenario/json.ts';
 import { isNameCell, isTimeCell, parseTimeCell } from './table/cell.ts';
@@ -189,17 +189,17 @@ function tableOf(
   const found = withoutMarks(read.value);
   const { entries, skippedNames, isGrid } = found;
   const unclear = entries.find(({ scale }) => scale.direction === 'unclear');
-  if (unclear) return decisionFailure('which-direction', { line: unclear.position.line });
+  if (unclear) return decisionErrorResult('which-direction', { line: unclear.position.line });
   const sites = buildTableSites(found);
   if (!sites.ok) return sites;
   const names = sites.value.map(({ name }) => name);
-  if (names.length < 2) return decisionFailure('no-table');
+  if (names.length < 2) return decisionErrorResult('no-table');
   const swallowed = entries.find(
     ({ from, to }) => TIME_IN_TEXT.test(from) || TIME_IN_TEXT.test(to),
   );
   if (swallowed) {
     const text = [swallowed.from, swallowed.to].find((name) => TIME_IN_TEXT.test(name))!;
-    return decisionFailure('unread-time', {
+    return decisionErrorResult('unread-time', {
       line: swallowed.position.line,
       text: text.slice(0, 80),
     });
@@ -221,15 +221,17 @@ function chosenSites(
   chosen: readonly string[],
 ): ResultWithNotes<TableSite[]> {
   const limit = DECISION_LIMITS.sites;
-  if (chosen.length > limit) return decisionFailure('too-many-sites', { n: chosen.length, limit });
+  if (chosen.length > limit)
+    return decisionErrorResult('too-many-sites', { n: chosen.length, limit });
   const listed = (all: readonly TableSite[]): string =>
     searchSites(all, '').slice(0, 60).join(', ');
   const sites: TableSite[] = [];
   for (const name of chosen) {
     const found = findSitesByName(table.sites, name);
     if (found.length === 0)
-      return decisionFailure('unknown-site', { name, names: listed(table.sites) });
-    if (found.length > 1) return decisionFailure('ambiguous-site', { name, names: listed(found) });
+      return decisionErrorResult('unknown-site', { name, names: listed(table.sites) });
+    if (found.length > 1)
+      return decisionErrorResult('ambiguous-site', { name, names: listed(found) });
     sites.push(found[0]!);
   }
   const problem = findSiteNameMismatch(sites, table.sites, table.isGrid);

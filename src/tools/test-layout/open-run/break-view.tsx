@@ -1,8 +1,8 @@
 import { sum } from 'd3-array';
 import { useCallback } from 'react';
-import { BREAK_RUNS, BREAK_GOALS, MIN_OUTAGE_MICROS } from '../../model.ts';
+import { BREAK_SEARCH_RUN_COUNT, BREAK_GOALS, MIN_OUTAGE_MICROS } from '../../model.ts';
 import type { Run } from '../../../engine/internal.ts';
-import type { RequestTaskResults, SurvivalTable } from '../../model.ts';
+import type { TaskResultRequester, SurvivalTable } from '../../model.ts';
 import { duration } from '../../../ui/text/format.ts';
 import { faultSearchLines } from '../../reports/operate/wording.ts';
 import { useActions } from '../../../ui/kit/context.ts';
@@ -10,7 +10,7 @@ import { MeasurementProgress } from '../progress.tsx';
 import { createMeasurementCache, useMeasurement } from '../use-measurement.ts';
 import { OpenOnMapButton } from './parts.tsx';
 import type { OperateViewProps } from './parts.tsx';
-import { ANNOUNCED } from '../../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 
 const cache = createMeasurementCache(BREAK_GOALS.length);
 const UNTRIED = { runsTried: 0, counterexample: null, isOver: false };
@@ -26,21 +26,26 @@ export function FailureSearchView(
   const { break: text } = wording.messages;
   const { openPanel } = useActions();
   const measure = useCallback(
-    (need: RequestTaskResults) => {
-      const questions = BREAK_GOALS.map((goal) => ({ run, goal, maxRuns: BREAK_RUNS, table }));
+    (need: TaskResultRequester) => {
+      const questions = BREAK_GOALS.map((goal) => ({
+        run,
+        goal,
+        maxRuns: BREAK_SEARCH_RUN_COUNT,
+        table,
+      }));
       return need('break', questions, 1).map((results) => results?.[0] ?? UNTRIED);
     },
     [run, table],
   );
   const { value: goals, progress: search } = useMeasurement(cache, measure);
-  const done = sum(goals, ({ runsTried, isOver }) => (isOver ? BREAK_RUNS : runsTried));
+  const done = sum(goals, ({ runsTried, isOver }) => (isOver ? BREAK_SEARCH_RUN_COUNT : runsTried));
   return (
     <>
       <p className="second">{text.lead}</p>
       <MeasurementProgress
         {...search}
         doneCount={done}
-        totalCount={BREAK_GOALS.length * BREAK_RUNS}
+        totalCount={BREAK_GOALS.length * BREAK_SEARCH_RUN_COUNT}
       />
       {goals.map((progress, at) => {
         const goal = BREAK_GOALS[at]!;
@@ -56,7 +61,7 @@ export function FailureSearchView(
             </h3>
             {/* Screen readers announce only the final result, not each run's progress. */}
             {!isOver && <p>{headline}</p>}
-            <output {...ANNOUNCED}>{isOver && headline}</output>
+            <output {...ANNOUNCED_PROPS}>{isOver && headline}</output>
             {counterexample && (
               <>
                 <ul>

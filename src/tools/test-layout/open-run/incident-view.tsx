@@ -1,7 +1,7 @@
 import { useCallback, useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { adviceFromReruns, alternativeRunsFor } from '../../model.ts';
-import type { RequestTaskResults } from '../../model.ts';
+import type { TaskResultRequester } from '../../model.ts';
 import { formatSimTime } from '../../../ui/text/format.ts';
 import { placeName } from '../../../ui/text/names.ts';
 import {
@@ -23,7 +23,7 @@ import { MeasurementProgress } from '../progress.tsx';
 import { createMeasurementCache, useMeasurement } from '../use-measurement.ts';
 import { OpenOnMapButton } from './parts.tsx';
 import type { OperateViewProps } from './parts.tsx';
-import { ANNOUNCED } from '../../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 
 const linked = (ids: readonly number[], text: ReactNode) => (
   <OperationsLink count={ids.length} ids={() => ids} fallback={text}>
@@ -54,7 +54,7 @@ function useAdvice({ advice, liveIncident }: OperateViewProps['state']) {
     advice?.run === liveIncident?.run && advice && advice.before.at <= liveIncident!.incident.at;
   const asked = isDue ? advice : null;
   const measure = useCallback(
-    (need: RequestTaskResults) => {
+    (need: TaskResultRequester) => {
       if (!asked) return null;
       const { before, otherReruns } = asked;
       const reruns = otherReruns.map(({ run }) => ({ run, until: before.at }));
@@ -116,7 +116,7 @@ export function IncidentView({ wording, operate, state }: OperateViewProps) {
           <QuietButton onClick={advise}>{strings.find}</QuietButton>
           <MeasurementProgress {...progress} />
           {advice && <AdviceList wording={wording} advice={advice} />}
-          <output {...ANNOUNCED} className="second">
+          <output {...ANNOUNCED_PROPS} className="second">
             {advice &&
               (advice.list.length > 0
                 ? strings.asOf({ simulatedUntil: formatSimTime(advice.before.at) })

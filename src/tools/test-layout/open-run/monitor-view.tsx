@@ -19,7 +19,7 @@ const UNITS = {
   splitBrain: 'count',
 } as const;
 
-export function MonitorView(props: OperateViewProps) {
+export function AlertMonitorView(props: OperateViewProps) {
   const { wording, operate, state } = props;
   const { monitor: text, alerts: names } = wording.messages;
   const { thresholds, liveIncident } = state;
@@ -154,7 +154,7 @@ function Suspicions({
 
 const PRESETS = Object.keys(KPI_TARGET_PRESETS) as TargetPreset[];
 
-export function TargetPresets({ wording, operate, state }: OperateViewProps) {
+export function TargetPresetSelect({ wording, operate, state }: OperateViewProps) {
   const { kpis: text } = wording.messages;
   const preset = PRESETS.find((id) =>
     KPI_NAMES.every((name) => KPI_TARGET_PRESETS[id][name] === state.targets[name]),
@@ -214,7 +214,7 @@ function Kpis(props: OperateViewProps & { readonly incident: IncidentReport }) {
           ))}
         </tbody>
       </table>
-      <TargetPresets {...props} />
+      <TargetPresetSelect {...props} />
     </section>
   );
 }

@@ -1,4 +1,4 @@
-import { TEAM_CHECKLIST_ITEMS, checklistOf, summariseBatteryTests } from '../../model.ts';
+import { TEAM_CHECKLIST_ITEMS, checklistAnswersOf, summariseBatteryTests } from '../../model.ts';
 import type {
   AvailabilityVerdict,
   BatteryPlan,
@@ -12,7 +12,7 @@ import {
   availabilityLegend,
   batteryRunText,
 } from '../../reports/operate/wording.ts';
-import { TargetPresets } from './monitor-view.tsx';
+import { TargetPresetSelect } from './monitor-view.tsx';
 import { useActions } from '../../../ui/kit/context.ts';
 import { OpenOnMapButton } from './parts.tsx';
 import type { OperateViewProps } from './parts.tsx';
@@ -133,10 +133,10 @@ interface ChecklistProps extends OperateViewProps {
 export function ReadinessChecklist({ plan, runs, ...props }: ChecklistProps) {
   const { wording, state } = props;
   const { checklist } = wording.messages;
-  const answers = checklistOf(plan, runs, state.targets, props.table);
+  const answers = checklistAnswersOf(plan, runs, state.targets, props.table);
   return (
     <>
-      <TargetPresets {...props} />
+      <TargetPresetSelect {...props} />
       <ul className="plain-list operate-results">
         {answers.map((answer) => (
           <li key={answer.name}>

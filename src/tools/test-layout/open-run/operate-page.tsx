@@ -1,11 +1,11 @@
 import { useCallback, useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { loadOperate } from '../text/operate/load.ts';
+import { loadOperateText } from '../text/operate/load.ts';
 import type { OperateMessages } from '../text/operate/en.ts';
-import { measureBattery } from '../../model.ts';
-import type { RequestTaskResults } from '../../model.ts';
+import { runFailureTests } from '../../model.ts';
+import type { TaskResultRequester } from '../../model.ts';
 import { batteryReport, batterySummary } from '../../reports/operate/battery-report.ts';
-import { survivalWordingIn } from '../../reports/operate/wording.ts';
+import { toSurvivalWording } from '../../reports/operate/wording.ts';
 import { PrintedReport } from '../../reports/report-view.tsx';
 import { LayoutPage, leaveLayoutPage } from '../layout-page.tsx';
 import { createMeasurementCache, useMeasurement } from '../use-measurement.ts';
@@ -26,10 +26,10 @@ import './operate-page.css';
 const cache = createMeasurementCache();
 
 /** The tab of "Test a layout" that runs the fault tests on the system that is open on the map. */
-export const OperatePage = withPanelWords(OperateWithText);
+export const FaultTestsPage = withPanelWords(OperateWithText);
 
 function OperateWithText() {
-  const text = usePanelChunk(loadOperate);
+  const text = usePanelChunk(loadOperateText);
   return text && <Operate text={text} />;
 }
 
@@ -49,7 +49,7 @@ function Operate({ text }: { readonly text: OperateMessages }) {
   const wording = useOperateWording(text);
   const view = { wording, operate, state };
   const measure = useCallback(
-    (need: RequestTaskResults) => measureBattery(need, run, goal),
+    (need: TaskResultRequester) => runFailureTests(need, run, goal),
     [run, goal],
   );
   const {
@@ -84,7 +84,7 @@ function Operate({ text }: { readonly text: OperateMessages }) {
           summary={
             result
               ? batterySummary(wording, result)
-              : { wording: survivalWordingIn(wording), goal, table }
+              : { wording: toSurvivalWording(wording), goal, table }
           }
           progress={progress}
           canPrint={whole !== null}

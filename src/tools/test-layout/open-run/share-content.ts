@@ -3,7 +3,7 @@ import type { App } from '../../../app/state/app.ts';
 import { pageQueryParameter } from '../../../app/state/destinations.ts';
 import type { ShareablePageContent } from '../../../ui/kit/feature.ts';
 
-export function openRunTestShareContent(app: App): ShareablePageContent {
+export function faultTestsShareContent(app: App): ShareablePageContent {
   const { run, playhead } = app.store.getState();
   const { fragment } = app.actions.link({});
   return {

@@ -34,7 +34,7 @@ function filled<T extends object>(defaults: T, given: unknown): T | null {
   return isValid ? { ...defaults, ...given } : null;
 }
 
-export function readTargets(text: string): Limits | null {
+export function parseTargetsFile(text: string): Limits | null {
   const file = tryOrNull(() => JSON.parse(text) as Record<string, unknown>);
   const targets = filled(KPI_TARGET_PRESETS.fintech, file?.['targets']);
   const thresholds = filled(DEFAULT_ALERT_THRESHOLDS, file?.['thresholds']);
@@ -55,7 +55,7 @@ export function autosaveTargets(app: App, store: LimitsStore): (item?: WorkItem)
   let isOpening = false;
   const open = (item?: WorkItem): boolean => {
     const limits = item
-      ? readTargets(item.text)
+      ? parseTargetsFile(item.text)
       : { targets: KPI_TARGET_PRESETS.fintech, thresholds: DEFAULT_ALERT_THRESHOLDS };
     if (!limits) return false;
     document = app.work.open(item);

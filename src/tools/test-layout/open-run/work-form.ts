@@ -1,4 +1,4 @@
-import { readTargets } from './targets.ts';
+import { parseTargetsFile } from './targets.ts';
 import type { WorkItemOpener } from '../../../ui/kit/feature.ts';
 import { getOperateController } from './state.ts';
 
@@ -9,6 +9,6 @@ export const targetsWorkItemOpener: WorkItemOpener = {
     app.actions.openPanel('alerts');
     return null;
   },
-  readFile: (text) => (readTargets(text) ? { kind: 'targets', title: '', text } : null),
+  readFile: (text) => (parseTargetsFile(text) ? { kind: 'targets', title: '', text } : null),
   openInvalidFile: () => 'unreadable',
 };

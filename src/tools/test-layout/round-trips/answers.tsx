@@ -13,9 +13,9 @@ import type { DecisionFile, DecisionSite } from '../../model.ts';
 import type { DecideMessages } from '../text/decide/en.ts';
 import {
   decisionLevelName,
-  hoursSource,
+  hoursSourceLabel,
   siteName,
-  sourceText,
+  inputSourceLabel,
 } from '../../reports/decision/text.ts';
 import { estimatedRoundTrip } from './state/decision-draft.ts';
 import { shownRoundTrip } from './state/decision-draft.ts';
@@ -244,7 +244,7 @@ function More({ text, file, keyCount }: Props & { readonly keyCount: number | un
       )}
       <DecisionNumberField
         label={strings.keys}
-        hint={sourceText(text, file.keys !== undefined)}
+        hint={inputSourceLabel(text, file.keys !== undefined)}
         value={file.keys ?? keyCount ?? null}
         range={[1, MOST.keys]}
         isWhole
@@ -256,7 +256,7 @@ function More({ text, file, keyCount }: Props & { readonly keyCount: number | un
           <DecisionNumberField
             key={kind}
             label={text.troubles[kind]}
-            hint={hoursSource(text, file.hours, kind)}
+            hint={hoursSourceLabel(text, file.hours, kind)}
             unit="h"
             value={file.hours[kind]}
             range={[0, HOURS_A_YEAR]}

@@ -6,8 +6,8 @@ import { type ReactNode, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { DEFAULT_SURVIVAL_GOAL, hasUserCostInputs, realKeyCountOf } from '../../model.ts';
 import type { DecisionFile, FailureFamily } from '../../model.ts';
-import { loadDecide } from '../text/decide/load.ts';
-import { loadGrid } from '../grid/text/load.ts';
+import { loadDecideText } from '../text/decide/load.ts';
+import { loadResultGridText } from '../grid/text/load.ts';
 import { loadProblemMessages } from '../../../ui/text/problems/load.ts';
 import type { DecideMessages } from '../text/decide/en.ts';
 import type { GridMessages } from '../grid/text/en.ts';
@@ -34,8 +34,8 @@ import './decide.css';
 
 /** The page that compares consistency levels for the user's data centres. */
 export function DecidePanel() {
-  const text = usePanelChunk(loadDecide);
-  const strings = usePanelChunk(loadGrid);
+  const text = usePanelChunk(loadDecideText);
+  const strings = usePanelChunk(loadResultGridText);
   const problems = usePanelChunk(loadProblemMessages);
   return (
     text &&

@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { hoursList } from '../../reports/decision/text.ts';
+import { failureHoursListText } from '../../reports/decision/text.ts';
 import type { DecideMessages } from '../text/decide/en.ts';
 import { resolveDecision } from './state/decision-draft.ts';
 import { decisionDraft } from './state/draft.ts';
@@ -18,7 +18,7 @@ export function ScaledFailureHours({ text }: { readonly text: DecideMessages }) 
       {text.answers.hoursFor({
         siteCount: hoursFor.sites,
         hostingCount: hoursFor.sitesWithReplicas,
-        hours: hoursList(text, hours),
+        hours: failureHoursListText(text, hours),
       })}
     </p>
   );

@@ -7,9 +7,9 @@ import { DEFAULT_PRICES } from '../../model.ts';
 import type { DecisionFile, Prices } from '../../model.ts';
 import type { DecideMessages } from '../text/decide/en.ts';
 import type { GridMessages } from '../grid/text/en.ts';
-import { decisionCsv, decisionData } from '../../reports/decision/data.ts';
+import { decisionCsv, decisionJson } from '../../reports/decision/data.ts';
 import {
-  priceSource,
+  priceSourceLabel,
   yearlyCostTable,
   recommendationStepsTable,
 } from '../../reports/decision/parts.ts';
@@ -18,7 +18,7 @@ import { runCountText } from '../../reports/decision/text.ts';
 import {
   safetyRequirementText,
   recommendationText,
-  stepNotes,
+  recommendationStepNotes,
 } from '../../reports/decision/verdict.ts';
 import type { DecisionNote, MeasuredGrid } from '../../reports/decision/text.ts';
 import { bullets, el, table } from '../../reports/report.ts';
@@ -110,7 +110,7 @@ function Steps({
       <ScrollableRegion label={text.steps.title}>
         {renderReportNode(recommendationStepsTable(text, results))}
       </ScrollableRegion>
-      <p className="second">{stepNotes(text, results)}</p>
+      <p className="second">{recommendationStepNotes(text, results)}</p>
     </>
   );
 }
@@ -144,7 +144,7 @@ function Rupees({ text, results, prices }: Part & { readonly prices: Prices }) {
           <DecisionNumberField
             key={name}
             label={text.rupees.prices[name]}
-            hint={priceSource(text, name, prices[name] === DEFAULT_PRICES[name])}
+            hint={priceSourceLabel(text, name, prices[name] === DEFAULT_PRICES[name])}
             unit={unitOfPrice(name)}
             value={prices[name]}
             range={[0, name.endsWith('Percent') ? 100 : LIMITS.money]}
@@ -175,7 +175,7 @@ function ReportDownloads({
       {save(
         strings.json,
         'decision-results.json',
-        results && (() => `${JSON.stringify(decisionData(results, warnings))}\n`),
+        results && (() => `${JSON.stringify(decisionJson(results, warnings))}\n`),
       )}
     </div>
   );

@@ -2,7 +2,7 @@ import { useStore } from 'zustand';
 import { HOURS_A_YEAR, familyStatusOf } from '../../model.ts';
 import type { DecideMessages } from '../text/decide/en.ts';
 import { layoutChangeText } from '../../reports/decision/layout-change.ts';
-import { hoursSource } from '../../reports/decision/text.ts';
+import { hoursSourceLabel } from '../../reports/decision/text.ts';
 import type { MeasuredGrid } from '../../reports/decision/text.ts';
 import { decisionDraft } from './state/draft.ts';
 import { ScaledFailureHours } from './derived-hours.tsx';
@@ -30,7 +30,7 @@ export function LayoutChangeSection(props: {
       {isPriced && (
         <DecisionNumberField
           label={text.extra.lostHours}
-          hint={hoursSource(text, hours, 'siteLost')}
+          hint={hoursSourceLabel(text, hours, 'siteLost')}
           unit="h"
           value={hours.siteLost}
           range={[0, HOURS_A_YEAR]}

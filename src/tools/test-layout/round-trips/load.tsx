@@ -11,12 +11,12 @@ import {
   throughputLimitOf,
   serviceMicrosOf,
 } from '../../model.ts';
-import type { DecisionInput, LoadPoint, RequestTaskResults } from '../../model.ts';
+import type { DecisionInput, LoadTestPoint, TaskResultRequester } from '../../model.ts';
 import type { DecideMessages } from '../text/decide/en.ts';
 import { count } from '../../../ui/text/format.ts';
-import { exactTime } from '../../../ui/text/problems.ts';
-import { loadTestTable, type LoadPoints } from '../../reports/decision/parts.ts';
-import { decisionLevelName, machineSource } from '../../reports/decision/text.ts';
+import { formatExactDuration } from '../../../ui/text/problems.ts';
+import { loadTestTable, type LoadTestPointsByLevel } from '../../reports/decision/parts.ts';
+import { decisionLevelName, machineSourceLabel } from '../../reports/decision/text.ts';
 import { table } from '../../reports/report.ts';
 import { renderReportNode } from '../../reports/report-view.tsx';
 import { MeasurementProgress } from '../progress.tsx';
@@ -53,7 +53,7 @@ const cache = createMeasurementCache();
  */
 function useLoadMeasure({ data, deadline, sites, roundTripsMs, levels, machine }: DecisionInput) {
   return useCallback(
-    (need: RequestTaskResults): LoadPoints => {
+    (need: TaskResultRequester): LoadTestPointsByLevel => {
       const decision = { ...DEFAULT_DECISION, data, deadline, sites, roundTripsMs, machine };
       const tasks = levels.map((level) => ({ decision, level }));
       return need('load', tasks, Infinity).map((points) => points ?? []);
@@ -66,7 +66,7 @@ function useLoadMeasure({ data, deadline, sites, roundTripsMs, levels, machine }
  * Returns the cached load measurements if they are complete, and otherwise null. It starts no
  * simulation.
  */
-export function useCompletedLoadResults(decision: DecisionInput): LoadPoints | null {
+export function useCompletedLoadResults(decision: DecisionInput): LoadTestPointsByLevel | null {
   const { value, next } = useCachedMeasurement(cache, useLoadMeasure(decision));
   return next ? null : value;
 }
@@ -88,8 +88,8 @@ export function LoadSection(props: {
     <>
       <p>
         {text.load.lead({
-          time: exactTime(serviceMicrosOf(decision)),
-          source: machineSource(text, decision),
+          time: formatExactDuration(serviceMicrosOf(decision)),
+          source: machineSourceLabel(text, decision),
         })}
       </p>
       <div className="decide-columns">
@@ -148,8 +148,8 @@ export function LoadSection(props: {
 function LoadChart(props: {
   readonly text: DecideMessages;
   readonly title: string;
-  readonly points: LoadPoints;
-  readonly valueOfPoint: (point: LoadPoint) => number;
+  readonly points: LoadTestPointsByLevel;
+  readonly valueOfPoint: (point: LoadTestPoint) => number;
 }) {
   const { text, title, valueOfPoint } = props;
   const ceilings = props.points.map((all) =>
@@ -160,7 +160,7 @@ function LoadChart(props: {
     all.map(({ offered }) => offered),
     [BOX.left, BOX.width - BOX.right],
   );
-  const pointOf = (point: LoadPoint) => ({ at: point.offered, value: valueOfPoint(point) });
+  const pointOf = (point: LoadTestPoint) => ({ at: point.offered, value: valueOfPoint(point) });
   return (
     <figure className="decide-chart">
       <figcaption>{title}</figcaption>

@@ -2,15 +2,15 @@
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent, ReactNode } from 'react';
 import { SECOND } from '../../../engine/internal.ts';
-import { FAILURE_SPAN, hourlyFailureCost, totalOutcomeCost } from '../../model.ts';
+import { FAILURE_PERIOD, hourlyFailureCost, totalOutcomeCost } from '../../model.ts';
 import type { CellSummary, GridCells, GridPlan, Percentiles } from '../../model.ts';
 import type { DecideMessages } from '../text/decide/en.ts';
 import { count, duration } from '../../../ui/text/format.ts';
 import type { GridMessages } from '../grid/text/en.ts';
 import { trafficText } from '../../reports/decision/parts.ts';
-import { rupeeEstimate } from '../../reports/decision/rounding.ts';
+import { formatRupeeEstimate } from '../../reports/decision/rounding.ts';
 import {
-  cellFigures,
+  formatCellMetrics,
   columnName,
   shownColumnIndices,
   gridNotes,
@@ -18,7 +18,7 @@ import {
 } from '../../reports/decision/text.ts';
 import {
   decisionLevelName,
-  flooredPercent,
+  formatFlooredPercent,
   siteName,
   cellTone,
 } from '../../reports/decision/text.ts';
@@ -87,7 +87,7 @@ export function DecisionGrid(props: {
           const summary = cellAt(a, b) ?? undefined;
           return (
             summary &&
-            cellFigures(text, plan, summary).map((figure, i) => ({
+            formatCellMetrics(text, plan, summary).map((figure, i) => ({
               text: figure,
               isFailure: i === 2 && figure !== '',
             }))
@@ -144,7 +144,10 @@ function OpenedCell(props: {
   const see = (): void => {
     const { run, interventionsByColumn } = plan.rows[props.row]!;
     const interventions = [...interventionsByColumn[props.column]!];
-    actions.openRun({ ...run, seed: cell.worstRun + 1, interventions }, FAILURE_SPAN.from - SECOND);
+    actions.openRun(
+      { ...run, seed: cell.worstRun + 1, interventions },
+      FAILURE_PERIOD.from - SECOND,
+    );
     actions.openPanel(null);
     actions.play(true);
   };
@@ -152,7 +155,7 @@ function OpenedCell(props: {
     p50 === p99 ? latencyText(text, p50) : `${latencyText(text, p50)} / ${latencyText(text, p99)}`;
   const rows = cell.sites.map((site, i) => [
     siteName(text, plan.decision.sites[i]!.id),
-    flooredPercent(site.uptime),
+    formatFlooredPercent(site.uptime),
     both(site.readMs),
     both(site.writeMs),
     site.outageMs > 0 ? duration(site.outageMs * 1000) : '–',
@@ -170,9 +173,9 @@ function OpenedCell(props: {
   ];
   const summary = strings.summary({
     runCount: cell.runs,
-    range: [...new Set(cell.availabilityRange.map(flooredPercent))].join('–'),
+    range: [...new Set(cell.availabilityRange.map(formatFlooredPercent))].join('–'),
     messages: count(cell.messagesPerRequest),
-    rupees: rupeeEstimate(
+    rupees: formatRupeeEstimate(
       text,
       totalOutcomeCost(
         hourlyFailureCost(

@@ -8,7 +8,7 @@ import { MAX_AUTO_SELECTED_SITES, searchSites } from './state/decision-draft.ts'
 import type { DecisionDraft } from './state/decision-draft.ts';
 import { Checkbox } from '../../../ui/kit/inputs.tsx';
 import { decisionDraft } from './state/draft.ts';
-import { ANNOUNCED } from '../../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 
 interface Props extends Pick<DecisionDraft, 'table' | 'selectedSites'> {
   readonly text: DecideMessages;
@@ -67,7 +67,7 @@ function SitePicker({
         value={query}
         onChange={({ target }) => setQuery(target.value)}
       />
-      <small {...ANNOUNCED}>
+      <small {...ANNOUNCED_PROPS}>
         {answers.matches({ matchCount: found.length, tickedCount: selectedSites.length })}
       </small>
       <div className="decide-ticks">

@@ -1,12 +1,12 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import {
-  DECISION_RUNS,
+  FINAL_RUN_COUNT,
   DEFAULT_DECISION,
   hasUserCostInputs,
-  measureWithCosts,
+  measureDecisionWithCosts,
   planGrid,
 } from '../../model.ts';
-import type { DecisionFile, RequestTaskResults } from '../../model.ts';
+import type { DecisionFile, TaskResultRequester } from '../../model.ts';
 import { encodeDecision, resolveDecision } from './state/decision-draft.ts';
 import type { DecisionDraft } from './state/decision-draft.ts';
 import { getDecisionStorage } from './state/decision-storage.ts';
@@ -62,8 +62,8 @@ export function useDecisionGrid(
   );
   const whole = useMemo(() => decision && isPriced && planGrid(decision), [decision, isPriced]);
   const measure = useCallback(
-    (need: RequestTaskResults) =>
-      plan && measureWithCosts(need, plan, whole || null, DECISION_RUNS),
+    (need: TaskResultRequester) =>
+      plan && measureDecisionWithCosts(need, plan, whole || null, FINAL_RUN_COUNT),
     [plan, whole],
   );
   return { file, resolved, problem, plan, ...useMeasurement(cache, measure) };

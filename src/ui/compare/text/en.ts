@@ -4,7 +4,7 @@ import { valueNounsFor, MONEY_NOUNS } from '../../text/datatypes/en.ts';
 import type { ValueSubject } from '../../text/datatypes/record.ts';
 import type { ValueNounsEn } from '../../text/datatypes/en.ts';
 
-export interface ComparedDifferences {
+export interface DifferingAspects {
   readonly systems: boolean;
   readonly interventions: boolean;
   readonly seeds: boolean;
@@ -14,7 +14,7 @@ function differOf({
   systems,
   interventions: interventionsDiffer,
   seeds,
-}: ComparedDifferences): string {
+}: DifferingAspects): string {
   const what = [
     systems && 'the systems',
     interventionsDiffer && 'the interventions',
@@ -36,7 +36,7 @@ const paymentOf = ({ names, isPlural }: Payers): string =>
 
 const compareMessages = (nouns: ValueNounsEn) => ({
   title: 'Side by side',
-  means: (p: ComparedDifferences) =>
+  means: (p: DifferingAspects) =>
     `Cut or ${nouns.promptVerb.toLowerCase()} once: it happens in each. ${differOf(p)}`,
   close: 'Back to one',
   add: 'Add a mode',

@@ -1,11 +1,11 @@
 import { list } from '../../text/format.ts';
 import { hiLatn as rows } from '../../meters/text/hi-latn.ts';
-import type { ComparedDifferences, CompareMessages } from './en.ts';
+import type { DifferingAspects, CompareMessages } from './en.ts';
 import { valueNounsFor } from '../../text/datatypes/hi-latn.ts';
 import type { ValueSubject } from '../../text/datatypes/record.ts';
 import type { ValueNounsHi } from '../../text/datatypes/hi.ts';
 
-function differOf({ systems, interventions, seeds }: ComparedDifferences): string {
+function differOf({ systems, interventions, seeds }: DifferingAspects): string {
   const what = [systems && 'system', interventions && 'interventions', seeds && 'seed'];
   const differences = what.filter((difference) => difference !== false);
   return differences.length === 0

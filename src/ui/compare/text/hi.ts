@@ -1,11 +1,11 @@
 import { list } from '../../text/format.ts';
 import { hi as rows } from '../../meters/text/hi.ts';
-import type { ComparedDifferences, CompareMessages } from './en.ts';
+import type { DifferingAspects, CompareMessages } from './en.ts';
 import { valueNounsFor } from '../../text/datatypes/hi.ts';
 import type { ValueSubject } from '../../text/datatypes/record.ts';
 import type { ValueNounsHi } from '../../text/datatypes/hi.ts';
 
-function differOf({ systems, interventions, seeds }: ComparedDifferences): string {
+function differOf({ systems, interventions, seeds }: DifferingAspects): string {
   const what = [systems && 'सिस्टम', interventions && 'interventions', seeds && 'seed'];
   const differences = what.filter((difference) => difference !== false);
   return differences.length === 0 ? 'अभी सब एक जैसे हैं।' : `फ़र्क़ सिर्फ़ यह है: ${differences.join(', ')}।`;

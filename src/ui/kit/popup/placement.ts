@@ -32,7 +32,7 @@ export interface PlacementOptions {
   readonly shrinksToFit?: boolean;
 }
 
-export function positionConfig(
+export function floatingUiConfigOf(
   { preferredSides, gap = 0, margin = 4, shrinksToFit = false }: PlacementOptions,
   boundary: Boundary = 'clippingAncestors',
 ): Pick<ComputePositionConfig, 'placement' | 'middleware'> {
@@ -75,7 +75,7 @@ export function followAnchor(element: HTMLElement, anchor: PopupAnchor, options:
   const parent = element.offsetParent ?? document.body;
   const reference = 'current' in anchor ? anchor.current : virtualElementIn(parent, anchor);
   if (!reference) return undefined;
-  const config = positionConfig(options, 'current' in anchor ? undefined : parent);
+  const config = floatingUiConfigOf(options, 'current' in anchor ? undefined : parent);
   const strategy = getComputedStyle(element).position === 'fixed' ? 'fixed' : 'absolute';
   const place = async (): Promise<void> => {
     const { x, y } = await computePosition(reference, element, { ...config, strategy });

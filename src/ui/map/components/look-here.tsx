@@ -4,7 +4,7 @@ import type { HighlightLayers } from './map-stage.tsx';
 import './look-here.css';
 
 /** Returns map layers that draw a ring around one host's label. */
-export const highlightSign = (host: string): HighlightLayers => ({
+export const signHighlightLayers = (host: string): HighlightLayers => ({
   cableOverlay: () => null,
   signOverlay: (layout) => <HighlightRing layout={layout} host={host} />,
 });

@@ -2,11 +2,11 @@ import { memo } from 'react';
 import type { KeyboardEvent } from 'react';
 import type { CableModel } from '../render/map-model.ts';
 import type { CableCurve } from '../render/cable-curve.ts';
-import { cutMarkUnit, pointOnCable, cableSection } from '../render/cable-curve.ts';
+import { cutMarkSizePx, pointOnCable, cableSection } from '../render/cable-curve.ts';
 import { polylinePath } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
 import { BUTTON_ROLE_PROPS } from './roles.ts';
-import { TAKES_FOCUS } from '../../kit/focus.ts';
+import { TAKES_FOCUS_PROPS } from '../../kit/focus.ts';
 
 interface CableProps {
   readonly layout: MapLayout;
@@ -88,7 +88,7 @@ interface LinesProps extends Pick<CableProps, 'layout' | 'curve'> {
  */
 const Lines = memo(function Lines({ layout, curve, cut, asked, medium }: LinesProps) {
   const { unitPx, cableWidth } = layout;
-  const gap = (1300 * cutMarkUnit(curve, unitPx)) / curve.length;
+  const gap = (1300 * cutMarkSizePx(curve, unitPx)) / curve.length;
   const whole = polylinePath(curve.points);
   const parts =
     cut === null
@@ -116,7 +116,7 @@ const Lines = memo(function Lines({ layout, curve, cut, asked, medium }: LinesPr
       ))}
       {medium && <Satellite layout={layout} curve={curve} isDown={cut !== null} />}
       {cut !== null && !medium && (
-        <Cut curve={curve} cutPosition={cut} gap={gap} unitPx={cutMarkUnit(curve, unitPx)} />
+        <Cut curve={curve} cutPosition={cut} gap={gap} unitPx={cutMarkSizePx(curve, unitPx)} />
       )}
     </>
   );
@@ -135,7 +135,7 @@ function Cable({ layout, curve, cable, strokeCrossing, onPick }: CableProps) {
     <g
       className={`map-cable map-cable-${state}`}
       {...BUTTON_ROLE_PROPS}
-      {...(cable.state === 'asked' && TAKES_FOCUS)}
+      {...(cable.state === 'asked' && TAKES_FOCUS_PROPS)}
       aria-label={cable.label}
       data-fibre={cable.fibre}
       data-strain={cable.faultKeywords}

@@ -11,7 +11,7 @@ import {
   lampsWidth,
 } from '../render/sign-box.ts';
 import type { MapLayout, SignBox } from '../render/layout.ts';
-import { DIGIT_WIDTH_EM, valueCellCount, splitValueText } from '../render/flap.ts';
+import { DIGIT_WIDTH_EM, countCellsInValue, splitValueText } from '../render/flap.ts';
 import { textWidth } from '../render/text-width.ts';
 import { LeaderFlag } from './map-flags.tsx';
 import { LagBar, StatusLines } from './map-lag.tsx';
@@ -35,7 +35,7 @@ function Flap({
 }: ValueProps & { readonly faded: boolean }) {
   const valueSize = Math.min(
     box.valueSize,
-    availableWidth / (DIGIT_WIDTH_EM * valueCellCount(value)),
+    availableWidth / (DIGIT_WIDTH_EM * countCellsInValue(value)),
   );
   const cell = DIGIT_WIDTH_EM * valueSize;
   const left = box.rect.x + box.paddingLeft;
@@ -143,7 +143,7 @@ function NamePlate({ box, sign, unitPx }: { box: SignBox; sign: SignModel; unitP
   );
 }
 
-export function SignBoard({
+export function ReplicaSign({
   box,
   sign,
   layout,
@@ -281,7 +281,7 @@ export function MapSigns({
           strokeWidth={0.1 * unitPx}
         />
         <circle className="map-sign-hit" cx={node.x} cy={node.y} r={0.9 * unitPx} />
-        <SignBoard box={box} sign={sign} layout={layout} />
+        <ReplicaSign box={box} sign={sign} layout={layout} />
         <rect className="map-focus-ring" {...focusRingOf(box.rect, layout)} rx={7} />
       </g>
     );

@@ -16,7 +16,7 @@ import type { MapLayout } from './layout.ts';
 import { nodeBoxes, pinBox } from './pins.ts';
 import { PLACEMENT_COST, placeBoxes } from './place.ts';
 import type { BoxRequest, PlacedBox } from './place.ts';
-import { buttonCentre, signConnectorLine } from './sign-box.ts';
+import { signButtonCentreRect, signConnectorLine } from './sign-box.ts';
 
 /** The map's layout before the replicas' labels and the land have been added. */
 export type NetworkLayout = Omit<MapLayout, 'signs' | 'lands' | 'lakes' | 'sameSiteLinks' | 'zoom'>;
@@ -66,7 +66,7 @@ export function placeReplicaLabels(
       gap: 0,
       isRequired: true,
       extraCost(rect, others) {
-        const centre = buttonCentre(rect, node, network);
+        const centre = signButtonCentreRect(rect, node, network);
         const stem = signConnectorLine(node, rect, unitPx);
         const isObstructed = [...otherNodes, ...others].some((other) =>
           rectsOverlap(centre, other),

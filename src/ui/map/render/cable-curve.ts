@@ -118,5 +118,5 @@ export const cableSection = (curve: CableCurve, from: number, to: number): Point
  * Returns the unit by which the marks of a cut on this cable are sized, in pixels. On a short cable
  * the result is less than `unit`, so that the marks do not hide the cable.
  */
-export const cutMarkUnit = ({ length }: CableCurve, unit: number): number =>
+export const cutMarkSizePx = ({ length }: CableCurve, unit: number): number =>
   Math.max(0.55 * unit, Math.min(unit, length / 8));

@@ -1,5 +1,5 @@
 /** Geometry for drawing coastlines. A land outline is a closed ring of points, in pixels. */
-import { distance, signedArea } from './geometry.ts';
+import { distance, doubledSignedArea } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 
 /** Smooths a closed ring with Chaikin's corner cutting. Each round doubles the number of points. */
@@ -22,7 +22,7 @@ export const smoothRing = (ring: readonly Point[], rounds: number): Point[] => {
  * rings in the source data run anticlockwise.
  */
 export const toClockwise = (ring: readonly Point[]): Point[] =>
-  signedArea(ring) >= 0 ? [...ring] : [...ring].reverse();
+  doubledSignedArea(ring) >= 0 ? [...ring] : [...ring].reverse();
 
 /** Clips a ring to one half-plane (Sutherland-Hodgman). `side` is positive for points inside. */
 const clipBy = (ring: readonly Point[], side: (p: Point) => number): Point[] =>

@@ -22,7 +22,7 @@ export const CLIENT_OUTCOMES = [
 ] as const;
 export type ClientOutcome = (typeof CLIENT_OUTCOMES)[number];
 
-export interface CrowdShape {
+export interface CrowdLayout {
   readonly hasFigures: boolean;
   readonly columns: number;
   /** The size of the rectangle that holds all the customers of one place, in drawing units. */
@@ -48,11 +48,11 @@ const BLOCK_ASPECT = 2.5;
  * customers at any place on the map. That number determines a customer's size, so customers are
  * equally large at all places.
  */
-export function crowdShape(
+export function chooseCrowdLayout(
   { kind, unitPx }: Pick<MapLayout, 'kind' | 'unitPx'>,
   count: number,
   mostAtOnePlace: number,
-): CrowdShape {
+): CrowdLayout {
   const isFew = mostAtOnePlace <= MAX_FIGURES;
   if (isFew && kind === 'wide') {
     const scale = Math.max(1, MIN_TARGET_PX / (FIGURE_CELL.width * unitPx));

@@ -12,7 +12,7 @@ const STORM_UNITS = 5;
 const STORM_SHARE = 0.16;
 
 /** Distance of a "blocked" or "held" icon from the receiving node, in thousandths of the path's length. */
-export const RECEIVER_OFFSET = 300;
+export const RECEIVER_OFFSET_PER_MILLE = 300;
 
 export const stormRadius = ({ unitPx, width, height }: MapLayout): number =>
   Math.min(STORM_UNITS * unitPx, STORM_SHARE * Math.min(width, height));

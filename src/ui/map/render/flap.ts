@@ -30,5 +30,5 @@ export function splitValueText(value: string): readonly ValuePiece[] {
   });
 }
 
-export const valueCellCount = (value: string): number =>
+export const countCellsInValue = (value: string): number =>
   splitValueText(value).reduce((sum, { cellCount }) => sum + cellCount, 0);

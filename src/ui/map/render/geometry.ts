@@ -105,7 +105,7 @@ export const nearestOnSegment = (
   return { fraction, distance: hypot(p.x - a.x - dx * fraction, p.y - a.y - dy * fraction) };
 };
 
-export const insidePolygon = (p: Point, ring: readonly Point[]): boolean => {
+export const isInsidePolygon = (p: Point, ring: readonly Point[]): boolean => {
   let inside = false;
   for (let i = 0, j = ring.length - 1; i < ring.length; j = i, i += 1) {
     const a = ring[i];
@@ -121,7 +121,7 @@ export const insidePolygon = (p: Point, ring: readonly Point[]): boolean => {
  * Returns twice the signed area of a ring. It is positive if the ring runs clockwise on screen (y
  * down).
  */
-export const signedArea = (ring: readonly Point[]): number => {
+export const doubledSignedArea = (ring: readonly Point[]): number => {
   let sum = 0;
   for (let i = 0, j = ring.length - 1; i < ring.length; j = i, i += 1) {
     const a = ring[j];

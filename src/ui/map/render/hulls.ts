@@ -1,6 +1,6 @@
 /** The shapes that enclose the nodes of each side of a partition. */
 import { polygonHull } from 'd3';
-import { distance, insidePolygon, nearestOnSegment } from './geometry.ts';
+import { distance, isInsidePolygon, nearestOnSegment } from './geometry.ts';
 import type { Point } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
 import type { SideLabelModel, SideColour } from './map-model.ts';
@@ -48,7 +48,7 @@ export function hullsOf(
       y,
     }));
     const covers = (node: Point): boolean =>
-      insidePolygon(node, polygon) ||
+      isInsidePolygon(node, polygon) ||
       polygon.some((p, i) => nearestOnSegment(node, polygon.at(i - 1)!, p).distance < radius);
     // If the convex hull would cover a node of another side, use only the area along this side's
     // own links.

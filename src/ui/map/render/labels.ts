@@ -20,7 +20,7 @@ import { nodeBoxes, pinBox, pinButtonCentre } from './pins.ts';
 import { PLACEMENT_COST, cornersBeside, placeBoxes } from './place.ts';
 import type { BoxRequest, PlacedBox } from './place.ts';
 import type * as Plates from './plates.ts';
-import { statusBadgeRects, buttonCentre, signBorderRect } from './sign-box.ts';
+import { statusBadgeRects, signButtonCentreRect, signBorderRect } from './sign-box.ts';
 import { textWidth } from './text-width.ts';
 
 /**
@@ -318,7 +318,7 @@ export function placeLabels(
     ],
     avoid: [
       // Keep the centre of each button uncovered, because assistive tools click there.
-      ...signs.map(({ rect, connectorLine: [node] }) => buttonCentre(rect, node, layout)),
+      ...signs.map(({ rect, connectorLine: [node] }) => signButtonCentreRect(rect, node, layout)),
       ...clients.map(({ anchor, pin }) => squareAround(pinButtonCentre(anchor, pin, unitPx), 2)),
       ...shapes.cuts.flatMap(({ fibre, cutPosition }) =>
         cables

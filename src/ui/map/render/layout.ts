@@ -21,7 +21,7 @@ import type { Point, Rect } from './geometry.ts';
 import { placePins } from './pins.ts';
 import { PLACEMENT_COST } from './place.ts';
 import { PROJECTIONS } from './projection.ts';
-import { signBox, signMeasures, signRect, signSize } from './sign-box.ts';
+import { signBox, signMetricsFor, signRect, signSize } from './sign-box.ts';
 import type { SignSize } from './sign-box.ts';
 
 export type LayoutKind = 'wide' | 'phone';
@@ -328,7 +328,7 @@ function arrange(
   // Presenter view enlarges the labels if the map is wide or is one of several shown side by side.
   const isLarge = presenterScale === 'part' || (presenterScale && kind === 'wide');
   const viewport = { ...size, kind, unitPx, minLabelGap, overlays, isPresenterView: isLarge };
-  const measures = signMeasures(kind, presenterScale, texts, size);
+  const measures = signMetricsFor(kind, presenterScale, texts, size);
   const spotted = texts.flatMap((text) => {
     const spots = atlas.signs[text.host];
     const defaultSpot = (presenterScale && spots?.presenter) || spots?.[kind];

@@ -1,5 +1,5 @@
 /** Paints messages on a canvas, without DOM access. Shape shows a message's kind; size shows its importance. */
-import { cutMarkUnit, pointOnCable, cableSection } from './cable-curve.ts';
+import { cutMarkSizePx, pointOnCable, cableSection } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
 import { distance, lerpPoint, squareAround } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
@@ -219,7 +219,7 @@ const drawnAt = (
   const least = dot.dropPosition === undefined ? MIN_LINK_FOR_SAMPLED : MIN_LINK_FOR_SAMPLED_LOST;
   if (cable && dot.prominence === 'sampled' && cable.length < least * unit) return null;
   const dropPosition = dot.isDropped ? dot.at.positionPerMille : dot.dropPosition;
-  const own = cable ? cutMarkUnit(cable, unit) : unit;
+  const own = cable ? cutMarkSizePx(cable, unit) : unit;
   let { positionPerMille } = dot.at;
   if (cable && dropPosition !== undefined) {
     const start = dot.direction === 1 ? 0 : 1000;

@@ -2,7 +2,7 @@
 
 import type { SignPlacement } from '../atlas/mumbai.ts';
 import { ageLineHeight, fontSizeForLineHeight } from './age-line.ts';
-import { DIGIT_WIDTH_EM, valueCellCount } from './flap.ts';
+import { DIGIT_WIDTH_EM, countCellsInValue } from './flap.ts';
 import { inflateRect, squareAround } from './geometry.ts';
 import type { Point, Rect, Size } from './geometry.ts';
 import type { LayoutKind, PresenterScale, SignBox, SignText, ViewportSize } from './layout.ts';
@@ -26,7 +26,7 @@ export const statusBadgeRects = ({ rect, headerHeight }: SignBox, unit: number):
  */
 export const FLAG_WIDTH_RATIO = 0.85;
 
-export interface SignMeasures {
+export interface SignMetrics {
   readonly nameSize: number;
   readonly valueSize: number;
   readonly headerHeight: number;
@@ -87,7 +87,7 @@ const MEASURES = {
     paddingLeft: 0.4,
     minWidth: 4.8,
   },
-} satisfies Record<string, SignMeasures>;
+} satisfies Record<string, SignMetrics>;
 
 /**
  * The smallest font size of a value, in drawing units. A long value is drawn in a smaller font,
@@ -106,7 +106,7 @@ const SMALL_MAP = { width: 350, height: 270 };
  * Returns the font size of a replica's name. It is at least 10.5 px, to stay legible when a crowded
  * map shrinks its labels.
  */
-const nameSizeOf = (m: SignMeasures, unit: number): number => Math.max(10.5, m.nameSize * unit);
+const nameSizeOf = (m: SignMetrics, unit: number): number => Math.max(10.5, m.nameSize * unit);
 
 /**
  * Returns the width of a label's status lights, in drawing units. Several lights are arranged in
@@ -122,12 +122,12 @@ export interface SignSize {
   readonly height: number;
 }
 
-export function signMeasures(
+export function signMetricsFor(
   kind: LayoutKind,
   presenter: PresenterScale,
   texts: readonly SignText[],
   { width, height }: ViewportSize = SMALL_MAP,
-): SignMeasures {
+): SignMetrics {
   const isDense =
     width < SMALL_MAP.width ||
     height < SMALL_MAP.height ||
@@ -143,7 +143,7 @@ export const signSize = (
   kind: LayoutKind,
   unit: number,
   presenter: PresenterScale,
-  m: SignMeasures,
+  m: SignMetrics,
 ): SignSize => {
   const name = presenter || kind === 'phone' ? text.shortName : text.name;
   if (text.isNameOnly) {
@@ -152,7 +152,7 @@ export const signSize = (
     return { text, name, width: Math.ceil(width), height: m.headerHeight * unit };
   }
   const cell = DIGIT_WIDTH_EM * MIN_VALUE_SIZE[presenter === 'part' ? 'wide' : kind];
-  const cells = Math.max(4, valueCellCount(text.value));
+  const cells = Math.max(4, countCellsInValue(text.value));
   const line = text.showsAge ? ageLineHeight(unit, presenter !== false) : 0;
   const status = text.status === undefined ? 0 : ageLineHeight(unit, presenter !== false);
   const width = Math.max(
@@ -203,7 +203,7 @@ export const signBox = (
   node: Point,
   rect: Rect,
   unit: number,
-  m: SignMeasures,
+  m: SignMetrics,
 ): SignBox => ({
   host: sign.text.host,
   rect,
@@ -232,7 +232,11 @@ export function focusRingOf(rect: Rect, { width, height }: Size): Rect {
  * Returns a small square at the centre of a replica's map button. Assistive tools click there, so
  * nothing may cover it.
  */
-export function buttonCentre(board: Rect, node: Point, map: Size & { unitPx: number }): Rect {
+export function signButtonCentreRect(
+  board: Rect,
+  node: Point,
+  map: Size & { unitPx: number },
+): Rect {
   const rect = focusRingOf(board, map);
   const hit = 0.9 * map.unitPx;
   const middle = (from: number, length: number, at: number): number =>

@@ -7,7 +7,7 @@
  */
 import type { CableCurve } from './cable-curve.ts';
 import { nearestPointOnCable, perMilleAt } from './cable-curve.ts';
-import { distance, insidePolygon, lerpPoint, segmentCrossing } from './geometry.ts';
+import { distance, isInsidePolygon, lerpPoint, segmentCrossing } from './geometry.ts';
 import type { Point } from './geometry.ts';
 
 export interface CableCutMark {
@@ -81,7 +81,7 @@ const enclosingLoop = (
   if (first === undefined || last === undefined) return null;
   const loop =
     distance(first, last) <= CLOSING[pointer] && line.length > 3 ? line : selfCrossingLoop(line);
-  return loop !== null && nodes.some((node) => insidePolygon(node, loop)) ? loop : null;
+  return loop !== null && nodes.some((node) => isInsidePolygon(node, loop)) ? loop : null;
 };
 
 const snapped = (

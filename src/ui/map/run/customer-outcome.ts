@@ -21,7 +21,10 @@ const DRAWN_AS: Readonly<Record<RequestOutcome, ClientOutcome>> = {
 };
 
 /** Returns a function from a client's index to its outcome. */
-export function customerOutcomes({ scenario, summary }: Pick<State, 'scenario' | 'summary'>) {
+export function createCustomerOutcomeLookup({
+  scenario,
+  summary,
+}: Pick<State, 'scenario' | 'summary'>) {
   const isMoney = displayedDataOf(scenario).valueKind === 'rupees';
   const pending = new Set(summary.flows?.pending);
   const retrying = new Set(summary.congestion?.retrying);

@@ -16,13 +16,13 @@ import { CustomerDots, CustomerFigure } from '../components/map-customers.tsx';
 import type { TrafficProps } from '../components/map-stage.tsx';
 import { useTagBoxes } from '../components/map-tags.tsx';
 import { BUTTON_ROLE_PROPS, IMAGE_ROLE_PROPS } from '../components/roles.ts';
-import { MIN_TARGET_PX, crowdCells, crowdShape } from '../render/crowd.ts';
+import { MIN_TARGET_PX, crowdCells, chooseCrowdLayout } from '../render/crowd.ts';
 import type { ClientOutcome } from '../render/crowd.ts';
 import { centreOf } from '../render/geometry.ts';
 import type { Rect, Size } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
 import type { TagModel } from '../render/map-model.ts';
-import { customerOutcomes } from './customer-outcome.ts';
+import { createCustomerOutcomeLookup } from './customer-outcome.ts';
 import { FlowLines } from './flow-lines.tsx';
 import { loadLegendWords } from './text/load.ts';
 
@@ -56,7 +56,7 @@ function usePlaces(layout: MapLayout) {
     return [...byNode].map(([node, clients]) => ({
       node,
       clients,
-      ...crowdShape(layout, clients.length, most),
+      ...chooseCrowdLayout(layout, clients.length, most),
     }));
   }, [layout, scenario, moved]);
   const tags = places.map(({ node, size }): TagModel => ({
@@ -140,7 +140,7 @@ function countOutcomes(outcomes: readonly ClientOutcome[]) {
   };
 }
 
-export function Customers({ layout, tagLayer }: TrafficProps) {
+export function CustomersLayer({ layout, tagLayer }: TrafficProps) {
   const { words } = useShell();
   const text = useLazy(loadLegendWords);
   const scenario = useApp((state) => state.scenario);
@@ -148,7 +148,7 @@ export function Customers({ layout, tagLayer }: TrafficProps) {
   const places = usePlaces(layout);
   const explaining = useExplaining();
   if (!text || !tagLayer) return null;
-  const outcomeOf = customerOutcomes({ scenario, summary });
+  const outcomeOf = createCustomerOutcomeLookup({ scenario, summary });
   const lastOf = (client: number | undefined) => summary.lastRequests?.[client ?? -1];
 
   const figure = (client: number, cell: Rect) => {

@@ -3,7 +3,7 @@
  * code reads the store without subscribing to it, so that frames cause no React renders.
  *
  * In slow motion, messages are drawn at their exact positions. At higher speeds they would be too
- * fast to see, so a slowed-down sample of them (`MessageSample`) is drawn instead.
+ * fast to see, so a slowed-down sample of them (`MessageSampler`) is drawn instead.
  */
 import type { OperationRecord } from '../../../engine/internal.ts';
 import { userOperations } from '../../../app/run/recounts.ts';
@@ -12,7 +12,7 @@ import type { Messages } from '../../text/en.ts';
 import type { SubscribeToFrames, FrameSource } from '../components/use-painter.ts';
 import type { useFlowWords } from '../../wording/use-flows.ts';
 import { MIN_SPEED_FOR_SAMPLING, messageDotsOf } from './dots.ts';
-import { MessageSample } from './message-sample.ts';
+import { MessageSampler } from './message-sample.ts';
 import { timeoutRingsOf } from './rings.ts';
 import { isConsensusMode } from '../../../app/run/main-service.ts';
 import { isModeless, panelContainingTab } from '../../../app/state/panels.ts';
@@ -36,7 +36,7 @@ const MOVING_MS = 100;
  * Returns a function that subscribes a listener to both inputs of a frame source. The listener is
  * called whenever the run's frame or the store changes.
  */
-export const frameSubscription =
+export const createFrameSubscriber =
   (app: App): SubscribeToFrames =>
   (listener) => {
     const stops = [app.onFrame(listener), app.store.subscribe(listener)];
@@ -67,7 +67,7 @@ export function createFrameSource(
   flows?: ReturnType<typeof useFlowWords>,
   hidesProtocol = false,
 ): FrameSource {
-  const sample = new MessageSample();
+  const sample = new MessageSampler();
   let epoch = 0;
   let last = 0;
   let cuts = 0;

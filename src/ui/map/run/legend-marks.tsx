@@ -18,7 +18,7 @@ import type {
 } from '../render/map-model.ts';
 import { paintMessages, buildMessageRoutes } from '../render/paint.ts';
 import { paintTimeoutRings } from '../render/paint-rings.ts';
-import { signBox, signMeasures, signSize } from '../render/sign-box.ts';
+import { signBox, signMetricsFor, signSize } from '../render/sign-box.ts';
 import { chevronPath, straightCurve, wavePath } from '../render/fault-marks.ts';
 import type { Messages } from '../../text/en.ts';
 import { rupees } from '../../text/format.ts';
@@ -34,7 +34,7 @@ import { PartitionSideAreas } from '../components/map-hulls.tsx';
 import { MapNodes } from '../components/map-nodes.tsx';
 import { MapClientPins } from '../components/map-people.tsx';
 import { MapCounter } from '../components/map-plates.tsx';
-import { SignBoard } from '../components/map-signs.tsx';
+import { ReplicaSign } from '../components/map-signs.tsx';
 import { StatusLamp } from '../components/status-lamps.tsx';
 import { readPalette } from '../components/palette.ts';
 import { BlockOrHoldBadge } from '../../faults/map-marks.tsx';
@@ -79,10 +79,10 @@ function sign(words: Messages, stale: boolean, amount = 600, isLeader = false): 
     dimmed: false,
   };
   const unitPx = 9.6;
-  const measures = signMeasures('phone', false, []);
+  const measures = signMetricsFor('phone', false, []);
   const size = signSize(text, 'phone', unitPx, false, measures);
   const box = signBox(size, MIDDLE, centred(size), unitPx, measures);
-  return <SignBoard box={box} sign={model} layout={{ ...SAMPLE_LAYOUT, unitPx }} />;
+  return <ReplicaSign box={box} sign={model} layout={{ ...SAMPLE_LAYOUT, unitPx }} />;
 }
 
 const lamp = (state: LampState): ReactNode => (

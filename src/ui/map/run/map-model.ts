@@ -42,7 +42,7 @@ import {
   withoutLagIfAgeShown,
   withReplicationStatus,
 } from './replication-signs.ts';
-import { signContentOf, electionTermContent } from './sign-content.ts';
+import { signContentOf, signContentForTerm } from './sign-content.ts';
 import {
   isWalletScenario,
   freePlaySideLabels,
@@ -52,7 +52,7 @@ import {
 import {
   MAX_STORY_DETAILS,
   simplifySignsForStory,
-  storyWords,
+  withPlainMapWording,
   withLeaderName,
 } from './story-labels.ts';
 import {
@@ -97,7 +97,7 @@ export function buildMapModel(
   // Use simpler wording in a system's demo. Lessons keep the technical terms, because they teach
   // them.
   const words =
-    storyMap && !inLesson(state) ? storyWords(messages, waitsForQuorum(state)) : messages;
+    storyMap && !inLesson(state) ? withPlainMapWording(messages, waitsForQuorum(state)) : messages;
   // Show no value labels until the run has loaded: their values would be wrong.
   const visibleSigns =
     state.seekStatus === 'blank'
@@ -274,7 +274,7 @@ function signs(
       : isBeforeFirstPrompt(state) && host.id === OPENING_LEADER;
     const isDown = statusLight === 'crashed';
     const content = state.isElectionOnly
-      ? electionTermContent(words.map.term({ term: replica?.term ?? 0 }))
+      ? signContentForTerm(words.map.term({ term: replica?.term ?? 0 }))
       : signContentOf(words, summary, { slot, value, initial, holdsKey, isDown });
     const { isDark, spokenValue: text, ...flap } = content;
     const stale = replica?.stale === true && holdsKey && !isDark;
@@ -418,7 +418,7 @@ const ballots = (words: Messages, { summary }: MapState): BallotModel[] =>
   );
 
 /** Returns the sides of the partition that would result if the links in `cut` were cut. */
-export function previewGroups(scenario: Scenario, cut: readonly string[]): PreviewGroup[] {
+export function previewSidesOfCut(scenario: Scenario, cut: readonly string[]): PreviewGroup[] {
   return partitionSidesFor(scenario, cut, mainService(scenario).mode).map(
     ({ name, hosts, sideColour }) => ({
       name,

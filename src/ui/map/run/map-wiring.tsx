@@ -22,13 +22,13 @@ import { useViolationMoment } from '../../proof/use-moment.ts';
 import { useApp, useScreen, useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { useBranchDifferenceLayers } from '../../time-line/axis/use-differing.ts';
-import { createFrameSource, frameSubscription } from './frame-source.ts';
+import { createFrameSource, createFrameSubscriber } from './frame-source.ts';
 import { autoResetZoom } from './auto-reset-zoom.ts';
 import { DiagramBelowMap } from './mechanism-place.tsx';
 import { useIdleMapItems } from './use-idle.ts';
-import { buildMapModel, previewGroups } from './map-model.ts';
+import { buildMapModel, previewSidesOfCut } from './map-model.ts';
 import { MapTools } from './map-notes.tsx';
-import { stableMapSummary } from './stable-summary.ts';
+import { createMapSummarySelector } from './stable-summary.ts';
 import { useMapSurroundings } from './use-map-surroundings.ts';
 import { mapTapHandlers } from './taps.ts';
 import { useAtlas } from '../components/use-atlas.ts';
@@ -36,11 +36,11 @@ import { useFaultLayers } from './use-fault-layers.ts';
 import type { LoadedFaultLayers } from './use-fault-layers.ts';
 import { sideTitle } from '../../wording/sides.ts';
 import { useFlowWords } from '../../wording/use-flows.ts';
-import { useReplicas } from '../../wording/use-replicas.ts';
+import { useReplicaFrames } from '../../wording/use-replicas.ts';
 import { inOpening, currentPrompt, layoutStepOf } from '../../../app/player/guided.ts';
 import { usePromptedCut } from './use-asked-cut.ts';
 
-const loadHighlight = async () => (await import('../components/look-here.tsx')).highlightSign;
+const loadHighlight = async () => (await import('../components/look-here.tsx')).signHighlightLayers;
 
 const loadTraffic = () => import('./traffic.tsx');
 
@@ -79,7 +79,7 @@ const WIDE_VIEWPORT = { width: 760, height: 616 };
 
 /** Selects only the state that the map needs, so that most store updates do not re-render the map. */
 function useMapState() {
-  const steady = useMemo(() => stableMapSummary(), []);
+  const steady = useMemo(() => createMapSummarySelector(), []);
   const storyMap = useScreen((all) => all.storyMap);
   const isElectionOnly = useScreen((all) => all.isElectionOnly === true);
   const showsHeartbeats = useScreen((all) => all.showsHeartbeats === true);
@@ -127,7 +127,7 @@ function useFittedAtlas(
 /** Returns the memoised view model of the map. If `short` is true, labels are fewer and shorter. */
 function useMapModel(
   state: ReturnType<typeof useMapState>,
-  replicas: ReturnType<typeof useReplicas>,
+  replicas: ReturnType<typeof useReplicaFrames>,
   atlas: ReturnType<typeof useAtlas>,
   short: boolean,
 ): MapModel {
@@ -169,7 +169,7 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
   const mapView = useScreen((all) => all.mapView);
   const isPresenterView = useScreen((all) => all.isPresenterView);
   useEffect(() => autoResetZoom(app, screen), [app, screen]);
-  const replicas = useReplicas(app);
+  const replicas = useReplicaFrames(app);
   const { reservedAreas, ...around } = useMapSurroundings(place, layoutStepOf(state));
   const isPhoneLayout = around.isPhoneLayout || figure !== undefined;
   const traffic = useLazy(useApp(hasTraffic) || state.isFreePlay ? loadTraffic : null);
@@ -191,9 +191,9 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
     () => createFrameSource(app, words, flowContext, state.hidesProtocol),
     [app, words, flowContext, state.hidesProtocol],
   );
-  const followFrames = useMemo(() => frameSubscription(app), [app]);
+  const followFrames = useMemo(() => createFrameSubscriber(app), [app]);
   const groupsOf = useCallback(
-    (cut: readonly string[]) => previewGroups(state.scenario, cut),
+    (cut: readonly string[]) => previewSidesOfCut(state.scenario, cut),
     [state.scenario],
   );
   const asked = usePromptedCut();
@@ -223,7 +223,7 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
         frameSource={frameSource}
         followFrames={followFrames}
         Traffic={traffic?.MapTraffic}
-        PersonFigure={state.isFreePlay && !isPhoneLayout ? traffic?.NamedCustomer : undefined}
+        PersonFigure={state.isFreePlay && !isPhoneLayout ? traffic?.UserClientFigure : undefined}
         reservedAreas={reservedAreas}
         groupsOf={groupsOf}
         cutTooltip={(preview) => bubbleText(words, preview, state.scenario)}

@@ -7,7 +7,7 @@ import { CloseWritesButton } from '../../writes/close-writes.tsx';
 import {
   hasManyHosts,
   needsSpecialMechanismView,
-  isPlainScenario,
+  isUserScenarioWithoutSystem,
   isWritesGridAvailable,
   useIsWritesGridInTab,
 } from '../../writes/shows-writes.ts';
@@ -32,7 +32,7 @@ export function DiagramBelowMap() {
     if (isWritesGridAvailable(state))
       return state.showWrites && !isInTab && state.steppedPaymentAt === null && 'writes';
     return (
-      isPlainScenario(state) &&
+      isUserScenarioWithoutSystem(state) &&
       !system &&
       !inLesson(state) &&
       needsSpecialMechanismView(state) &&

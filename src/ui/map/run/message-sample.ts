@@ -8,7 +8,7 @@
  * are not shown.
  */
 import type { Scenario } from '../../../engine/internal.ts';
-import { RECEIVER_OFFSET } from '../render/fault-marks.ts';
+import { RECEIVER_OFFSET_PER_MILLE } from '../render/fault-marks.ts';
 import type { MessageDotModel } from '../render/map-model.ts';
 import type { FlightFrame, Frame } from '../../../app/state/app.ts';
 import type { RunSummary } from '../../../app/state/state.ts';
@@ -69,7 +69,7 @@ function lossOf(
     blocked.some(flight.direction === 1 ? matchesHostPair(a, b) : matchesHostPair(b, a)) ||
     scenario.cuts.some(({ oneWay, fibres }) => oneWay && fibres.includes(id));
   if (!isMarked) return undefined;
-  return flight.direction === 1 ? 1000 - RECEIVER_OFFSET : RECEIVER_OFFSET;
+  return flight.direction === 1 ? 1000 - RECEIVER_OFFSET_PER_MILLE : RECEIVER_OFFSET_PER_MILLE;
 }
 
 /**
@@ -90,7 +90,7 @@ function leavesDownSite(
   return there.length > 0 && there.every(({ up }) => !up);
 }
 
-export class MessageSample {
+export class MessageSampler {
   private readonly sampleByLane = new Map<number, SampledMessage>();
   private now = 0;
   private isBeforeFirstAdvance = true;

@@ -5,7 +5,7 @@ import type { PersonFigureProps } from '../components/map-people.tsx';
 import { useTagBoxes } from '../components/map-tags.tsx';
 import { TAG_HEIGHT_EM } from '../render/labels.ts';
 import type { MapLayout } from '../render/layout.ts';
-import { customerOutcomes } from './customer-outcome.ts';
+import { createCustomerOutcomeLookup } from './customer-outcome.ts';
 import type { State } from '../../../app/state/state.ts';
 
 const indexOf = ({ scenario }: State, client: string): number =>
@@ -14,10 +14,10 @@ const indexOf = ({ scenario }: State, client: string): number =>
 /**
  * Draws a client that the user controls as a figure, like the other customers, instead of as a pin.
  */
-export function NamedCustomer({ client, at, radius }: PersonFigureProps) {
+export function UserClientFigure({ client, at, radius }: PersonFigureProps) {
   const outcome = useApp((state) => {
     const index = indexOf(state, client);
-    return index < 0 ? 'none' : customerOutcomes(state)(index);
+    return index < 0 ? 'none' : createCustomerOutcomeLookup(state)(index);
   });
   const isOld = useApp((state) => {
     const last = state.summary.lastRequests?.[indexOf(state, client)];

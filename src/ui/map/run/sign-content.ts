@@ -51,7 +51,7 @@ export function signContentOf(
 }
 
 /** Returns the content of a label that shows an election term instead of a value. */
-export const electionTermContent = (value: string) => ({
+export const signContentForTerm = (value: string) => ({
   value,
   spokenValue: value,
   isDark: false,

@@ -22,7 +22,7 @@ const mapKeyOf = (summary: RunSummary): string =>
   ]);
 
 /** Creates a memoized selector of the run summary. Its result changes only when something shown on the map changes. */
-export function stableMapSummary(): (summary: RunSummary) => RunSummary {
+export function createMapSummarySelector(): (summary: RunSummary) => RunSummary {
   let seen: RunSummary | null = null;
   let shown: RunSummary | null = null;
   let lastKey = '';

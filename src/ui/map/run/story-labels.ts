@@ -10,7 +10,7 @@ import type { SignModel } from '../render/map-model.ts';
  * Returns the messages with map texts that avoid the word "quorum". `waits` is true if replicas
  * make requests wait instead of refusing them.
  */
-export const storyWords = ({ map, ...words }: Messages, waits: boolean): Messages => ({
+export const withPlainMapWording = ({ map, ...words }: Messages, waits: boolean): Messages => ({
   ...words,
   map: {
     ...map,

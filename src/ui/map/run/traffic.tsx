@@ -11,11 +11,11 @@ import { LazyRiderTracking } from '../../track/track-place.tsx';
 import { useBlockchainTagModule } from './use-blocks.ts';
 import { useDoubleVoteTags } from './use-double-vote-tags.ts';
 import { longestQueueOfSign } from './data-tags.ts';
-import { Customers } from './customers.tsx';
+import { CustomersLayer } from './customers.tsx';
 import { CustomerNames } from './named-customer.tsx';
 import { trafficTags } from './traffic-tags.ts';
 
-export { NamedCustomer } from './named-customer.tsx';
+export { UserClientFigure } from './named-customer.tsx';
 
 /** Minimum queue length to draw. A single item is being processed, not waiting. */
 const MIN_QUEUE_LENGTH = 2;
@@ -68,7 +68,7 @@ export function MapTraffic(props: TrafficProps) {
   const boxes = useTagBoxes('traffic', tags);
   return (
     <>
-      {!isStory && <Customers {...props} />}
+      {!isStory && <CustomersLayer {...props} />}
       {props.needsNames &&
         props.tagLayer &&
         createPortal(<CustomerNames layout={layout} />, props.tagLayer)}

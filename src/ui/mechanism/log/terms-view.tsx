@@ -6,7 +6,7 @@ import type { CSSProperties } from 'react';
 import type { LogCell, TermsSnapshot } from '../../../engine/internal.ts';
 import { formatSimTime } from '../../text/format.ts';
 import { personInitial, personName, shortPlaceName } from '../../text/names.ts';
-import { LogLegendEntry, appearanceForTerm } from '../../log-grid/cell.tsx';
+import { LogLegendEntry, cellAppearanceForTerm } from '../../log-grid/cell.tsx';
 import { LogGrid } from '../../log-grid/log-grid.tsx';
 import type { LogGridCell } from '../../log-grid/log-grid.tsx';
 import type { MechanismTextContext } from '../labels.ts';
@@ -22,7 +22,7 @@ function entryOf(
   const { state, term = 0, isCommitted, clients, replaces } = cell;
   if (state === 'discarded') return { shape: 'missing', replaces: term, name: terms.removed(term) };
   return {
-    ...appearanceForTerm(term, isCommitted ? 'confirmed' : 'waiting'),
+    ...cellAppearanceForTerm(term, isCommitted ? 'confirmed' : 'waiting'),
     replaces,
     badge: clients.map((client) => personInitial(words, client)).join(' '),
     name: [

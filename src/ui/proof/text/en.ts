@@ -11,7 +11,7 @@ import { valueNounsFor, MONEY_NOUNS } from '../../text/datatypes/en.ts';
 import type { ValueSubject } from '../../text/datatypes/record.ts';
 import type { ValueNounsEn } from '../../text/datatypes/en.ts';
 import type { ByWriteKind } from '../../text/datatypes/record.ts';
-import { lostCause } from '../../text/inspector/lost-cause/en.ts';
+import { lostWriteCauseText } from '../../text/inspector/lost-cause/en.ts';
 import { requestExplanations } from './requests/en.ts';
 
 type Change = keyof ByWriteKind<unknown>;
@@ -69,7 +69,7 @@ function cablesCut(fibres: readonly string[]): string {
 }
 
 const proofMessages = (nouns: ValueNounsEn) => ({
-  lostCause,
+  lostCause: lostWriteCauseText,
   /** Messages for a run without a violation. */
   good: {
     lead: 'Linearizable: one order explains every answer. In this order, each operation sees what those before it had left.',

@@ -8,7 +8,7 @@ import {
   rupees,
 } from '../../text/format.ts';
 import type { OperationLabel, ProofMessages } from './en.ts';
-import { lostCause } from '../../text/inspector/lost-cause/hi-latn.ts';
+import { lostWriteCauseText } from '../../text/inspector/lost-cause/hi-latn.ts';
 import { valueNounsFor, MONEY_NOUNS } from '../../text/datatypes/hi-latn.ts';
 import type { ValueSubject } from '../../text/datatypes/record.ts';
 import type { ValueNounsHi } from '../../text/datatypes/hi.ts';
@@ -35,7 +35,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
   const ka = (label: OperationLabel): string => named(label, 'ka', nouns);
   const ke = (label: OperationLabel): string => named(label, 'ke', nouns);
   return {
-    lostCause,
+    lostCause: lostWriteCauseText,
     good: {
       lead: 'Linearizable: ek hi order mein har jawab sahi baithta hai. Is order mein har operation ko wahi dikhta hai jo pehle walon ke baad bacha tha.',
       began: (p) => nouns.initialValue(p.initialValue),

@@ -7,7 +7,7 @@ import {
   rupees,
 } from '../../text/format.ts';
 import type { OperationLabel, ProofMessages } from './en.ts';
-import { lostCause } from '../../text/inspector/lost-cause/hi.ts';
+import { lostWriteCauseText } from '../../text/inspector/lost-cause/hi.ts';
 import { valueNounsFor, MONEY_NOUNS } from '../../text/datatypes/hi.ts';
 import type { ValueSubject } from '../../text/datatypes/record.ts';
 import type { ValueNounsHi } from '../../text/datatypes/hi.ts';
@@ -34,7 +34,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
   const ka = (label: OperationLabel): string => named(label, 'का', nouns);
   const ke = (label: OperationLabel): string => named(label, 'के', nouns);
   return {
-    lostCause,
+    lostCause: lostWriteCauseText,
     good: {
       lead: 'Linearizable: एक ही क्रम में हर जवाब सही बैठता है। इस क्रम में हर ऑपरेशन को वही दिखता है जो पहले वालों के बाद बचा था।',
       began: (p) => nouns.initialValue(p.initialValue),

@@ -1,4 +1,4 @@
-import { count, list, formatSimTime, wholeSeconds, plural } from '../../text/format.ts';
+import { count, list, formatSimTime, formatWholeSeconds, plural } from '../../text/format.ts';
 import { valueNounsFor } from '../../text/datatypes/en.ts';
 import type { ValueSubject } from '../../text/datatypes/record.ts';
 import type { ValueNounsEn } from '../../text/datatypes/en.ts';
@@ -21,7 +21,7 @@ const shareMessages = (nouns: ValueNounsEn) => ({
   starts: 'It opens',
   start: {
     here: (p: { time: number }) => `here, at ${formatSimTime(p.time)}`,
-    earlier: (p: { leadTime: number }) => `${wholeSeconds(p.leadTime)} earlier`,
+    earlier: (p: { leadTime: number }) => `${formatWholeSeconds(p.leadTime)} earlier`,
     beginning: 'at the beginning',
   },
   playing: 'Plays at once',

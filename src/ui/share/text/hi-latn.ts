@@ -1,4 +1,4 @@
-import { count, list, formatSimTime, wholeSeconds, plural } from '../../text/format.ts';
+import { count, list, formatSimTime, formatWholeSeconds, plural } from '../../text/format.ts';
 import type { ShareMessages } from './en.ts';
 import { valueNounsFor } from '../../text/datatypes/hi-latn.ts';
 import type { ValueSubject } from '../../text/datatypes/record.ts';
@@ -23,7 +23,7 @@ const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
   starts: 'Khulne par',
   start: {
     here: (p) => `yahin se, ${formatSimTime(p.time)} par`,
-    earlier: (p) => `${wholeSeconds(p.leadTime)} pehle se`,
+    earlier: (p) => `${formatWholeSeconds(p.leadTime)} pehle se`,
     beginning: 'shuru se',
   },
   playing: 'Khulte hi chal pade',

@@ -1,4 +1,4 @@
-import { count, list, formatSimTime, wholeSeconds } from '../../text/format.ts';
+import { count, list, formatSimTime, formatWholeSeconds } from '../../text/format.ts';
 import type { ShareMessages } from './en.ts';
 import { valueNounsFor } from '../../text/datatypes/hi.ts';
 import type { ValueSubject } from '../../text/datatypes/record.ts';
@@ -22,7 +22,7 @@ const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
   starts: 'खुलने पर',
   start: {
     here: (p) => `यहीं से, ${formatSimTime(p.time)} पर`,
-    earlier: (p) => `${wholeSeconds(p.leadTime)} पहले से`,
+    earlier: (p) => `${formatWholeSeconds(p.leadTime)} पहले से`,
     beginning: 'शुरू से',
   },
   playing: 'खुलते ही चल पड़े',

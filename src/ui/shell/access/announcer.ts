@@ -14,7 +14,7 @@ import type { AnnouncedStatement } from './statements.ts';
 import { watchPageMutations } from './watch-page.ts';
 
 /** What the run is doing, which determines how long the announcer waits before it speaks. */
-export interface RunPace {
+export interface RunActivity {
   /**
    * The state of the run:
    * - `busy`: the screen does not show the run yet, as during a replay.
@@ -94,7 +94,9 @@ function followDialogs(region: HTMLElement): void {
  * Starts the announcer, and returns a function that stops it. Text that is already on the page is
  * not announced.
  */
-export function attachAnnouncer(paceOf: () => RunPace = () => ({ phase: 'settled' })): () => void {
+export function attachAnnouncer(
+  paceOf: () => RunActivity = () => ({ phase: 'settled' }),
+): () => void {
   const region = createRegion();
   /**
    * For each topic on the page, the time at which it appeared, or 'spoken' once it has been
@@ -140,7 +142,7 @@ export function attachAnnouncer(paceOf: () => RunPace = () => ({ phase: 'settled
     return [...new Map(news.map((item) => [item.statement.topic, item])).values()];
   }
 
-  function mustWait(phase: RunPace['phase'], now: number): boolean {
+  function mustWait(phase: RunActivity['phase'], now: number): boolean {
     const sinceAction = now - actedAt;
     if (sinceAction < RESPONSE_MS) return true;
     if (spokenSinceAction === 0) return phase === 'answering' && sinceAction < MAX_WAIT_MS[phase];

@@ -7,7 +7,7 @@ import { attachKeys } from '../keys/attach-keys.ts';
 import { watchPointerFocus } from '../keys/pointer-focus.ts';
 import { attachAnnouncer } from './announcer.ts';
 import { attachFocusKeeper } from './keep-focus.ts';
-import { runPaceOf } from './run-pace.ts';
+import { runActivityOf } from './run-pace.ts';
 
 export function attachAccessibility(
   { app, screen }: Pick<ShellContext, 'app' | 'screen'>,
@@ -16,5 +16,5 @@ export function attachAccessibility(
   const pointer = watchPointerFocus(document);
   attachKeys(app, screen, earlyKeys, pointer);
   attachFocusKeeper(pointer);
-  attachAnnouncer(() => runPaceOf(app.store.getState()));
+  attachAnnouncer(() => runActivityOf(app.store.getState()));
 }

@@ -4,7 +4,7 @@
  *
  * Whenever a control gets the focus, this module records the control's ancestors and the page's Tab
  * stops. If the control later disappears, the focus goes to the first of the following that exists:
- * - a control that is marked with `TAKES_FOCUS`
+ * - a control that is marked with `TAKES_FOCUS_PROPS`
  * - a neighbouring control
  * - a container, which holds the focus until a marked control appears
  */

@@ -1,9 +1,9 @@
 import { inOpening, currentPrompt } from '../../../app/player/guided.ts';
 import type { State } from '../../../app/state/state.ts';
 import { areMetricsReady } from '../../wording/figures.ts';
-import type { RunPace } from './announcer.ts';
+import type { RunActivity } from './announcer.ts';
 
-function phaseOf(state: State): RunPace['phase'] {
+function phaseOf(state: State): RunActivity['phase'] {
   const { page, panel, playing, summary } = state;
   if (page !== null) return 'settled';
   if (state.isSeeking || state.seekStatus !== null || state.rewinding || state.replayProgress)
@@ -17,7 +17,7 @@ function phaseOf(state: State): RunPace['phase'] {
 }
 
 /** Returns what the run is doing, so that the screen reader announcer knows how long to wait. */
-export const runPaceOf = (state: State): RunPace => ({
+export const runActivityOf = (state: State): RunActivity => ({
   phase: phaseOf(state),
   // In the opening (the guided introduction), count only the steps that wait for the user. Its
   // other captions change faster than they can be spoken.

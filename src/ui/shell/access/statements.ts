@@ -1,5 +1,5 @@
 /** Collects the text that components have marked for screen readers with `ui/kit/announced.ts`. */
-import { ANNOUNCED_ORDER } from '../../kit/announced.ts';
+import { ANNOUNCEMENT_ORDER } from '../../kit/announced.ts';
 import { isElementVisible } from '../../kit/focus.ts';
 
 /** One paragraph of text that is marked to be announced. */
@@ -52,7 +52,7 @@ function statementsIn(element: HTMLElement): AnnouncedStatement[] {
 }
 
 const rankOf = ({ dataset }: HTMLElement): number =>
-  ANNOUNCED_ORDER.findIndex((order) => order === (dataset['announcedOrder'] ?? 'caption'));
+  ANNOUNCEMENT_ORDER.findIndex((order) => order === (dataset['announcedOrder'] ?? 'caption'));
 
 /** Returns all marked statements on the page, in the order in which they should be spoken. */
 export const statementsOnPage = (): AnnouncedStatement[] =>

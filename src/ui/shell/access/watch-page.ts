@@ -11,7 +11,7 @@ const ATTRIBUTES = [
   'data-announced-topic',
 ];
 
-export interface PageWatch {
+export interface PageMutationWatcher {
   /** Schedules another check, even if the page does not change. */
   readonly again: () => void;
   readonly stop: () => void;
@@ -21,7 +21,7 @@ export interface PageWatch {
  * Calls `check` after the DOM has changed, at most once per `intervalMs`. No timer runs while the
  * page is unchanged.
  */
-export function watchPageMutations(intervalMs: number, check: () => void): PageWatch {
+export function watchPageMutations(intervalMs: number, check: () => void): PageMutationWatcher {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const again = (): void => {
     timer ??= setTimeout(() => {

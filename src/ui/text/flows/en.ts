@@ -1,5 +1,5 @@
 /** Messages common to all multi-step payments. Each system's own text names its stages and calls. */
-import { count, duration, rupees, wholeSeconds, plural } from '../format.ts';
+import { count, duration, rupees, formatWholeSeconds, plural } from '../format.ts';
 
 export const en = {
   phone: {
@@ -26,7 +26,7 @@ export const en = {
     unknown: 'It may or may not have happened.',
     unheardOf: 'It has not arrived.',
     notAgain: 'Don’t pay again.',
-    next: (wait: number) => `Next check in ${wholeSeconds(wait)}.`,
+    next: (wait: number) => `Next check in ${formatWholeSeconds(wait)}.`,
     earlier: (n: number) => `Earlier and still Pending: ${count(n)}.`,
   },
   trail: {

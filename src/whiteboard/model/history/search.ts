@@ -28,7 +28,7 @@ import {
   withOpenWriteRepliesDropped,
   withoutUnneededDeliveries,
 } from './replay.ts';
-import { hasCompletedTarget, targetSpaces } from './space.ts';
+import { hasCompletedTarget, buildTargetSearchSpaces } from './space.ts';
 import type { TargetState } from './space.ts';
 import { SYSTEM_TRAITS, usesClocks } from './systems.ts';
 import type { HistorySystem } from './systems.ts';
@@ -42,7 +42,7 @@ import type { TargetHistory } from './target.ts';
 /**
  * Extra freedoms that the search may use if the system cannot reproduce the history without them.
  */
-export interface Relaxations {
+export interface SearchRelaxations {
   /** Allows one clock to be a minute slow. */
   readonly slowClock?: boolean;
   /**
@@ -52,10 +52,10 @@ export interface Relaxations {
   readonly openWrite?: boolean;
 }
 
-export interface HistorySearch {
+export interface HistorySearchInput {
   readonly target: TargetHistory;
   readonly system: HistorySystem;
-  readonly allows?: Relaxations;
+  readonly allows?: SearchRelaxations;
   readonly maxStates?: number;
 }
 
@@ -118,7 +118,7 @@ interface Attempt extends Pick<Yes, 'slowClock' | 'openWrite'> {
  * relaxation only if it has to.
  */
 function attemptsFor(
-  { target, system, allows = {} }: HistorySearch,
+  { target, system, allows = {} }: HistorySearchInput,
   { settings }: Board,
 ): Attempt[] {
   const opened = (allows.openWrite ? clientsWithAwaitedWrite(target) : []).map((client) => ({
@@ -146,10 +146,10 @@ function hasHop(actions: readonly BoardAction[]): boolean {
 
 class SystemSearch {
   states = 0;
-  private readonly search: HistorySearch;
+  private readonly search: HistorySearchInput;
   private readonly empty: Board;
 
-  constructor(search: HistorySearch) {
+  constructor(search: HistorySearchInput) {
     this.search = search;
     this.empty = emptyBoard({
       ...SYSTEM_TRAITS[search.system].settings,
@@ -183,7 +183,7 @@ class SystemSearch {
     const start = slowClock
       ? withStep(this.empty, { kind: 'clock', host: slowClock, offset: SLOW_CLOCK })!
       : this.empty;
-    const spaces = targetSpaces(start, target);
+    const spaces = buildTargetSearchSpaces(start, target);
     const actionsAlong = ({ path }: SearchOutcome & { readonly kind: 'found' }) => {
       const stage = { settings: start.settings, simulation: start.simulation.clone() };
       const actions = withOpenWriteRepliesDropped(
@@ -250,7 +250,7 @@ class SystemSearch {
  * Searches for a run of the system that reproduces the target history. The generator yields its
  * progress about ten times a second, and then the answer. To cancel the search, stop iterating.
  */
-export function* searchHistory(search: HistorySearch): Generator<HistorySearchProgress> {
+export function* searchHistory(search: HistorySearchInput): Generator<HistorySearchProgress> {
   const running = new SystemSearch(search);
   const answer = yield* running.answer();
   yield { ...answer, states: running.states };

@@ -49,7 +49,7 @@ interface Step {
  * replicas, and in `sticky` it may not. `start` must be an empty board, except that it may have one
  * action that makes a clock slow.
  */
-export function targetSpaces(start: Board, target: TargetHistory) {
+export function buildTargetSearchSpaces(start: Board, target: TargetHistory) {
   const { settings } = start;
   const options = { histories: new TargetProgressTracker(target), hasOnlyStoppedClocks: true };
   const space = new StateSpace(start, [], {}, options);

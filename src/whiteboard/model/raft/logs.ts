@@ -9,7 +9,7 @@ import { isUp, replicaOnHost } from '../situation.ts';
 import { simulateElection } from './election.ts';
 import type { Election } from './election.ts';
 
-export interface BoardEntry {
+export interface BoardLogEntry {
   readonly term: number;
   /**
    * The client request in this entry. Null for a no-op, and for an entry in the initial logs that
@@ -28,7 +28,7 @@ export interface RaftServer {
   /** The server's current term, or null while the server is down. */
   readonly term: number | null;
   /** The server's log, starting at index 1. A server that is down keeps its log. */
-  readonly log: readonly BoardEntry[];
+  readonly log: readonly BoardLogEntry[];
   readonly election: Election | null;
 }
 

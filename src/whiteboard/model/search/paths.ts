@@ -5,7 +5,7 @@
 import type { Flight } from '../../../engine/kernel/ports.ts';
 import { beginStep, releaseReply } from '../actions.ts';
 import type { BoardAction, BoardSimulation } from '../actions.ts';
-import { nameOfWaitingFlight, waitingFlights } from '../messages.ts';
+import { selectorForWaitingFlight, waitingFlights } from '../messages.ts';
 
 /**
  * An event in the search. A message is identified by its index among the waiting messages. A
@@ -47,7 +47,7 @@ function actionOf({ simulation }: BoardSimulation, event: SearchEvent): BoardAct
   const flights = waitingFlights(simulation);
   return {
     kind: event.kind,
-    message: nameOfWaitingFlight(simulation, flights, flights[event.index]!),
+    message: selectorForWaitingFlight(simulation, flights, flights[event.index]!),
   };
 }
 

@@ -28,7 +28,7 @@ import { allowedFaultsFor, adaptRequestsToSettings, untriedFaults } from './scop
 import type { UntriedFault } from './scope.ts';
 import { StateSpace } from './space.ts';
 
-export interface BoardSearch {
+export interface BoardSearchInput {
   /**
    * The run of the board to search. The search keeps the board's settings, requests, clocks and
    * kinds of fault.
@@ -162,7 +162,7 @@ const foundOn = (board: Board, isShortest: boolean) =>
  * tried. If the board itself meets the goal, the result is always `found`. Throws if the run is not
  * a whiteboard run.
  */
-export function* searchBoard(search: BoardSearch): Generator<BoardSearchProgress> {
+export function* searchBoard(search: BoardSearchInput): Generator<BoardSearchProgress> {
   const { run, goal: wanted = 'anomaly', maxStates = SEARCH_LIMITS.states } = search;
   const board = boardFromRun(run)?.board;
   if (!board) throw new Error('only a whiteboard can be searched');

@@ -24,7 +24,7 @@ import { MODEL_TERMS } from '../../../../src/ui/consistency/text/terms.ts';
 import { GLOSSARY_TERMS } from '../../../../src/ui/text/glossary-terms.ts';
 import { LANGUAGE_CHOICES } from '../../../../src/ui/text/load.ts';
 import type { Language } from '../../../../src/ui/text/load.ts';
-import { loadQuestions } from '../../../../src/course/content/answers/text/questions/load.ts';
+import { loadQuestionText } from '../../../../src/course/content/answers/text/questions/load.ts';
 import { SAFEGUARD_NAMES } from '../../../../src/ui/text/safeguard-names.ts';
 import { installFeatures } from '../../../../src/ui/kit/registry.ts';
 import { loadEssayText } from '../../../../src/course/essay/text/load.ts';
@@ -51,7 +51,7 @@ async function namesIn(language: Language): Promise<(readonly [key: string, name
   const [learn, essay, questions] = await Promise.all([
     loadLessonText(language),
     loadEssayText(language),
-    loadQuestions(language),
+    loadQuestionText(language),
   ]);
   const titleOf = (id: string): string => learn.lessons[id as keyof typeof learn.lessons].title;
   const systems = BUILT_IN_SYSTEMS.map(

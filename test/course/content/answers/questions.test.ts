@@ -4,11 +4,11 @@ import {
   NARIMAN_POINT,
   blockMessagesBetween,
   readBalanceAt,
-  crash,
+  crashAt,
   secondsToMicros,
   payAt,
   promoteAt,
-  slowDisk,
+  slowDownDiskAt,
 } from '../../../../src/course/content/answers/acts.ts';
 import { lessonOfScript, scriptStep } from '../../../../src/course/content/answers/script.ts';
 import type { SceneScript } from '../../../../src/course/content/answers/script.ts';
@@ -35,14 +35,14 @@ const PAID = ['asha correct 500'];
 
 test('four replicas survive one failure, just as three do, and two survive none', () => {
   const toldAfter = (replicas: number, ...down: string[]) =>
-    toldWith({ settings: { replicas } }, crash(1, ...down), payAt(2.5, 'asha'));
+    toldWith({ settings: { replicas } }, crashAt(1, ...down), payAt(2.5, 'asha'));
   expect([toldAfter(3, 'andheri'), toldAfter(4, 'andheri')]).toEqual([PAID, PAID]);
   for (const told of [toldAfter(2, 'andheri'), toldAfter(4, 'andheri', 'bkc')])
     expect(told).toEqual(['asha refused']);
 });
 
 test('QUORUM needs two of three, and ALL fails as soon as one is down', () => {
-  const interventions = [crash(1, 'andheri'), payAt(1.8, 'asha')];
+  const interventions = [crashAt(1, 'andheri'), payAt(1.8, 'asha')];
   expect(toldWith({ mode: 'tunable', settings: { replicas: 3 } }, ...interventions)).toEqual(PAID);
   expect(toldWith({ mode: 'tunable', service: { write: 'ALL' } }, ...interventions)).toEqual([
     'asha refused',
@@ -62,7 +62,7 @@ test('a forced leader and an old one that is only cut off both take writes', () 
 
 test('the followers in a leader’s majority need not reach each other', () => {
   const interventions = [
-    crash(2, 'andheri', 'vashi'),
+    crashAt(2, 'andheri', 'vashi'),
     blockMessagesBetween(2, 'worli', NARIMAN_POINT),
     payAt(3, 'asha'),
   ];
@@ -73,7 +73,7 @@ test('a slow leader is replaced just as a crashed one is', () => {
   const setup = { leader: 'bkc', service: { 'raft.diskStallsLeader': true } };
   for (const { elected } of playedWith(
     setup,
-    slowDisk(2, 'bkc', 2),
+    slowDownDiskAt(2, 'bkc', 2),
     payAt(2.1, 'asha'),
     readBalanceAt(4, 'ravi'),
   ))

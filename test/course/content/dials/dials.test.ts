@@ -6,10 +6,10 @@ import { runFragment } from '../../../../src/course/figure/run/essay-runs.ts';
 import {
   DIALS,
   dialPositionKey,
-  dialPositions,
+  allDialPositions,
 } from '../../../../src/course/content/dials/dials.ts';
-import { measureDialRun } from '../../../../src/course/model/dial/measure.ts';
-import { dialRuns } from '../../../../src/course/content/dials/runs.ts';
+import { simulateDialRun } from '../../../../src/course/model/dial/measure.ts';
+import { runsAtDialPosition } from '../../../../src/course/content/dials/runs.ts';
 import { command } from '../../../cli/command.ts';
 import { oneIn, sample } from '../../../tiers.ts';
 
@@ -20,9 +20,9 @@ test.each(Object.keys(DIALS))(
   'the command line, given each link of the dial %s, finds what its track shows',
   async (id) => {
     const file = join(folder, 'history.jsonl');
-    const positions = sample(dialPositions(id), oneIn(20));
+    const positions = sample(allDialPositions(id), oneIn(20));
     for (const position of [...DIALS[id].stops, ...positions])
-      for (const result of dialRuns(id, position).map(measureDialRun)) {
+      for (const result of runsAtDialPosition(id, position).map(simulateDialRun)) {
         const link = `https://example.org/#${runFragment(result.run, result.until)}`;
         const simulated = await command([
           'simulate',
@@ -58,11 +58,11 @@ function trackOf(
   fixed: object,
   bug?: { path: string; value: string },
 ): string {
-  return dialPositions(id)
+  return allDialPositions(id)
     .filter((position) => Object.entries(fixed).every(([axis, value]) => position[axis] === value))
-    .flatMap((position) => dialRuns(id, position))
+    .flatMap((position) => runsAtDialPosition(id, position))
     .map(({ run, ...times }) =>
-      measureDialRun({ ...times, run: { ...run, settings: run.settings.concat(bug ?? []) } }),
+      simulateDialRun({ ...times, run: { ...run, settings: run.settings.concat(bug ?? []) } }),
     )
     .map(({ requests }) => requests.find((request) => request.client === client))
     .map(({ isViolation, seen }) => (isViolation ? 'X' : seen === null ? '-' : seen / 100))
@@ -111,10 +111,10 @@ test('a Raft leader that answers reads without asking its majority changes the t
 });
 
 test('the stale window over long cables ends at the read that measures it', () => {
-  const [{ run, ...times }] = dialRuns('distance', { cable: 20 });
+  const [{ run, ...times }] = runsAtDialPosition('distance', { cable: 20 });
   const [payment, read] = run.interventions;
   const isStaleAt = (at: number) =>
-    !measureDialRun({ ...times, run: { ...run, interventions: [payment, { ...read, at }] } })
+    !simulateDialRun({ ...times, run: { ...run, interventions: [payment, { ...read, at }] } })
       .isLinearizable;
   expect([isStaleAt(read.at), isStaleAt(read.at + 2)]).toEqual([true, false]);
 });

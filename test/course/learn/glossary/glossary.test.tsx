@@ -6,11 +6,11 @@ import { mumbai } from '../../../../src/engine/internal.ts';
 import type { Language } from '../../../../src/engine/internal.ts';
 import { lessonControllerOf } from '../../../../src/course/lesson/lessons.ts';
 import { builtInLesson } from '../../../../src/course/lesson/talks.ts';
-import { currentLessonPlace } from '../../../../src/app/player/guided.ts';
+import { currentLessonPosition } from '../../../../src/app/player/guided.ts';
 import { GLOSSARY_ENTRIES } from '../../../../src/course/learn/glossary/entries.ts';
 import { en as says } from '../../../../src/course/learn/glossary/text/en.ts';
 import { GLOSSARY_TERMS, findTerms } from '../../../../src/ui/text/glossary-terms.ts';
-import { loadGlossary } from '../../../../src/course/learn/glossary/text/load.ts';
+import { loadGlossaryText } from '../../../../src/course/learn/glossary/text/load.ts';
 import { loadLessonText } from '../../../../src/course/lesson/views/text/load.ts';
 import { renderApp } from '../../../ui/shell/render-app.tsx';
 import { runOf } from '../../../ui/shell/runs.ts';
@@ -66,7 +66,7 @@ describe('the glossary', () => {
       if (!button || !example) continue;
       await run(() => button.click());
       const { panel, scenario, run: shown, notice } = ui.state();
-      const lesson = currentLessonPlace(ui.state());
+      const lesson = currentLessonPosition(ui.state());
       expect(panel, term).toBe(('run' in example && example.panel) || null);
       if ('lesson' in example)
         expect(lesson).toMatchObject({ source: example.lesson, step: example.step });
@@ -83,7 +83,7 @@ describe('the glossary', () => {
   it.each(['en', 'hi-Latn', 'hi'] as const)(
     'in the language %s, an entry has a “what to watch” hint if and only if it has an example to open',
     async (language) => {
-      const { entries } = await loadGlossary(language);
+      const { entries } = await loadGlossaryText(language);
       const without = GLOSSARY_TERMS.filter((term) => entries[term][2] === undefined);
       expect(without).toEqual(GLOSSARY_TERMS.filter((term) => !GLOSSARY_ENTRIES[term][2]));
     },

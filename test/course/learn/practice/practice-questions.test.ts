@@ -3,8 +3,8 @@ import { LessonEvaluator } from '../../../../src/course/model.ts';
 import type { Run, Scenario } from '../../../../src/engine/internal.ts';
 import { SELF_STUDY_LESSONS } from '../../../../src/course/lesson/talks.ts';
 import {
-  measurementTasksOf,
-  rightOptions,
+  measurementInputsOf,
+  correctOptions,
 } from '../../../../src/course/learn/practice/question.ts';
 import type {
   QuestionOption,
@@ -133,10 +133,10 @@ describe.each(QUESTION_KINDS)('practice questions of the kind %s', (kind) => {
     for (const seed of seeds(SIMULATED)) {
       const question = drawQuestion({ kind, seed });
       const evaluator = new LessonEvaluator();
-      const readings = measurementTasksOf(question).map(({ readingNames, moment }) =>
+      const readings = measurementInputsOf(question).map(({ readingNames, moment }) =>
         evaluator.read(readingNames, moment, null),
       );
-      const right = rightOptions(question, readings).map(({ id }) => id);
+      const right = correctOptions(question, readings).map(({ id }) => id);
       const context = `seed ${seed}: ${JSON.stringify(readings)}`;
       expect(right, context).toHaveLength(1);
       expect(right, context).toEqual(expectedOf(kind, question.options).map(({ id }) => id));

@@ -12,7 +12,7 @@ import { scenesOf, withSeed } from '../../../../src/formats/lesson/scenes.ts';
 import type { ReadingCondition, Intervention, Run } from '../../../../src/engine/internal.ts';
 import type { Lesson } from '../../../../src/formats/lesson/types.ts';
 import { decodeLink, encodeLink } from '../../../../src/formats/link/link.ts';
-import { lessonStepFragment, readLessonText } from '../../../../src/course/lesson/links.ts';
+import { lessonStepFragment, parseLessonFile } from '../../../../src/course/lesson/links.ts';
 import { ISLAND, ms, pay, runOf } from '../../../engine/runs.ts';
 import { EXAMPLE, PAGE, lessonOf } from './example.ts';
 import { sized } from '../../../tiers.ts';
@@ -105,7 +105,7 @@ describe('lesson validation', () => {
     'an error in a lesson file names the invalid field (%s replaced by %s)',
     (from, to, kind, path) => {
       expect(EXAMPLE).toContain(from);
-      expect(readLessonText(EXAMPLE.replace(from, to))).toMatchObject({
+      expect(parseLessonFile(EXAMPLE.replace(from, to))).toMatchObject({
         ok: false,
         problem: { kind, path },
       });

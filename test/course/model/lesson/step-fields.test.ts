@@ -1,9 +1,9 @@
 // @everyday
 import { expect, test } from 'vitest';
-import { readLessonText } from '../../../../src/course/lesson/links.ts';
+import { parseLessonFile } from '../../../../src/course/lesson/links.ts';
 
 const read = (step: object) =>
-  readLessonText(
+  parseLessonFile(
     JSON.stringify({
       version: 1,
       id: 'own',

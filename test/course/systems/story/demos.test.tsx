@@ -9,11 +9,11 @@ import { BUILT_IN_SYSTEMS } from '../../../../src/course/content/systems/index.t
 import { loadSystemText } from '../../../../src/course/content/systems/load-text.ts';
 import {
   chapterOf,
-  invariantRowsOf,
+  invariantColumnsOf,
   isConditionMet,
   pickReadings,
   readingsInTemplate,
-  withResultParts,
+  withResultBreakdowns,
   readingsOfColumns,
 } from '../../../../src/engine/internal.ts';
 import type {
@@ -35,7 +35,7 @@ stubTaskWorkers();
 const SEEDS = sized([OPENING_SEED], [OPENING_SEED, 1, 2, 3, 4]);
 
 async function measureOnScreen(ui: RenderedApp, system: SystemRecord, wanted: readonly string[]) {
-  const readings = withResultParts(pickReadings(system.readings, wanted));
+  const readings = withResultBreakdowns(pickReadings(system.readings, wanted));
   const names = Object.keys(readings);
   const request = {
     kind: 'readings',
@@ -59,7 +59,7 @@ async function checkMoment(
   moment: DemoMoment,
 ): Promise<string> {
   const { columns, dashboard = false } = chapterOf(system, demo.id)!;
-  const invariants = invariantRowsOf(system);
+  const invariants = invariantColumnsOf(system);
   const template = moment.textKeys.map((key) => text[key]).join(' ');
   const values = await measureOnScreen(ui, system, [
     ...readingsInTemplate(template),

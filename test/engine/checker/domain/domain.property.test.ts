@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { judgeBank } from '../../../../src/engine/checker/domain/bank.ts';
-import type { Accounts } from '../../../../src/engine/checker/domain/bank.ts';
+import type { AccountBalances } from '../../../../src/engine/checker/domain/bank.ts';
 import { judgeSet, judgeUniqueIds } from '../../../../src/engine/checker/domain/collections.ts';
 import { judgeCounter } from '../../../../src/engine/checker/domain/counter.ts';
 import { judgeRecordedDomain } from '../../../../src/engine/checker/domain/judge.ts';
@@ -17,7 +17,7 @@ const operationsFrom = (...rows: readonly Row[]) => operationsOf(eventsOfRows(ro
 const move = (from: string, to: string, amount: number) => ({ from, to, amount });
 
 describe('the bank invariant checker (constant total, no missing or negative account)', () => {
-  const init: Accounts = { a: 50, b: 50, c: 0 };
+  const init: AccountBalances = { a: 50, b: 50, c: 0 };
 
   test('a read that sees only half of a transfer violates the invariant, and that transfer is blamed', () => {
     const operations = operationsFrom(

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { historyOf, JUDGED_MODELS } from '../../../bench/workloads.ts';
-import { judgePromisedModels } from '../../../../src/engine/checker/promised-models.ts';
+import { judgeRequestedModels } from '../../../../src/engine/checker/promised-models.ts';
 import {
   judgeIsolation,
   judgeLinearizable,
@@ -15,7 +15,7 @@ import {
 } from '../../../../src/engine/checker/serial/anomalies.ts';
 import { transactionOf } from '../../../../src/engine/checker/steps.ts';
 import type { RecordedTransaction } from '../../../../src/engine/checker/steps.ts';
-import { writeHistories } from '../../../../src/formats/history/write.ts';
+import { serializeHistories } from '../../../../src/formats/history/write.ts';
 import { judged } from '../../../tools/histories/formats/history-files.ts';
 import { recordedFrom } from '../random-histories.ts';
 import { forAll } from '../../../for-all.ts';
@@ -143,7 +143,7 @@ test.each([
     await forAll(sized(500, 10_000), numbers, (ns) => {
       const history = recordedFrom('rw-register', ns, { operations: 6, lies: 50 });
       const holds = hasOrderedSnapshots(operationsOf(history.events).map(transactionOf), isFirst);
-      expect(judgePromisedModels(history, [model]).verdict).toBe(holds ? 'ok' : 'violated');
+      expect(judgeRequestedModels(history, [model]).verdict).toBe(holds ? 'ok' : 'violated');
     });
   },
 );
@@ -167,8 +167,8 @@ test('strong snapshot isolation holds if one order of two blind writes allows it
     return { process, type, f: 'txn', key: null, value: transactions[process]! };
   });
   const history = { model: 'rw-register', init: null, events } as const;
-  expect(judgePromisedModels(history, ['strong-serializable']).verdict).toBe('violated');
-  expect(judgePromisedModels(history, ['strong-snapshot-isolation'])).toMatchObject({
+  expect(judgeRequestedModels(history, ['strong-serializable']).verdict).toBe('violated');
+  expect(judgeRequestedModels(history, ['strong-snapshot-isolation'])).toMatchObject({
     verdict: 'ok',
     anomalies: [],
   });
@@ -244,7 +244,7 @@ test.each(JUDGED_MODELS)(
         lostRepliesPerThousand: model === 'bank' ? 0 : 10,
       });
       const events = model === 'set' ? withoutUnreadSets(history.events) : history.events;
-      return judged(writeHistories([{ ...history, events }], 'jsonl')).judgement;
+      return judged(serializeHistories([{ ...history, events }], 'jsonl')).judgement;
     });
     expect([few!.verdict, many!.verdict]).toEqual(['ok', 'ok']);
     expect(many!.steps).toBeLessThan(15 * few!.steps);

@@ -3,7 +3,7 @@ import { toOperationRecords } from '../../../../src/engine/checker/imported.ts';
 import { WeakModelChecker } from '../../../../src/engine/checker/weak/models.ts';
 import { transactionsOfRecords } from '../../../../src/engine/checker/weak/of-records.ts';
 import {
-  judgeTransactions,
+  judgeWeakIsolation,
   modelReportOf,
   modelReportOfRecorded,
   transactionsOf,
@@ -146,7 +146,7 @@ test.each(CASES)(
 test('a transaction that reads 1, 2, then 1 again is reported as the cause of a read committed violation', () => {
   // prettier-ignore
   const sees = [['r', 'x', 1], ['r', 'x', 2], ['r', 'x', 1]] as const;
-  const { rc } = judgeTransactions(transactionsOf([[sees], [[['w', 'x', 1]]], [[['w', 'x', 2]]]]));
+  const { rc } = judgeWeakIsolation(transactionsOf([[sees], [[['w', 'x', 1]]], [[['w', 'x', 2]]]]));
   expect(rc).toMatchObject({ verdict: 'violated', proof: { operations: [0, 1, 2], blame: 0 } });
 });
 
@@ -178,7 +178,7 @@ test('reading the value of a failed write is reported as a `thin-air` read', () 
 
 test('a thin-air, future or intermediate read is reported with the reading transaction and the writing one, if any', () => {
   const flaw = (...sessions: Parameters<typeof transactionsOf>[0]) => {
-    const { kind, operations, blame } = judgeTransactions(transactionsOf(sessions)).rc.proof!;
+    const { kind, operations, blame } = judgeWeakIsolation(transactionsOf(sessions)).rc.proof!;
     return [kind, operations, blame];
   };
   expect(flaw([[['r', 'x', 7]]])).toEqual(['thin-air', [0], 0]);

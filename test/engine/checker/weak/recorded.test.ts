@@ -8,7 +8,7 @@ import { CONSISTENCY_MODELS } from '../../../../src/engine/checker/lattice.ts';
 import { isConsistent } from '../consistent-verdicts.ts';
 import type { ConsistencyModel } from '../../../../src/engine/checker/lattice.ts';
 import type { Verdict } from '../../../../src/engine/checker/verdict.ts';
-import { judgeTransactions } from '../../../../src/engine/checker/weak/transactional.ts';
+import { judgeWeakIsolation } from '../../../../src/engine/checker/weak/transactional.ts';
 import { transactionsOf } from '../../../../src/engine/checker/weak/transactions.ts';
 import type { RecordedSessions } from '../../../../src/engine/checker/weak/transactions.ts';
 import type { RecordedHistory } from '../../../../src/engine/history/recorded.ts';
@@ -66,7 +66,7 @@ test.runIf(hasHistory('causal'))(
       .map((line) => JSON.parse(line) as Line);
     const held = { rc: 0, ra: 0, cc: 0 };
     for (const { id, expected, sessions } of lines) {
-      const judged = judgeTransactions(transactionsOf(sessions));
+      const judged = judgeWeakIsolation(transactionsOf(sessions));
       const { rungs } = modelReportOfTransactions(transactionsOf(sessions));
       expect(rungs['causal-convergence'].verdict).toBe(judged.cc.verdict);
       for (const level of ['rc', 'ra', 'cc'] as const) {

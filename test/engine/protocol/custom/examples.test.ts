@@ -6,7 +6,7 @@ import {
   modelReportOf,
   valueRulesOfScenario,
 } from '../../../../src/engine/internal.ts';
-import { customProfile } from '../../../../src/tools/model.ts';
+import { profileForCustomProtocol } from '../../../../src/tools/model.ts';
 import { modelReportOfRun } from '../../../../src/library.ts';
 import { checkSwarmSeed } from '../../../../src/tools/model/swarm/swarm.ts';
 import { loadSandbox } from '../../../../src/engine/protocol/custom/load.ts';
@@ -73,7 +73,7 @@ test.each(['gossip', 'primary-backup'])('the map claims no quorum for %s.js', (n
 });
 
 test.each(sized([1], [1, 251, 501, 751]))('raft.js passes drawn runs from seed %d', (first) => {
-  const profile = customProfile(example('raft'));
+  const profile = profileForCustomProtocol(example('raft'));
   for (let seed = first; seed < first + sized(2, 250); seed++)
     expect(checkSwarmSeed(seed, profile)?.property, `seed ${seed}`).toBeUndefined();
 });
@@ -83,7 +83,7 @@ test('raft.js loses no write, although it applies several in one event', () => {
 });
 
 test('drawn runs catch a Raft that commits without a majority', () => {
-  const profile = customProfile(edited(example('raft'), '[node.majority - 1]', '[0]'));
+  const profile = profileForCustomProtocol(edited(example('raft'), '[node.majority - 1]', '[0]'));
   expect(
     Array.from({ length: 30 }).some((_, seed) => checkSwarmSeed(seed, profile, 'linearizable')),
   ).toBe(true);

@@ -5,9 +5,9 @@ import { createSimulation } from '../../../../src/engine/run/create.ts';
 import { parseRun } from '../../../../src/engine/scenario/schema.ts';
 import { ENGINE_REVISION } from '../../../../src/engine/scenario/types.ts';
 import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../../../src/formats/link/link.ts';
-import { PARTIAL_WRITE_LINK } from '../../../../src/playground/what-if/quorums/pinned.ts';
+import { PARTIAL_WRITE_RUN_FRAGMENT } from '../../../../src/playground/what-if/quorums/pinned.ts';
 
-/** The simulated time (µs) at which the example run `PARTIAL_WRITE_LINK` opens, just before its payment. */
+/** The simulated time (µs) at which the example run `PARTIAL_WRITE_RUN_FRAGMENT` opens, just before its payment. */
 const HALF_DONE_WRITE_AT = 980_000;
 
 /** The violation must occur within this many µs of the playback position stored in the share link. */
@@ -29,8 +29,8 @@ test('the share link that demonstrates a partial write opens its run shortly bef
     prefixHash: simulation.prefixHash(),
   };
   const made = encodeLink(link);
-  expect(made).toEqual({ ok: true, value: PARTIAL_WRITE_LINK });
-  expect(decodeLink(PARTIAL_WRITE_LINK)).toEqual({ ok: true, value: link });
+  expect(made).toEqual({ ok: true, value: PARTIAL_WRITE_RUN_FRAGMENT });
+  expect(decodeLink(PARTIAL_WRITE_RUN_FRAGMENT)).toEqual({ ok: true, value: link });
   simulation.runUntil(HALF_DONE_WRITE_AT + SOON);
   expect(simulation.measures().violations.map(({ kind }) => kind)).toEqual(['backwards']);
 });

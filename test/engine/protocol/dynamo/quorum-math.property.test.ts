@@ -12,7 +12,7 @@ import type {
 import {
   minQuorumOverlap,
   leastOverlappingQuorums,
-  canReachQuorums,
+  readWriteAbilityOf,
   preferenceListForConfig,
 } from '../../../../src/engine/protocol/dynamo/quorum-math.ts';
 import { LEVELS, allSettings } from '../../analysis/quorum-prediction-runs.ts';
@@ -96,7 +96,9 @@ describe.each([
       nodes.run(SECOND / 2, joined);
       const walk = preferenceListForConfig(nodes.config, 'wallet');
       for (const side of sides) {
-        const powers = canReachQuorums(nodes.config, walk, side[0]!, (each) => side.includes(each));
+        const powers = readWriteAbilityOf(nodes.config, walk, side[0]!, (each) =>
+          side.includes(each),
+        );
         const asked = nodes.invoke(side[0]!, read());
         const written = nodes.invoke(side[0]!, write(500));
         nodes.run(SECOND / 10, joined);

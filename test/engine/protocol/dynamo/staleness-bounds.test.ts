@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { check, pay, SECOND, simulated } from '../../runs.ts';
-import { dataFreshAt, parseScenario } from '../../../../src/engine/internal.ts';
+import { freshnessTimeOf, parseScenario } from '../../../../src/engine/internal.ts';
 import type { Intervention, Scenario } from '../../../../src/engine/internal.ts';
 import type { DynamoScenarioSettings } from '../../../../src/engine/protocol/dynamo/settings-schema.ts';
 import { clientAt, constant, scenarioFrom } from '../../scenarios.ts';
@@ -44,7 +44,7 @@ test('a read’s reported staleness is near zero while connected, and grows duri
   const reads = played(scenarioWith({ reportsStaleness: true }, CUT)).filter(
     ({ op }) => op.f === 'read',
   );
-  const ages = reads.map((read) => (read.invokedAt - dataFreshAt(read)!) / SECOND);
+  const ages = reads.map((read) => (read.invokedAt - freshnessTimeOf(read)!) / SECOND);
   // While connected, the staleness (in s) is at most one heartbeat interval plus one round trip.
   for (const i of [0, 1, 4]) expect(ages[i]).toBeLessThan(0.15);
   expect(ages[2]).toBeCloseTo(3, 0);
@@ -59,7 +59,7 @@ test('reads and payments fail once a replica’s staleness may exceed the `maxAg
   );
   expect(there.map(({ outcome }) => outcome)).toEqual(['ok', 'ok', 'ok', 'failed', 'failed', 'ok']);
   expect(there[3]).toMatchObject({ why: 'too-old' });
-  expect(there.every((read) => dataFreshAt(read) === undefined)).toBe(true);
+  expect(there.every((read) => freshnessTimeOf(read) === undefined)).toBe(true);
 });
 
 test('clock skew does not change the reported age of a read', () => {
@@ -68,7 +68,7 @@ test('clock skew does not change the reported age of a read', () => {
     { kind: 'skew', at: 2 * SECOND, host: 'c', offset: -60 * SECOND },
   ];
   const agesOf = (timeline: Intervention[]) =>
-    played(scenarioWith({ reportsStaleness: true }, timeline)).map(dataFreshAt);
+    played(scenarioWith({ reportsStaleness: true }, timeline)).map(freshnessTimeOf);
   expect(agesOf([...skewed, ...CUT])).toEqual(agesOf(CUT));
 });
 
@@ -87,7 +87,7 @@ test('a read does not understate its staleness when its replica missed a write w
   const alone = { reportsStaleness: true, antiEntropyInterval: 0 };
   const [, first, second] = played(scenarioWith(alone, timeline, slow));
   const isOlder = second!.seen!.id !== first!.seen!.id;
-  expect(isOlder && dataFreshAt(second!)! > first!.finishedAt).toBe(false);
+  expect(isOlder && freshnessTimeOf(second!)! > first!.finishedAt).toBe(false);
 });
 
 test('validation rejects bounded staleness unless every host stores every key', () => {

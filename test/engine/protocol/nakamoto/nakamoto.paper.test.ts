@@ -7,7 +7,7 @@ import {
 } from '../../../../src/engine/internal.ts';
 import type { Intervention, Scenario, Simulation } from '../../../../src/engine/internal.ts';
 import { evaluateReading } from '../../../../src/engine/reading/evaluate.ts';
-import { MEMPOOL_MAX } from '../../../../src/engine/protocol/state-machine/blocks.ts';
+import { MAX_MEMPOOL_SIZE } from '../../../../src/engine/protocol/state-machine/blocks.ts';
 import { fullEngineParts } from '../../../../src/engine/simulation/parts.ts';
 import { LEDGERS_SYSTEM } from '../../../../src/course/content/systems/ledgers/index.ts';
 import { runOfSystem as ledgersRun } from '../../../../src/engine/systems/runs.ts';
@@ -287,7 +287,7 @@ test('a miner whose mempool is full refuses further payments', () => {
   });
   expect(
     run.replicas.map(({ state }) => (state as { mempool: Map<number, unknown> }).mempool.size),
-  ).toEqual([MEMPOOL_MAX, MEMPOOL_MAX]);
+  ).toEqual([MAX_MEMPOOL_SIZE, MAX_MEMPOOL_SIZE]);
 });
 
 test('when a scenario would produce too many blocks or votes, validation rejects it and names the responsible field', () => {

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { lastIndex, termAt } from '../../../../src/engine/protocol/raft/log.ts';
 import type { RaftState } from '../../../../src/engine/protocol/raft/state.ts';
-import { messageClass, servedOperationId } from '../../../../src/engine/protocol/raft/wire.ts';
+import { messageClassOf, servedOperationId } from '../../../../src/engine/protocol/raft/wire.ts';
 import { Cluster, elected } from '../../../trace/raft/cluster.ts';
 import { appendEntries, logOf, noop, write } from './logs.ts';
 
@@ -214,7 +214,7 @@ test('an AppendEntries message is attributed to the client request that it carri
   const copy = cluster.take(0, 1).message;
   expect(servedOperationId(copy)).toBe(id);
   cluster.inject(0, 1, copy);
-  expect([refusal, cluster.take(1, 0).message].map(messageClass)).toEqual(['beat', 'answer']);
+  expect([refusal, cluster.take(1, 0).message].map(messageClassOf)).toEqual(['beat', 'answer']);
 });
 
 test('a cloned replica state is independent of the original in every role', () => {

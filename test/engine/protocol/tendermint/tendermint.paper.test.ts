@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { operationId } from '../../../../src/engine/model.ts';
 import { createRegisterMachine } from '../../../../src/engine/protocol/state-machine/register.ts';
 import type { LedgerBlock } from '../../../../src/engine/protocol/blocks.ts';
-import { MEMPOOL_MAX } from '../../../../src/engine/protocol/state-machine/blocks.ts';
+import { MAX_MEMPOOL_SIZE } from '../../../../src/engine/protocol/state-machine/blocks.ts';
 import {
   bftQuorumSize,
   withBlockHash,
@@ -341,12 +341,12 @@ test('one sender cannot flood the message log with votes for later rounds or the
 
 test('a full mempool refuses new requests, but not a retry of a request that is already in the mempool', () => {
   const one = replica();
-  for (let client = 0; client <= MEMPOOL_MAX; client++)
+  for (let client = 0; client <= MAX_MEMPOOL_SIZE; client++)
     one.step({ kind: 'invoke', request: payment(client) });
   one.step({ kind: 'invoke', request: payment(0) });
   one.step({ kind: 'deliver', from: 0, message: { kind: 'transaction', request: payment(5000) } });
   expect(one.replies).toMatchObject([{ outcome: 'failed', why: 'overload' }]);
-  expect(one.state().mempool.size).toBe(MEMPOOL_MAX);
+  expect(one.state().mempool.size).toBe(MAX_MEMPOOL_SIZE);
 });
 
 test('a Byzantine replica’s random proposals and votes are determined by its seed', () => {

@@ -7,16 +7,16 @@ import { hi as placeNames } from '../../../../src/ui/text/page/places/hi.ts';
 import { draftFromRun, draftText, draftProblems } from '../../../../src/app/my-work/draft.ts';
 import {
   builtInDraft,
-  citiesDraft,
-  draftLink,
-  knownPlaces,
+  threeCityDraft,
+  draftLinkFragment,
+  knownSites,
   readDraft,
-  smallDraft,
+  twoSiteDraft,
   defaultLink,
 } from '../../../../src/playground/editor/draft/draft.ts';
 import { newRunOf } from '../../../../src/formats/scenario/run-file.ts';
 import {
-  cutSides,
+  sidesOfNamedCut,
   newCut,
   syncCutSides,
   withSideName,
@@ -47,7 +47,7 @@ import { isSmall, sample, sized } from '../../../tiers.ts';
 
 /** 'upi-evening' is omitted: it only adds banks and background clients, which make validation slow. */
 const SCENARIOS = BUILT_IN.filter(({ name }) => name !== 'upi-evening');
-const SOUND: readonly Scenario[] = [...SCENARIOS, RICH, smallDraft(), citiesDraft()];
+const SOUND: readonly Scenario[] = [...SCENARIOS, RICH, twoSiteDraft(), threeCityDraft()];
 
 const hashOf = (run: Run, until: number): string => simulated(run, until).traceHash();
 
@@ -85,23 +85,23 @@ test.each(SOUND.map((scenario) => [scenario.name, scenario] as const))(
   async (_, scenario) => {
     const file = new Blob([draftText(scenario)]);
     expect(await readDraft(file)).toEqual({ ok: true, draft: { ...scenario } });
-    const link = decodeLink(draftLink(scenario));
+    const link = decodeLink(draftLinkFragment(scenario));
     expect(link.ok && link.value.run).toEqual(newRunOf(scenario));
   },
 );
 
 test('an invalid scenario draft can be saved to a file and read back, but gets no share link', async () => {
-  const emptied = withValue(smallDraft(), ['fibres', 0, 'latency', 'min'], Number.NaN);
+  const emptied = withValue(twoSiteDraft(), ['fibres', 0, 'latency', 'min'], Number.NaN);
   const unfinished = withValue(emptied, ['clients', 0, 'host'], 'nowhere');
   expect(await readDraft(new Blob([draftText(unfinished)]))).toEqual({
     ok: true,
     draft: unfinished,
   });
-  expect(draftLink(unfinished)).toBe('');
+  expect(draftLinkFragment(unfinished)).toBe('');
 });
 
 test('a malformed scenario file is rejected with an error that names the offending field', async () => {
-  const small = smallDraft();
+  const small = twoSiteDraft();
   const bad: [unknown, string, string][] = [
     [
       withValue(small, ['fibres', 0, 'latency', 'kind'], 'never'),
@@ -221,7 +221,7 @@ test('when a host or wallet is removed from a draft scenario, its clients move t
 test('the sides of a predefined partition keep their names when a host is added to the scenario', () => {
   const names = (draft: Scenario, id: string): unknown => {
     const cut = draft.cuts.find((each) => each.id === id)!;
-    return cutSides(draft, cut).map(({ hosts, groupIndex }) => [
+    return sidesOfNamedCut(draft, cut).map(({ hosts, groupIndex }) => [
       groupIndex === null ? null : cut.groups[groupIndex]?.name,
       hosts.length,
     ]);
@@ -256,12 +256,14 @@ test('the sides of a predefined partition keep their names when a host is added 
 });
 
 test('the three-city template has the India scenario’s latencies and a predefined partition for each city', () => {
-  const cities = citiesDraft();
+  const cities = threeCityDraft();
   const india = builtInDraft('india')!;
   for (const { id, latency } of cities.fibres) {
     expect(india.fibres.find((fibre) => fibre.id === id)!.latency).toEqual(latency);
   }
-  expect(cities.cuts.map((cut) => cutSides(cities, cut).map(({ hosts }) => hosts.length))).toEqual([
+  expect(
+    cities.cuts.map((cut) => sidesOfNamedCut(cities, cut).map(({ hosts }) => hosts.length)),
+  ).toEqual([
     [1, 2],
     [1, 2],
     [1, 2],
@@ -273,24 +275,24 @@ test('the three-city template has the India scenario’s latencies and a predefi
 test('a partition added in the scenario editor is valid, and its sides can be named', () => {
   for (const scenario of SOUND) {
     const cut = newCut({ ...scenario, cuts: [] })!;
-    const [least] = cutSides(scenario, cut);
+    const [least] = sidesOfNamedCut(scenario, cut);
     const name = withSideName(cut, least!, 'alone');
     expect(draftProblems({ ...scenario, cuts: [name] })).toEqual([]);
     expect(name.groups).toEqual([{ name: 'alone', hosts: least!.hosts }]);
     expect(withSideName(name, { ...least!, groupIndex: 0 }, '')).toEqual(cut);
   }
-  const island = { ...smallDraft(), fibres: [] };
+  const island = { ...twoSiteDraft(), fibres: [] };
   expect(newCut(island)).toBeNull();
 });
 
 test('changing the kind of a link’s latency distribution roughly preserves the median', () => {
-  const { latency } = smallDraft().fibres[0]!;
+  const { latency } = twoSiteDraft().fibres[0]!;
   for (const from of LATENCY_KINDS) {
     for (const to of LATENCY_KINDS) {
       if (from === 'mixture' && to === 'mixture') continue;
       const next = convertLatency(to, convertLatency(from, latency));
       expect(next.kind).toBe(to);
-      expect(draftProblems(withValue(smallDraft(), ['fibres', 0, 'latency'], next))).toEqual([]);
+      expect(draftProblems(withValue(twoSiteDraft(), ['fibres', 0, 'latency'], next))).toEqual([]);
       const { median } = typicalLatencyOf(next);
       expect(median, `${from} to ${to}`).toBeGreaterThan(15_900);
       expect(median, `${from} to ${to}`).toBeLessThan(17_500);
@@ -299,7 +301,7 @@ test('changing the kind of a link’s latency distribution roughly preserves the
   const none = { kind: 'uniform' as const, min: Number.NaN, max: 17_000 };
   for (const to of LATENCY_KINDS) {
     const next = convertLatency(to, none);
-    expect(draftProblems(withValue(smallDraft(), ['fibres', 0, 'latency'], next))).toEqual([]);
+    expect(draftProblems(withValue(twoSiteDraft(), ['fibres', 0, 'latency'], next))).toEqual([]);
   }
 });
 
@@ -324,7 +326,7 @@ test('removing one of two services moves its clients to the other', () => {
 });
 
 test('the places selectable in the scenario editor are real places, with unique ids and Hindi names', () => {
-  const ids = knownPlaces().map(({ id }) => id);
+  const ids = knownSites().map(({ id }) => id);
   expect(new Set(ids).size).toBe(ids.length);
   expect(ids).toContain('worli');
   expect(ids).toContain('bengaluru');
@@ -337,7 +339,7 @@ test('renaming a site also renames the hosts, links and region named after it', 
   // Rename once per keystroke, as the editor does while the user types.
   const draft = ['p', 'pu', 'pun', 'pune'].reduce(
     ({ now, id }, to) => ({ now: withEntityName(now, { ...site, id }, to), id: to }),
-    { now: citiesDraft(), id: 'delhi' },
+    { now: threeCityDraft(), id: 'delhi' },
   ).now;
   expect(JSON.stringify(draft)).not.toContain('delhi');
   expect(draft.sites.find(({ id }) => id === 'pune')?.region).toBe('pune');

@@ -16,11 +16,14 @@ import {
   renameEntity,
   withValue,
 } from '../../../../src/playground/editor/draft/edits.ts';
-import { newCustomSite, withPlace } from '../../../../src/playground/editor/draft/places.ts';
+import {
+  newCustomSite,
+  withConnectedSite,
+} from '../../../../src/playground/editor/draft/places.ts';
 import type { Coordinates } from '../../../../src/playground/editor/map-frame.ts';
 
 const add = (draft: Scenario, at?: Coordinates): Scenario =>
-  syncCutSides(draft, syncDefaults(draft, withPlace(draft, newCustomSite(draft, at))));
+  syncCutSides(draft, syncDefaults(draft, withConnectedSite(draft, newCustomSite(draft, at))));
 const spot = (n: number): Coordinates => ({
   lon: 72.8 + (n % 30) / 100,
   lat: 18.9 + Math.floor(n / 30) / 100,

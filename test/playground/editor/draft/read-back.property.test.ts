@@ -9,7 +9,7 @@ import {
 } from '../../../../src/engine/internal.ts';
 import type { Scenario } from '../../../../src/engine/internal.ts';
 import {
-  citiesDraft,
+  threeCityDraft,
   exceededLimit,
   readDraft,
   prunedSystemFields,
@@ -53,7 +53,7 @@ const edit = fc.oneof<fc.Arbitrary<Edit>[]>(
   }),
 );
 
-const STARTS = [citiesDraft(), RICH, scenarioWithEmbeddedSystem(builtInSystem('bank')!)];
+const STARTS = [threeCityDraft(), RICH, scenarioWithEmbeddedSystem(builtInSystem('bank')!)];
 
 test('an edited scenario or system is past a limit, or reads back equal from My work and from its file', async () => {
   const property = fc.property(fc.nat(STARTS.length - 1), edit, async (start, change) => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Scenario } from '../../../../src/library.ts';
 import { MERGING_SYSTEM } from '../../../../src/course/content/systems/merging/index.ts';
 import { partitionedTrains } from '../../../engine/systems/trains-run.ts';
-import { logFocusFilter } from '../../../../src/playground/inspect/messages/focus-filter.ts';
+import { logFilterForDisplayedKey } from '../../../../src/playground/inspect/messages/focus-filter.ts';
 import { replicaIndexesOf } from '../../../../src/ui/wording/slots.ts';
 import { runOf, SECOND, simulated } from '../../../engine/runs.ts';
 
@@ -14,7 +14,8 @@ const focusedOn = (service: string, key: string): Scenario => ({
 
 test('the event log hides events of services and keys that are not being viewed, but still shows network cuts', () => {
   const simulation = simulated(runOf({ scenario }), 10.5 * SECOND);
-  const visibleEvents = (shown: Scenario) => simulation.chronicle.flatMap(logFocusFilter(shown));
+  const visibleEvents = (shown: Scenario) =>
+    simulation.chronicle.flatMap(logFilterForDisplayedKey(shown));
   for (const [service, key] of [
     ['likes', 'likes'],
     ['shared', 'page'],
@@ -35,7 +36,9 @@ test('the event log filters by key when one service stores several keys', () => 
   const simulation = simulated(run, 29 * SECOND);
   const visibleKeys = (key: string): readonly string[] =>
     simulation.chronicle
-      .flatMap(logFocusFilter({ ...simulation.scenario, shown: { service: 'boards', key } }))
+      .flatMap(
+        logFilterForDisplayedKey({ ...simulation.scenario, shown: { service: 'boards', key } }),
+      )
       .flatMap(({ operations }) => operations.map(({ op }) => op.key));
   expect(new Set(visibleKeys('expected'))).toEqual(new Set(['expected']));
   expect(new Set(visibleKeys('platform'))).toEqual(new Set(['platform']));

@@ -6,7 +6,7 @@ import {
   quorumOverlapText,
   allowsSplitBrain,
 } from '../../../../src/playground/what-if/quorums/tunable-text.ts';
-import { loadTunable } from '../../../../src/playground/what-if/quorums/text/load.ts';
+import { loadTunableMessages } from '../../../../src/playground/what-if/quorums/text/load.ts';
 import { loadWords } from '../../../../src/ui/text/load.ts';
 import type { Language } from '../../../../src/ui/text/load.ts';
 import { QUORUM_TOPOLOGIES, withQuorums } from '../../../engine/analysis/quorum-prediction-runs.ts';
@@ -21,7 +21,7 @@ const [[, five], [, threeOfFive], [, three], [, regions]] = QUORUM_TOPOLOGIES as
 
 async function panelText(topology: Scenario, setting: Partial<Setting>, language: Language = 'en') {
   const words = await loadWords(language);
-  const text = await loadTunable(language);
+  const text = await loadTunableMessages(language);
   const scenario = withQuorums(topology, {
     read: 'QUORUM',
     write: 'QUORUM',

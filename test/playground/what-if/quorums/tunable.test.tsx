@@ -1,7 +1,7 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { mumbai } from '../../../../src/engine/scenario/library/mumbai.ts';
-import { PARTIAL_WRITE_LINK } from '../../../../src/playground/what-if/quorums/pinned.ts';
+import { PARTIAL_WRITE_RUN_FRAGMENT } from '../../../../src/playground/what-if/quorums/pinned.ts';
 import { decodeLink } from '../../../../src/formats/link/link.ts';
 import { renderApp, renderFreePlay } from '../../../ui/shell/render-app.tsx';
 import type { RenderedApp } from '../../../ui/shell/render-app.tsx';
@@ -271,7 +271,7 @@ describe('custom read and write quorums', () => {
     const dialog = await openTunable(ui);
     expect(dialog).toHaveTextContent('Overlap alone does not give linearizability:');
     const link = within(dialog).getByRole('link', { name: 'see a run that violates it.' });
-    expect(link).toHaveAttribute('href', `#${PARTIAL_WRITE_LINK}`);
+    expect(link).toHaveAttribute('href', `#${PARTIAL_WRITE_RUN_FRAGMENT}`);
     fireEvent.click(link);
     ui.until(({ playing, scenario }) => scenario.name === 'half-done-write' && playing);
     expect(ui.state().panel).toBeNull();

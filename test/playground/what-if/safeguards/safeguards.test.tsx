@@ -1,6 +1,6 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
-import { currentLessonPlace } from '../../../../src/app/player/guided.ts';
+import { currentLessonPosition } from '../../../../src/app/player/guided.ts';
 import { SECOND } from '../../../../src/engine/internal.ts';
 import type { SafeguardId } from '../../../../src/engine/internal.ts';
 import { en as text } from '../../../../src/playground/what-if/safeguards/text/en.ts';
@@ -81,7 +81,7 @@ it('a safeguard that did not matter in the run offers its scene', async () => {
   const ui = await renderFaultsOf('raisedTimestamps', { prepare: withLessonWorkers });
   click(text.show, await openCard(ui, 'Hinted handoff'));
   await act(() => vi.dynamicImportSettled());
-  expect(currentLessonPlace(ui.state())?.source).toBe('q-safeguard-hinted-handoff');
+  expect(currentLessonPosition(ui.state())?.source).toBe('q-safeguard-hinted-handoff');
 });
 
 it('an injected bug that a safeguard hides does what it says once that is switched off', async () => {

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { judgeRecord } from '../../../../src/tools/histories/formats/check.ts';
 import type { ParsedHistoryRecord } from '../../../../src/tools/histories/formats/record.ts';
-import { writeHistories } from '../../../../src/formats/history/write.ts';
+import { serializeHistories } from '../../../../src/formats/history/write.ts';
 import { en } from '../../../../src/ui/text/history-io/en.ts';
 import { explanationSentences } from '../../../../src/ui/text/history-io/explanation-text.ts';
 import { hi } from '../../../../src/ui/text/history-io/hi.ts';
@@ -104,7 +104,7 @@ test.each(['jsonl', 'edn'] as const)(
   async (format) => {
     const fraction = fc.double({ min: 0, max: 1, noNaN: true });
     await forAll(FILES / 5, historyArbitrary, fraction, (history, share) => {
-      const whole = writeHistories([history], format).trimEnd();
+      const whole = serializeHistories([history], format).trimEnd();
       const text = whole.slice(0, Math.floor(share * (whole.length - 1)));
       expect([read(text).at(-1)!.kind, text]).toEqual(['broken', text]);
     });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { formatCheckResultsAsText } from '../../../../src/cli/check-text.ts';
-import { judgeRecord, recordVerdict } from '../../../../src/tools/histories/formats/check.ts';
+import { judgeRecord, verdictOfRecord } from '../../../../src/tools/histories/formats/check.ts';
 import type { HistoryCheckOptions } from '../../../../src/tools/histories/formats/judge.ts';
 import type { HistoryReadOptions } from '../../../../src/tools/histories/formats/record.ts';
 import { en as consistency } from '../../../../src/ui/consistency/text/en.ts';
@@ -80,5 +80,5 @@ test('ignoring the ten fields that are listed does not ignore an eleventh', () =
   const fields = Array.from({ length: 11 }, (_, at) => `field${at}`);
   const text = edn(...done('write', '1', `1 ${fields.map((name) => `:${name} 1`).join(' ')}`));
   expect(judged(text).warnings).toHaveLength(10);
-  expect(recordVerdict(resultOf(text, { ignoredFields: fields.slice(0, 10) }))).toBe('unknown');
+  expect(verdictOfRecord(resultOf(text, { ignoredFields: fields.slice(0, 10) }))).toBe('unknown');
 });

@@ -4,8 +4,8 @@ import type { RecordedHistory } from '../../../../src/library.ts';
 import { formatCheckResultsAsText } from '../../../../src/cli/check-text.ts';
 import { en as consistency } from '../../../../src/ui/consistency/text/en.ts';
 import { en } from '../../../../src/ui/text/history-io/en.ts';
-import { judgeRecord, recordVerdict } from '../../../../src/tools/histories/formats/check.ts';
-import { writeHistories } from '../../../../src/formats/history/write.ts';
+import { judgeRecord, verdictOfRecord } from '../../../../src/tools/histories/formats/check.ts';
+import { serializeHistories } from '../../../../src/formats/history/write.ts';
 import { MODELS, recordedFrom } from '../../../engine/checker/random-histories.ts';
 import { forAll } from '../../../for-all.ts';
 import { sized } from '../../../tiers.ts';
@@ -242,7 +242,7 @@ const stamped = ({ events }: RecordedHistory, field: string): string[] =>
     JSON.stringify({ ...event, [field]: at }),
   );
 const ednLines = (history: RecordedHistory): string[] =>
-  writeHistories([history], 'edn').trimEnd().split('\n');
+  serializeHistories([history], 'edn').trimEnd().split('\n');
 const inList = (lines: readonly string[]): string => `[\n${lines.join(',\n')}\n]`;
 const asFile = (lines: readonly string[]): string => lines.join('\n');
 
@@ -262,7 +262,9 @@ test.each<[string, (history: RecordedHistory) => string[], typeof asFile]>([
   await forAll(sized(120, 5000), shuffled, fc.boolean(), ([history, lines], isNamed) => {
     const options = isNamed ? { model: history.model, init: history.init } : {};
     const verdictsOf = (all: readonly string[]) =>
-      read(fileOf(all), options).map((one) => recordVerdict(judgeRecord(one, { maxSteps: 5000 })));
+      read(fileOf(all), options).map((one) =>
+        verdictOfRecord(judgeRecord(one, { maxSteps: 5000 })),
+      );
     const verdicts = verdictsOf(linesIn(history));
     expect(verdictsOf(lines)).toEqual(verdicts);
     for (const verdict of verdicts) seen.add(verdict);

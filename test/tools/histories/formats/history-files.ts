@@ -11,7 +11,7 @@ import type {
   HistoryReadOptions,
   ParsedHistoryRecord,
 } from '../../../../src/tools/histories/formats/record.ts';
-import { writeHistories } from '../../../../src/formats/history/write.ts';
+import { serializeHistories } from '../../../../src/formats/history/write.ts';
 
 export function read(
   text: string,
@@ -211,10 +211,10 @@ function played(moves: readonly Move[], keys: readonly (string | null)[]): Recor
 
 export const NOTATIONS: readonly ((history: RecordedHistory) => string)[] = [
   (history) => asSessions(history),
-  (history) => writeHistories([history], 'jsonl'),
-  (history) => writeHistories([history, history], 'jsonl'),
-  (history) => writeHistories([history], 'edn'),
-  (history) => writeHistories([history, history], 'edn'),
+  (history) => serializeHistories([history], 'jsonl'),
+  (history) => serializeHistories([history, history], 'jsonl'),
+  (history) => serializeHistories([history], 'edn'),
+  (history) => serializeHistories([history, history], 'edn'),
   ({ events }) => events.map((event) => `${JSON.stringify(event)}\n`).join(''),
   ({ events }) =>
     events

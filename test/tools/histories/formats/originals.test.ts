@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { RecordedHistory } from '../../../../src/library.ts';
 import { judgeRecord } from '../../../../src/tools/histories/formats/check.ts';
-import { writeHistories } from '../../../../src/formats/history/write.ts';
+import { serializeHistories } from '../../../../src/formats/history/write.ts';
 import { read, readOne } from './history-files.ts';
 import { hasHistory, historyFile } from '../../../histories/files.ts';
 
@@ -23,7 +23,7 @@ const asLog = ({ events }: RecordedHistory): string =>
     .join('\n');
 
 const asEdn = (history: RecordedHistory): string =>
-  writeHistories([history], 'edn').replace(/^;;.*\n/, '');
+  serializeHistories([history], 'edn').replace(/^;;.*\n/, '');
 
 test.runIf(hasHistory('etcd-even')).each([
   ['etcd-even', asLog],

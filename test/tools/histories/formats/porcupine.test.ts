@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { judgeRecord, recordVerdict } from '../../../../src/tools/histories/formats/check.ts';
+import { judgeRecord, verdictOfRecord } from '../../../../src/tools/histories/formats/check.ts';
 import { en } from '../../../../src/ui/text/history-io/en.ts';
 import { historyFileProblemText } from '../../../../src/tools/histories/problem-text.ts';
 import { judged, read } from './history-files.ts';
@@ -197,7 +197,7 @@ test('the checker agrees with a brute-force search on histories of MIT course 6.
       const Output = { ...(isPut || err !== 'OK' ? none : some), Err: err };
       return JSON.stringify({ ClientId, Input, Call: call, Output, Return: call + lasts });
     });
-    const verdict = recordVerdict(judgeRecord(read(lines.join('\n'))[0]!));
+    const verdict = verdictOfRecord(judgeRecord(read(lines.join('\n'))[0]!));
     verdicts.add(verdict);
     expect(verdict).toBe(hasOrder(steps, '', 0) ? 'ok' : 'violated');
   });

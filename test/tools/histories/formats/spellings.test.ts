@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { judgeRecord, recordVerdict } from '../../../../src/tools/histories/formats/check.ts';
+import { judgeRecord, verdictOfRecord } from '../../../../src/tools/histories/formats/check.ts';
 import { en } from '../../../../src/ui/text/history-io/en.ts';
 import { operationSentences } from '../../../../src/ui/text/history-io/explanation-text.ts';
 import { sized } from '../../../tiers.ts';
@@ -71,7 +71,7 @@ test('a JSON history gets one verdict, however its lines are broken and its text
         .map((value) => JSON.stringify(value))
         .join('')
         .replace(/"(?:[^"\\]|\\.)*"|\w+|./g, (token) => gap.next().value + token);
-      const verdicts = read(text, {}, piece).map((one) => recordVerdict(judgeRecord(one)));
+      const verdicts = read(text, {}, piece).map((one) => verdictOfRecord(judgeRecord(one)));
       expect(verdicts, text).toEqual([isLinearizable ? 'ok' : 'violated']);
     }),
     { numRuns: sized(300, 20_000) },
@@ -97,7 +97,7 @@ test.each([
   [{ a: 1 }, { a: 2 }, 'violated'],
   [7, '7', 'broken'],
 ])('a put of %j and a get of %j: %s', (put, got, verdict) => {
-  expect(read(putThenGet(put, got)).map((one) => recordVerdict(judgeRecord(one)))).toEqual([
+  expect(read(putThenGet(put, got)).map((one) => verdictOfRecord(judgeRecord(one)))).toEqual([
     verdict,
   ]);
 });

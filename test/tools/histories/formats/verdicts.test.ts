@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { IsolationModel } from '../../../../src/engine/internal.ts';
-import { judgeRecord, recordVerdict } from '../../../../src/tools/histories/formats/check.ts';
+import { judgeRecord, verdictOfRecord } from '../../../../src/tools/histories/formats/check.ts';
 import { en } from '../../../../src/ui/text/history-io/en.ts';
 import { historyVerdictText } from '../../../../src/tools/histories/judged-text.ts';
 import { edn, judged, read } from './history-files.ts';
@@ -157,7 +157,7 @@ describe('a promised model', () => {
     expect(under(edn('0 ok txn [[:w :x 1]]'), 'strict-serializable')).toMatchObject({
       unknownBecause: 'untimed',
     });
-    expect(recordVerdict(under(edn(...done(0, 'write', '1')), 'serializable'))).toBe('broken');
+    expect(verdictOfRecord(under(edn(...done(0, 'write', '1')), 'serializable'))).toBe('broken');
   });
 });
 

@@ -1,7 +1,7 @@
 /** Every planted bug has a run that shows its harm. `npm run prove` also measures how many the search finds. */
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { prolongCalm } from '../../../../src/tools/model/challenge/calm.ts';
+import { extendFaultFreePeriod } from '../../../../src/tools/model/challenge/calm.ts';
 import { playTrial } from '../../../../src/tools/model/challenge/play.ts';
 import { RULES_BY_CHALLENGE } from '../../../../src/tools/model/challenge/rules.ts';
 import {
@@ -110,7 +110,7 @@ test.each(Object.values(STALL_LISTS).flat())(
         goals: [],
         properties: RULES_BY_CHALLENGE[challenge].properties,
       });
-    const played = playedBy(source, sized(calm, prolongCalm(calm)));
+    const played = playedBy(source, sized(calm, extendFaultFreePeriod(calm)));
     expect(played.failure?.kind).toBe('stuck');
     const { failure, problem } = playedBy(base, calm);
     expect(failure ?? problem).toBeUndefined();

@@ -4,21 +4,24 @@ import {
   planLayoutChange,
   recommendLevel,
   totalOutcomeCost,
-  yearCostsOf,
+  yearlyLevelCostsOf,
 } from '../../../../src/tools/model.ts';
 import { en } from '../../../../src/tools/test-layout/text/decide/en.ts';
-import { decisionData } from '../../../../src/tools/reports/decision/data.ts';
+import { decisionJson } from '../../../../src/tools/reports/decision/data.ts';
 import { yearlyCostTable, trafficText } from '../../../../src/tools/reports/decision/parts.ts';
 import { layoutChangeText } from '../../../../src/tools/reports/decision/layout-change.ts';
 import {
-  cellFigures,
+  formatCellMetrics,
   decisionNoteText,
   gridLegendText,
   gridNotes,
   cellTone,
 } from '../../../../src/tools/reports/decision/text.ts';
 import type { MeasuredGrid } from '../../../../src/tools/reports/decision/text.ts';
-import { recommendationText, stepRows } from '../../../../src/tools/reports/decision/verdict.ts';
+import {
+  recommendationText,
+  recommendationStepRows,
+} from '../../../../src/tools/reports/decision/verdict.ts';
 import {
   settingsCaveats,
   recommendedSettings,
@@ -146,7 +149,7 @@ describe('a site that is lost for good', () => {
       }),
       ['siteLost'],
     );
-    const [local, raft] = decisionData(grid, []).levels;
+    const [local, raft] = decisionJson(grid, []).levels;
     expect(reasons(grid)).toEqual(['site-loss', null]);
     expect(local!.siteLoss[0]!.rpoMs).toBeGreaterThan(2000);
     expect(raft).toMatchObject({
@@ -164,15 +167,15 @@ describe('a site that is lost for good', () => {
     expect(verdictOf(grid)).toMatch(
       /cut off or lost +✕\sStops everywhere +Only after repair +✕\sUp to the last/,
     );
-    expect(stepRows(en, grid).join()).not.toMatch(/guaranteed/i);
+    expect(recommendationStepRows(en, grid).join()).not.toMatch(/guaranteed/i);
     expect(decisionSummary(en, grid).headline).toBe(`${en.verdict.none}.`);
-    expect(decisionData(grid, [])).toMatchObject({
+    expect(decisionJson(grid, [])).toMatchObject({
       recommended: null,
       nearest: ['RAFT'],
       settings: [],
     });
     expect(verdictOf(grid)).toMatch(/Missed: no confirmed write lost with a site.* if A is lost/);
-    expect(decisionData(grid, []).warnings).toContainEqual({
+    expect(decisionJson(grid, []).warnings).toContainEqual({
       kind: 'site-loss',
       parameters: { level: 'RAFT', names: 'A' },
     });
@@ -187,7 +190,7 @@ describe('a witness', () => {
       [5, 60, 0],
     ];
     const grid = measured(plan({ W: [1, 0], A: [1, 4], B: [1, 5] }, 0, { roundTripsMs }));
-    expect(decisionData(grid, []).leader).toBe('B');
+    expect(decisionJson(grid, []).leader).toBe('B');
     expect(grid.cells[0]![0]!.sites[2]!.writeMs.p50).toBeCloseTo(5, 0);
   });
 
@@ -332,7 +335,7 @@ test('Cassandra’s settings give the replication map, the levels and the timeou
 describe('the report', () => {
   test('counts the cities that are down beside the worst city’s percentage', () => {
     const grid = measured(plan(THREE, 10, { levels: ['QUORUM', 'ALL'] }), ['siteIsolated']);
-    expect(grid.cells.map((row) => cellFigures(en, grid.plan, row[1]!).slice(0, 2))).toEqual([
+    expect(grid.cells.map((row) => formatCellMetrics(en, grid.plan, row[1]!).slice(0, 2))).toEqual([
       ['0%', '1 city down'],
       ['0%', 'all down'],
     ]);
@@ -349,7 +352,9 @@ describe('the report', () => {
 
   test('does not credit a level that answers nothing with having no conflict', () => {
     const grid = measured(plan(THREE, 90, { levels: ['ALL'], deadline: '50 ms' }));
-    expect(stepRows(en, grid)[0]![1]).toMatch(/Misses the deadline.*no guarantee either/);
+    expect(recommendationStepRows(en, grid)[0]![1]).toMatch(
+      /Misses the deadline.*no guarantee either/,
+    );
   });
 
   test('names both sites of an even split', () => {
@@ -384,7 +389,7 @@ describe('costs', () => {
         ...grid.plan.decision,
         prices: { ...grid.plan.decision.prices, busyKeysPercent },
       };
-      return yearCostsOf({ ...grid.plan, decision }, grid.cells, 'SERIAL').map(
+      return yearlyLevelCostsOf({ ...grid.plan, decision }, grid.cells, 'SERIAL').map(
         (year) => totalOutcomeCost(year).value,
       );
     };
@@ -401,7 +406,7 @@ describe('costs', () => {
       ['siteIsolated'],
     );
     expect(grid.cells[1]![0]!.lostWrites).toBe(0);
-    expect(decisionData(grid, []).rupees[1]).toMatchObject({ ranking: null, breakEven: null });
+    expect(decisionJson(grid, []).rupees[1]).toMatchObject({ ranking: null, breakEven: null });
     const { rows, notes } = yearlyCostTable(en, grid);
     expect(rows[0]![1]).toBe('₹43,000');
     expect(rows[1]![4]!.replaceAll(',', '')).toMatch(/^₹\d\d0* \(₹\d\d0* to ₹\d\d0*\)$/);

@@ -3,7 +3,7 @@ import {
   createTaskCache,
   goalStatusOf,
   candidateLayoutChanges,
-  measureWithCosts,
+  measureDecisionWithCosts,
   planGrid,
   summariseCell,
   gridTask,
@@ -11,7 +11,7 @@ import {
 import type { GridPlan } from '../../../../src/tools/model.ts';
 import { measureFailures } from '../../../../src/tools/model/decision/measure.ts';
 import { findRemedies } from '../../../../src/tools/model/decision/remedies.ts';
-import { findSurvivalChange } from '../../../../src/tools/model/survival/change.ts';
+import { findSurvivalFix } from '../../../../src/tools/model/survival/change.ts';
 import { SHARED_TASKS } from '../../../../src/tools/model/tasks.ts';
 import { decisionSummary } from '../../../../src/tools/reports/decision/summary.ts';
 import { recommendationText } from '../../../../src/tools/reports/decision/verdict.ts';
@@ -56,7 +56,7 @@ test.each([
 test('the battery also fills an empty site before it invents one', () => {
   const sites = [1, 1, 0].map((voters, i) => ({ voters, learners: 0, home: voters ? i : null }));
   const run = runOfLayout({ level: 'QUORUM', sites, cables: meshOf(3) });
-  const change = findSurvivalChange({ run, table: tableOf(run), goal: 'site', timing })!;
+  const change = findSurvivalFix({ run, table: tableOf(run), goal: 'site', timing })!;
   expect(Object.fromEntries(change.table[0]!.layout)).toEqual({ s0: 1, s1: 1, s2: 1 });
 });
 
@@ -114,7 +114,7 @@ test('finished results stay while the runs for costs and exports are made', () =
   const valuesOf = (whole: GridPlan | null) => {
     const values = [];
     for (;;) {
-      const { value, next } = evaluate((need) => measureWithCosts(need, plain, whole, 5));
+      const { value, next } = evaluate((need) => measureDecisionWithCosts(need, plain, whole, 5));
       values.push(value);
       if (!next) return values;
       next.inputs.forEach((input, nth) => next.record([...SHARED_TASKS[next.name](input)], nth));

@@ -16,12 +16,15 @@ import {
   DECISION_LEVELS,
   DEFAULT_DECISION,
   SITE_DESTROYED_AT,
-  FAILURE_SPAN,
+  FAILURE_PERIOD,
   GRID_RUN_END,
 } from '../../../../src/tools/model/decision/decision.ts';
 import { throughputLimitOf } from '../../../../src/tools/model/decision/ceiling.ts';
 import { gridTask, planGrid, summariseCell } from '../../../../src/tools/model/decision/grid.ts';
-import { hourlyFailureCost, yearCostsOf } from '../../../../src/tools/model/decision/cost.ts';
+import {
+  hourlyFailureCost,
+  yearlyLevelCostsOf,
+} from '../../../../src/tools/model/decision/cost.ts';
 import { recommendLevel } from '../../../../src/tools/model/decision/recommend.ts';
 import { simulateBranches } from '../../../../src/engine/reading/branches.ts';
 import { simulated } from '../../../engine/runs.ts';
@@ -209,7 +212,7 @@ describe(
           prices,
           hours: { ...DEFAULT_DECISION.hours, siteIsolated: off },
         });
-        return yearCostsOf({ ...plan, decision }, cells, 'RAFT');
+        return yearlyLevelCostsOf({ ...plan, decision }, cells, 'RAFT');
       };
       const { hours, more } = costs(3)[3]!.breakEven!;
       expect(more).toBe(true);
@@ -230,10 +233,12 @@ describe(
         const simulation = createSimulation({ ...run, interventions });
         simulation.runUntil(GRID_RUN_END);
         const value = (measure: 'lostWrites' | 'staleReads') =>
-          evaluateReading({ measure, ...FAILURE_SPAN }, simulation).value;
+          evaluateReading({ measure, ...FAILURE_PERIOD }, simulation).value;
         const forks = simulation.measures().violations.filter(({ kind, blame }) => {
           const { invokedAt } = simulation.operation(blame)!;
-          return kind === 'fork' && invokedAt >= FAILURE_SPAN.from && invokedAt < FAILURE_SPAN.to;
+          return (
+            kind === 'fork' && invokedAt >= FAILURE_PERIOD.from && invokedAt < FAILURE_PERIOD.to
+          );
         });
         const { lostWrites, staleReads, doubledWrites } = cell(level, failure);
         expect(lostWrites).toBeGreaterThan(0);

@@ -2,8 +2,8 @@ import { measureFailures } from '../../../../src/tools/model/decision/measure.ts
 import { measureFailureFamily } from '../../../../src/tools/model/survival/measure.ts';
 import {
   evaluateLayoutChange,
-  survivalSubjectOf,
-  survivalTasks,
+  survivalInputForLevel,
+  survivalTasksByFamily,
   gridTask,
   planGrid,
   recommendLevel,
@@ -38,7 +38,7 @@ export const planOf = (file: DecisionFile): GridPlan => planGrid(resolved(file).
 
 export const tablesOf = ({ decision }: GridPlan) =>
   decision.levels.map((level) =>
-    survivalTasks(survivalSubjectOf(decision, level)).map(measureFailureFamily),
+    survivalTasksByFamily(survivalInputForLevel(decision, level)).map(measureFailureFamily),
   );
 
 /** Runs one seed with no failure and with the failures of `kinds`. The hours of the other kinds count as calm. */

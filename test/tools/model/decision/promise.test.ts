@@ -2,18 +2,18 @@
 import { expect, test } from 'vitest';
 import { measureFailures } from '../../../../src/tools/model/decision/measure.ts';
 import {
-  DECISION_RUNS,
+  FINAL_RUN_COUNT,
   measureDecision,
   parseDecisionFile,
   totalOutcomeCost,
-  yearCostsOf,
+  yearlyLevelCostsOf,
 } from '../../../../src/tools/model.ts';
-import type { DecisionFile, RequestTaskResults } from '../../../../src/tools/model.ts';
+import type { DecisionFile, TaskResultRequester } from '../../../../src/tools/model.ts';
 import { measureFailureFamily } from '../../../../src/tools/model/survival/measure.ts';
 import { createDecisionDraft } from '../../../../src/tools/test-layout/round-trips/state/decision-draft.ts';
 import { layoutChangeText } from '../../../../src/tools/reports/decision/layout-change.ts';
 import { decisionSummary } from '../../../../src/tools/reports/decision/summary.ts';
-import { hoursList } from '../../../../src/tools/reports/decision/text.ts';
+import { failureHoursListText } from '../../../../src/tools/reports/decision/text.ts';
 import type { MeasuredGrid } from '../../../../src/tools/reports/decision/text.ts';
 import { en } from '../../../../src/tools/test-layout/text/decide/en.ts';
 import { sized } from '../../../tiers.ts';
@@ -28,7 +28,7 @@ const need = ((name: string, inputs: readonly never[]) =>
     if (!known.has(key))
       known.set(key, name === 'grid' ? [...measureFailures(input)] : [measureFailureFamily(input)]);
     return known.get(key);
-  })) as RequestTaskResults;
+  })) as TaskResultRequester;
 
 /** Measures a file, and again after pressing Apply. Null if no change is offered. */
 function applied(written: DecisionFile, runs: number) {
@@ -46,7 +46,7 @@ function applied(written: DecisionFile, runs: number) {
 function expectKept({ before, change, after }: NonNullable<ReturnType<typeof applied>>): void {
   const { level, downHours, writeP99 } = change.standing;
   const row = after.plan.decision.levels.indexOf(level);
-  const year = ({ plan, cells }: MeasuredGrid) => yearCostsOf(plan, cells, level)[row]!;
+  const year = ({ plan, cells }: MeasuredGrid) => yearlyLevelCostsOf(plan, cells, level)[row]!;
   expect(after.recommendation.standings[row]).toMatchObject({ downHours, writeP99 });
   expect(totalOutcomeCost(year(before)).value - totalOutcomeCost(year(after)).value).toBeCloseTo(
     change.yearlySaving.value,
@@ -54,7 +54,9 @@ function expectKept({ before, change, after }: NonNullable<ReturnType<typeof app
   );
   expect(year(after).machines - year(before).machines).toBe(change.yearlyCost);
   expect(change.recommended).toBe(after.recommendation.chosen!.level);
-  expect(layoutChangeText(en, before)!.note).toContain(hoursList(en, after.plan.decision.hours));
+  expect(layoutChangeText(en, before)!.note).toContain(
+    failureHoursListText(en, after.plan.decision.hours),
+  );
 }
 
 test('over drawn layouts, Apply shows the promised hours, latency, saving and level', async () => {
@@ -73,7 +75,7 @@ test('over drawn layouts, Apply shows the promised hours, latency, saving and le
 test('a change that moves a replica keeps its promise on all seeds, and shows its saving', () => {
   const more = { hours: { siteLost: 8 }, prices: { margin: 5 } };
   const file = fileOf({ Pune: [2, 3], Goa: [1, 1], Indore: [0, 0] }, 20, more);
-  const offer = applied(file, sized(5, DECISION_RUNS))!;
+  const offer = applied(file, sized(5, FINAL_RUN_COUNT))!;
   expectKept(offer);
   expect(offer.after.plan.decision.hours).toMatchObject({
     siteIsolated: 3,

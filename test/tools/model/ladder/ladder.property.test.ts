@@ -12,7 +12,7 @@ import {
   operationValueOf,
 } from '../../../../src/tools/model/textbook/history.ts';
 import type { TextbookHistory } from '../../../../src/tools/model/textbook/history.ts';
-import { checkModelsOfTextbook } from '../../../../src/tools/model/textbook/ladder.ts';
+import { checkTextbookHistoryModels } from '../../../../src/tools/model/textbook/ladder.ts';
 import { sized } from '../../../tiers.ts';
 import { drawnHistory, parsed } from '../textbook/histories.ts';
 import { holdsByBruteForce } from './brute-force.ts';
@@ -21,7 +21,7 @@ const random = new SeededRandom(1);
 const drawn = Array.from({ length: sized(1500, 40_000) }, (_, at) => {
   const text = drawnHistory(random, 3 + (at % 6));
   const history = parsed(text);
-  return { text, history, ladder: checkModelsOfTextbook(history) };
+  return { text, history, ladder: checkTextbookHistoryModels(history) };
 });
 
 /** Only some operations of `history`, from the same initial values. */

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { LADDER_MODELS } from '../../../../src/tools/model/ladder/types.ts';
-import { checkModelsOfTextbook } from '../../../../src/tools/model/textbook/ladder.ts';
+import { checkTextbookHistoryModels } from '../../../../src/tools/model/textbook/ladder.ts';
 import { parsed } from '../textbook/histories.ts';
 
-const ladder = (...lines: string[]) => checkModelsOfTextbook(parsed(lines.join('\n')));
+const ladder = (...lines: string[]) => checkTextbookHistoryModels(parsed(lines.join('\n')));
 
 const ABOVE_PRAM = ['linearizable', 'sequential', 'causal'];
 const ABOVE_SESSIONS = [...ABOVE_PRAM, 'pram'];

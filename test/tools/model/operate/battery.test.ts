@@ -5,7 +5,7 @@ import {
   BATTERY_TESTS,
   KPI_TARGET_PRESETS,
   batteryRunsOf,
-  checklistOf,
+  checklistAnswersOf,
   simulateIncident,
   summariseBatteryTests,
 } from '../../../../src/tools/model.ts';
@@ -20,7 +20,7 @@ import { sized } from '../../../tiers.ts';
 function batteryOf(run: Run) {
   const plan = planBattery(run);
   const all = batteryRunsOf(plan, plan.cases.map(simulateIncident));
-  const answers = checklistOf(plan, all, KPI_TARGET_PRESETS.fintech);
+  const answers = checklistAnswersOf(plan, all, KPI_TARGET_PRESETS.fintech);
   return {
     plan,
     all,
@@ -102,7 +102,7 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
     expect(incident.unanswered).toBeGreaterThan(0);
     const all = batteryRunsOf({ ...plan, cases: [isolation] }, [incident]);
     expect(all.map(({ verdict }) => verdict)).toEqual(['untested']);
-    expect(checklistOf(plan, all, KPI_TARGET_PRESETS.fintech)[0]).toMatchObject({
+    expect(checklistAnswersOf(plan, all, KPI_TARGET_PRESETS.fintech)[0]).toMatchObject({
       answer: 'no',
       value: 0,
     });
@@ -117,7 +117,7 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
     expect(incident.kpis.availability).toBeLessThan(0.1);
     const all = batteryRunsOf({ ...plan, cases: [isolation] }, [incident]);
     const { queuedRequests } = incident;
-    expect(checklistOf(plan, all, KPI_TARGET_PRESETS.fintech)[0]).toMatchObject({
+    expect(checklistAnswersOf(plan, all, KPI_TARGET_PRESETS.fintech)[0]).toMatchObject({
       answer: 'no',
       value: Math.min(
         ...incident.sites.map(({ requests, overdue }) => requests / (requests + overdue)),
@@ -140,7 +140,7 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
       );
       const [once, twice, fourTimes] = all.map(({ incident }) => incident.requests);
       expect([twice! / once!, fourTimes! / once!].map(Math.round)).toEqual([2, 4]);
-      return checklistOf(plan, all, KPI_TARGET_PRESETS.fintech).find(
+      return checklistAnswersOf(plan, all, KPI_TARGET_PRESETS.fintech).find(
         ({ name }) => name === 'capacity',
       )!.answer;
     };

@@ -3,7 +3,7 @@ import { partitionSideAtSite, partitionSidesOf } from '../../../../src/engine/in
 import { MIN_OUTAGE_MICROS, simulateIncident } from '../../../../src/tools/model.ts';
 import type { Run, Scenario } from '../../../../src/engine/internal.ts';
 import type { BreakFinding, BreakGoal } from '../../../../src/tools/model.ts';
-import { searchForBreak } from '../../../../src/tools/model/operate/break.ts';
+import { searchForHarmfulFaults } from '../../../../src/tools/model/operate/break.ts';
 import { en } from '../../../../src/tools/test-layout/text/operate/en.ts';
 import { faultSearchLines } from '../../../../src/tools/reports/operate/wording.ts';
 import { linkTo } from '../../../../src/formats/link/link-to.ts';
@@ -13,7 +13,7 @@ import { sized } from '../../../tiers.ts';
 
 const RUNS = sized(30, 200);
 const search = (run: Partial<Run>, goal: BreakGoal) =>
-  [...searchForBreak({ run: runOf(run), goal, maxRuns: RUNS })].at(-1)!;
+  [...searchForHarmfulFaults({ run: runOf(run), goal, maxRuns: RUNS })].at(-1)!;
 
 function replayed(found: BreakFinding | null) {
   const link = decodeLink(linkTo(found!)!);
@@ -110,7 +110,7 @@ describe(
       const { crowd: _, clients, ...rest } = simulated(runOf({}), 0).scenario;
       const idle = clients.map(({ key: _key, workload: _workload, ...client }) => client);
       const run = runOf({ scenario: { ...rest, clients: idle, timeline: [] }, mode: 'ap' });
-      const last = [...searchForBreak({ run, goal: 'violation', maxRuns: 2 })].at(-1)!;
+      const last = [...searchForHarmfulFaults({ run, goal: 'violation', maxRuns: 2 })].at(-1)!;
       const lines = faultSearchLines({ messages: en, name: (__, id) => id }, 'violation', last);
       expect(lines).toEqual([expect.stringContaining('no requests')]);
     });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import {
   KPI_TARGET_PRESETS,
   batteryRunsOf,
-  checklistOf,
+  checklistAnswersOf,
   simulateIncident,
 } from '../../../../src/tools/model.ts';
 import type { Run } from '../../../../src/engine/internal.ts';
@@ -18,7 +18,7 @@ function answerOf(run: Run, targets: KpiTargets = KPI_TARGET_PRESETS.fintech) {
   const incidents = plan.cases.map((one) =>
     one.test === 'site-loss' ? simulateIncident(one) : null,
   );
-  const answers = checklistOf(plan, batteryRunsOf(plan, incidents), targets, [
+  const answers = checklistAnswersOf(plan, batteryRunsOf(plan, incidents), targets, [
     measureFailureFamily({ run, family: 'site', timing }),
   ]);
   return answers.find(({ name }) => name === 'site-loss')!;

@@ -5,10 +5,10 @@ import {
   KPI_TARGET_PRESETS,
   availabilityVerdictOf,
   batteryRunsOf,
-  checklistOf,
+  checklistAnswersOf,
   simulateIncident,
   summariseBatteryTests,
-  whyUntested,
+  untestedReasonOf,
 } from '../../../../src/tools/model.ts';
 import type { BatteryCase, ChecklistAnswer } from '../../../../src/tools/model.ts';
 import { planBattery } from '../../../../src/tools/model/operate/battery.ts';
@@ -30,8 +30,9 @@ function tested(options: Shop, name: BatteryCase['test'], seed = 7) {
       (one) => one.name === name,
     ),
     answerTo: (question: ChecklistAnswer['name']) =>
-      checklistOf(plan, runs, KPI_TARGET_PRESETS.fintech).find((one) => one.name === question)!
-        .answer,
+      checklistAnswersOf(plan, runs, KPI_TARGET_PRESETS.fintech).find(
+        (one) => one.name === question,
+      )!.answer,
   };
 }
 
@@ -140,7 +141,7 @@ test.each<[string, BatteryCase['test'], Shop]>([
   ['no-requests', 'isolation', { workload: { end: 4 * SECOND } }],
 ])('a run that could not fail is untested: %s, in %s', (why, name, options) => {
   const { run } = tested(options, name);
-  expect([run.verdict, whyUntested(run, run.incident)]).toEqual(['untested', why]);
+  expect([run.verdict, untestedReasonOf(run, run.incident)]).toEqual(['untested', why]);
 });
 
 test('without a write, the checklist does not say that writes survive', () => {

@@ -9,19 +9,19 @@ import {
 } from '../../../../src/tools/model.ts';
 import type { Run } from '../../../../src/engine/internal.ts';
 import type { FailureFamily } from '../../../../src/tools/model.ts';
-import { searchForBreak } from '../../../../src/tools/model/operate/break.ts';
-import { findSurvivalChange } from '../../../../src/tools/model/survival/change.ts';
+import { searchForHarmfulFaults } from '../../../../src/tools/model/operate/break.ts';
+import { findSurvivalFix } from '../../../../src/tools/model/survival/change.ts';
 import { measureFailureFamily } from '../../../../src/tools/model/survival/measure.ts';
-import { decisionData } from '../../../../src/tools/reports/decision/data.ts';
+import { decisionJson } from '../../../../src/tools/reports/decision/data.ts';
 import { decisionSummary } from '../../../../src/tools/reports/decision/summary.ts';
 import { en } from '../../../../src/tools/test-layout/text/decide/en.ts';
 import { createSimulation } from '../../../../src/engine/run/create.ts';
 import {
-  survivalFinding,
+  survivalSummaryTexts,
   survivalRowText,
   timeoutsText,
 } from '../../../../src/tools/reports/survival.ts';
-import { noChangeText } from '../../../../src/tools/reports/survival-change.ts';
+import { noLayoutChangeText } from '../../../../src/tools/reports/survival-change.ts';
 import { readRoundTripTable } from '../../../../src/tools/test-layout/formats/round-trip-table.ts';
 import { en as text } from '../../../../src/tools/test-layout/text/survival/en.ts';
 import { changeBetween, fileOf, measured, planOf, resolved } from '../decision/measured.ts';
@@ -52,7 +52,7 @@ test('the gateway and the cables of an application’s site fail too, and a seco
   const table = tableOf(run);
   expect(table[1]!.outcomes[0]).toMatchObject({ failure: { sites: ['s3'] }, writing: 'stops' });
   expect(table[2]!.outcomes[0]).toMatchObject({ failure: { fibre: 's3-s4' }, writing: 'stops' });
-  expect(findSurvivalChange({ run, table, goal: 'site', timing })?.cables).toHaveLength(1);
+  expect(findSurvivalFix({ run, table, goal: 'site', timing })?.cables).toHaveLength(1);
 });
 
 test('a quorum that no client reaches is no pass', () => {
@@ -107,7 +107,7 @@ test('a standby loses up to its whole interval, and more if the primary is cut o
     notes: [text.lost.cutFirst],
     shown: { failure: { kind: 'lost', sites: ['s0'] } },
   });
-  const [search] = searchForBreak({ run, goal: 'lost-write', maxRuns: 1, table });
+  const [search] = searchForHarmfulFaults({ run, goal: 'lost-write', maxRuns: 1, table });
   expect(search!.counterexample?.outcome?.lostWrites).toBeGreaterThan(0);
 });
 
@@ -120,7 +120,9 @@ test.each([4, 20])('the case to watch loses nearly all of a standby’s %i s', (
 
 test('EACH_QUORUM needs a majority in each site, and has no tie to break', () => {
   const row = rowOf(layout('EACH_QUORUM', 'vvvc vvc'), 'machine');
-  expect(survivalFinding(wording, [row]).why).toBe(text.eachQuorum({ sizes: '2 of 3, 2 of 2' }));
+  expect(survivalSummaryTexts(wording, [row]).why).toBe(
+    text.eachQuorum({ sizes: '2 of 3, 2 of 2' }),
+  );
   expect(
     resolved(fileOf({ A: [2, 1], B: [2, 1] }, 9, { levels: ['EACH_QUORUM'] })).warnings,
   ).toEqual([]);
@@ -128,7 +130,7 @@ test('EACH_QUORUM needs a majority in each site, and has no tie to break', () =>
 
 test('a learner gets a vote before a machine is added', () => {
   const run = layout('RAFT', 'vvc vvc l');
-  const change = findSurvivalChange({ run, table: tableOf(run), goal: 'site', timing })!;
+  const change = findSurvivalFix({ run, table: tableOf(run), goal: 'site', timing })!;
   expect([change.promoted, change.table[0]!.layout.length]).toEqual([['s2-1'], 3]);
 });
 
@@ -150,7 +152,7 @@ test('a change’s return counts its machines and its running cost', () => {
 
 test('the JSON warns that capacity is untested', () => {
   const grid = measured(planOf(fileOf({ A: [1, 50_000], B: [1, 3], C: [1, 0] }, 10)));
-  expect(decisionData(grid, []).warnings.map(({ kind }) => kind)).toContain('capacity-untested');
+  expect(decisionJson(grid, []).warnings.map(({ kind }) => kind)).toContain('capacity-untested');
 });
 
 test.each(['EU,NA,80\nNA,X,60\nEU,X,90', ',EU,NA,X\nEU,NA,80,90\nNA,NA,NA,60\nX,NA,NA,NA'])(
@@ -179,7 +181,7 @@ test('a stand-in keeps its clients’ deadline, and a miss gives the measured wa
   };
   const row = within(ms(100));
   expect(row.outcomes.find(({ standIn }) => standIn)!.writing).toBe('stalls');
-  expect(noChangeText(wording, [row], 'site')).toMatch(/longer deadline.* \d+\sms/);
+  expect(noLayoutChangeText(wording, [row], 'site')).toMatch(/longer deadline.* \d+\sms/);
   const statuses = [-5, 5].map((more) =>
     familyStatusOf([within(row.lateWrite! + ms(more))], 'site'),
   );
@@ -234,7 +236,7 @@ test('a broken link that leaves a distant majority makes writes late, and does n
 
 test('a replica moves to the application’s site before a witness is added, whose distance is stated', () => {
   const run = layout('RAFT', 'vvc v c');
-  const change = findSurvivalChange({ run, table: tableOf(run), goal: 'site', timing })!;
+  const change = findSurvivalFix({ run, table: tableOf(run), goal: 'site', timing })!;
   expect(Object.fromEntries(change.table[0]!.layout)).toEqual({ s0: 1, s1: 1, s2: 1 });
   const file = fileOf({ A: [1, 2], B: [1, 0], C: [0, 2] }, 10, { survive: 'site' });
   const today = measured(planOf(file), ['siteLost']);

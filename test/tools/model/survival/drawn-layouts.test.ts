@@ -6,14 +6,14 @@ import {
   planLayoutChange,
   stopsWrites,
   survivalStatusOf,
-  survivalSubjectOf,
-  survivalTasks,
+  survivalInputForLevel,
+  survivalTasksByFamily,
 } from '../../../../src/tools/model.ts';
 import type { LayoutFailure, GridPlan, SurvivalTable } from '../../../../src/tools/model.ts';
-import { findSurvivalChange } from '../../../../src/tools/model/survival/change.ts';
+import { findSurvivalFix } from '../../../../src/tools/model/survival/change.ts';
 import { isSurvivalImproved } from '../../../../src/tools/model/survival/layouts.ts';
 import { measureFailureFamily } from '../../../../src/tools/model/survival/measure.ts';
-import { decisionData } from '../../../../src/tools/reports/decision/data.ts';
+import { decisionJson } from '../../../../src/tools/reports/decision/data.ts';
 import { sized } from '../../../tiers.ts';
 import { fileOf, measured, planOf } from '../decision/measured.ts';
 import { casesOf, confirmsAlone, isMiss, predict, shareOf, writeMsOf } from './arithmetic.ts';
@@ -106,8 +106,8 @@ function planFor({ level, sites }: Layout, rates: readonly number[], more: objec
 
 /** The table as the battery judges it, which knows no rates. */
 function unweighted({ decision }: GridPlan): SurvivalTable {
-  const { rates: _, ...subject } = survivalSubjectOf(decision, decision.levels[0]!);
-  return survivalTasks(subject).map(measureFailureFamily);
+  const { rates: _, ...subject } = survivalInputForLevel(decision, decision.levels[0]!);
+  return survivalTasksByFamily(subject).map(measureFailureFamily);
 }
 
 const COUNTER = {
@@ -144,7 +144,7 @@ test.each(
 
     const proposed = planLayoutChange(plan.decision, plan.rows[0]!.level);
     const after = proposed && unweighted(proposed);
-    const change = findSurvivalChange({ run, table, goal, timing });
+    const change = findSurvivalFix({ run, table, goal, timing });
     const sizesIn = ([row]: SurvivalTable) => row!.layout.map(([, machines]) => machines);
     // The battery may also change the level, which this decision rules out.
     expect(change?.settings.length === 0 ? sizesIn(change.table) : null, where).toEqual(
@@ -179,7 +179,7 @@ test.each(
     const rates = sites.map(({ home }, i) => (home === null ? 0 : weights[i]!));
     const grid = measured(planFor(layout, rates, { keys: 1e6 }), ['siteLost'], nth + 1);
     const table = grid.tables[0]!;
-    const { bySite, siteLoss } = decisionData(grid, []).levels[0]!;
+    const { bySite, siteLoss } = decisionJson(grid, []).levels[0]!;
     const where = JSON.stringify([layout, rates]);
     const expectWithin = (
       ms: number | null | undefined,

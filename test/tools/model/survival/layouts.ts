@@ -1,6 +1,6 @@
 /** Writes a layout as a scenario for the battery. Its sites are `s0`, `s1`…, and their machines `s0-1`, `s0-2`… */
 import { newRunOf } from '../../../../src/formats/scenario/run-file.ts';
-import { survivalTasks } from '../../../../src/tools/model.ts';
+import { survivalTasksByFamily } from '../../../../src/tools/model.ts';
 import type { Run, Scenario } from '../../../../src/engine/internal.ts';
 import { measureFailureFamily } from '../../../../src/tools/model/survival/measure.ts';
 import { shop } from '../operate/shop.ts';
@@ -8,7 +8,8 @@ import { SECOND, ms } from '../../../engine/runs.ts';
 import type { Layout } from './arithmetic.ts';
 
 export const timing = { warmUp: SECOND, shortest: 1.5 * SECOND, longest: 5 * SECOND };
-export const tableOf = (run: Run) => survivalTasks({ run, timing }).map(measureFailureFamily);
+export const tableOf = (run: Run) =>
+  survivalTasksByFamily({ run, timing }).map(measureFailureFamily);
 
 /** Sites with lower numbers are nearer, and no detour is quicker than a cable. */
 export const oneWayMs = (a: number, b: number): number => 6 + a + b;

@@ -3,12 +3,12 @@ import {
   goalStatusOf,
   planLayoutChange,
   survivalStatusOf,
-  survivalSubjectOf,
-  survivalTasks,
+  survivalInputForLevel,
+  survivalTasksByFamily,
 } from '../../../../src/tools/model.ts';
 import type { Run } from '../../../../src/engine/internal.ts';
 import type { FailureFamily } from '../../../../src/tools/model.ts';
-import { findSurvivalChange } from '../../../../src/tools/model/survival/change.ts';
+import { findSurvivalFix } from '../../../../src/tools/model/survival/change.ts';
 import { measureFailureFamily } from '../../../../src/tools/model/survival/measure.ts';
 import { yearlyCostTable } from '../../../../src/tools/reports/decision/parts.ts';
 import { recommendedSettings } from '../../../../src/tools/reports/decision/settings.ts';
@@ -79,7 +79,10 @@ describe('a row', () => {
 
   test('finds the loss with a majority’s site that happened not to lead', () => {
     const { decision } = plan({ A: [2, 1], B: [1, 30] }, 10);
-    const row = measureFailureFamily({ ...survivalSubjectOf(decision, 'RAFT'), family: 'site' });
+    const row = measureFailureFamily({
+      ...survivalInputForLevel(decision, 'RAFT'),
+      family: 'site',
+    });
     expect(survivalRowText(wording, row).cells[2]!.text).toContain('Up to the last');
   });
 
@@ -91,7 +94,7 @@ describe('a row', () => {
     const sites = Object.fromEntries(
       Array.from({ length: 12 }, (_, i) => [`dc${i}`, [1, 1] as const]),
     );
-    const { run } = survivalSubjectOf(plan(sites, 10).decision, 'ONE');
+    const { run } = survivalInputForLevel(plan(sites, 10).decision, 'ONE');
     const row = measureFailureFamily({ run, family: 'link', timing: { ...timing, shortest: 1 } });
     expect([survivalStatusOf(row), survivalRowText(wording, row).tried]).toEqual([
       'not-tested',
@@ -123,8 +126,8 @@ test.each([
   ],
 ] as const)('the battery proposes a measured cure for %s', (_, options, cure) => {
   const run = shop(options);
-  const table = survivalTasks({ run, timing }).map(measureFailureFamily);
-  expect(findSurvivalChange({ run, table, goal: 'machine', timing })).toMatchObject(cure);
+  const table = survivalTasksByFamily({ run, timing }).map(measureFailureFamily);
+  expect(findSurvivalFix({ run, table, goal: 'machine', timing })).toMatchObject(cure);
 });
 
 describe('Decide', () => {

@@ -14,7 +14,7 @@ import type { CloneableObserver } from '../../../../src/engine/kernel/ports.ts';
 import {
   uniformInteger,
   KeyedRandom,
-  randomPurpose,
+  createRandomPurpose,
 } from '../../../../src/engine/kernel/random.ts';
 import { ordinalOf } from '../../../../src/engine/model.ts';
 import type { RaftState } from '../../../../src/engine/protocol/raft/state.ts';
@@ -29,7 +29,7 @@ const CRASHES_A_RUN = 4;
 const RUNS = INSTANTS / CRASHES_A_RUN;
 const END = 14 * SECOND;
 const KEYS = mumbai.hosts.map((_, i) => `wallet-${i}`);
-const CRASH = randomPurpose('test/crash');
+const CRASH = createRandomPurpose('test/crash');
 
 /** Creates a client that is the only writer of its key, so its last acknowledged write must survive. */
 function client(index: number): ClientSettings {

@@ -13,8 +13,8 @@ import type { MeasuredGrid } from '../../../../src/tools/reports/decision/text.t
 import {
   safetyRequirementText,
   recommendationText,
-  stepNotes,
-  stepRows,
+  recommendationStepNotes,
+  recommendationStepRows,
 } from '../../../../src/tools/reports/decision/verdict.ts';
 import { timeoutsText } from '../../../../src/tools/reports/survival.ts';
 import { en } from '../../../../src/tools/test-layout/text/decide/en.ts';
@@ -116,7 +116,9 @@ test('only a figure that equals its default is called assumed', () => {
   const grid = measured(plan(THREE, 10, own));
   const [margin, next] = priceLines(en, grid.plan.decision);
   expect([margin!.source, next!.source]).toEqual([en.rupees.yours, en.rupees.assumed]);
-  expect(stepNotes(en, grid)).toMatch(/10\sh \(assumed\); A storm: 1\sh; .*\(yours: one machine/);
+  expect(recommendationStepNotes(en, grid)).toMatch(
+    /10\sh \(assumed\); A storm: 1\sh; .*\(yours: one machine/,
+  );
   expect(recommendationText(en, grid).requirements.join()).toContain('on your machines');
 });
 
@@ -201,5 +203,5 @@ test.each(['writeMs', 'readMs'])(
 test('the guarantee for counters says on its own line that it needs clients not to retry', () => {
   const grid = measured(plan(THREE, 10, { data: 'merges', levels: ['QUORUM'] }));
   expect(recommendationText(en, grid).requirements[0]).toContain('only without retries');
-  expect(stepRows(en, grid)[0]![1]).toContain('only without retries');
+  expect(recommendationStepRows(en, grid)[0]![1]).toContain('only without retries');
 });

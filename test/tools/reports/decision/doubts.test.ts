@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { decisionData } from '../../../../src/tools/reports/decision/data.ts';
+import { decisionJson } from '../../../../src/tools/reports/decision/data.ts';
 import { decisionSummary } from '../../../../src/tools/reports/decision/summary.ts';
 import type { DecisionNote } from '../../../../src/tools/reports/decision/text.ts';
 import { en } from '../../../../src/tools/test-layout/text/decide/en.ts';
@@ -8,7 +8,7 @@ import { fileOf, measured, planOf, resolved } from '../../model/decision/measure
 function resultOf(file: ReturnType<typeof fileOf>, notes: readonly DecisionNote[] = []) {
   const grid = measured(planOf(file));
   const warnings = [...notes, ...resolved(file).warnings];
-  const { recommended, undecided, levels } = decisionData(grid, warnings);
+  const { recommended, undecided, levels } = decisionJson(grid, warnings);
   const { headline } = decisionSummary(en, grid, warnings);
   return { recommended, undecided, headline, ceiling: levels[0]!.ceiling.requests };
 }

@@ -4,7 +4,7 @@ import type { Dimensions, Rect } from '@floating-ui/dom';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { rectsOverlap } from '../../../../src/ui/map/render/geometry.ts';
-import { positionConfig } from '../../../../src/ui/kit/popup/placement.ts';
+import { floatingUiConfigOf } from '../../../../src/ui/kit/popup/placement.ts';
 import type { PlacementOptions } from '../../../../src/ui/kit/popup/placement.ts';
 
 const VIEWPORT = { width: 390, height: 437 };
@@ -12,7 +12,7 @@ const VIEWPORT = { width: 390, height: 437 };
 /** Places a popup with given sizes in place of measured ones. */
 async function place(reference: Rect, size: Dimensions, options: PlacementOptions): Promise<Rect> {
   const { x, y } = await computePosition({} as Element, {} as HTMLElement, {
-    ...positionConfig(options),
+    ...floatingUiConfigOf(options),
     platform: {
       ...platform,
       getElementRects: () => ({ reference, floating: { x: 0, y: 0, ...size } }),

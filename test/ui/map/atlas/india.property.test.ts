@@ -12,7 +12,7 @@ import { isAcrossIndia } from '../../../../src/ui/wording/map-choice.ts';
 import { mumbai } from '../../../../src/engine/scenario/library/mumbai.ts';
 import { connectedComponents, withJunctions } from '../../../../src/ui/map/render/groups.ts';
 import { nearestPointOnCable, pointOnCable } from '../../../../src/ui/map/render/cable-curve.ts';
-import { distance, insidePolygon } from '../../../../src/ui/map/render/geometry.ts';
+import { distance, isInsidePolygon } from '../../../../src/ui/map/render/geometry.ts';
 import { layOutMap } from '../../../../src/ui/map/render/layout.ts';
 import { findStraightCutLine } from '../../../../src/ui/map/render/straight-stroke.ts';
 import { boxesOf, faultsOf } from '../boxes.ts';
@@ -137,7 +137,7 @@ test('the India map draws exactly the India scenario’s network links, and they
 test('the map’s outline of India includes border regions such as Aksai Chin and excludes cities of neighbouring countries', () => {
   const [mainland, ...islands] = INDIA_OUTLINE;
   const inside = (lon: number, lat: number): boolean =>
-    insidePolygon(
+    isInsidePolygon(
       { x: lon, y: lat },
       mainland!.points.map(([x, y]) => ({ x, y })),
     );

@@ -6,7 +6,7 @@ import { MUMBAI_ATLAS } from '../../../../src/ui/map/atlas/mumbai.ts';
 import { INDIA_CUTS, india } from '../../../../src/engine/scenario/library/india.ts';
 import { buildCountryAtlas } from '../../../../src/ui/map/components/country-atlas.ts';
 import { indiaFiveCities } from '../../../../src/engine/scenario/library/india-five-cities.ts';
-import { crowdShape } from '../../../../src/ui/map/render/crowd.ts';
+import { chooseCrowdLayout } from '../../../../src/ui/map/render/crowd.ts';
 import { placeLabels } from '../../../../src/ui/map/render/labels.ts';
 import { containsRect, rectsOverlap } from '../../../../src/ui/map/render/geometry.ts';
 import type { Rect } from '../../../../src/ui/map/render/geometry.ts';
@@ -94,7 +94,7 @@ describe.each(VIEWPORTS)(
       '%i customers get a block at each place, and no block covers anything',
       (total) => {
         const count = Math.ceil(total / hosts.length);
-        const { size } = crowdShape(layout, count, count);
+        const { size } = chooseCrowdLayout(layout, count, count);
         const tags = hosts.map((id) => ({ id, on: 'place' as const, subject: id, text: '', size }));
         const shapes = { places: [], sides: [], titles: [], counters: [], cuts: [], tags };
         const blocks = [...placeLabels(layout, shapes, null).values()].map(({ rect }) => rect);

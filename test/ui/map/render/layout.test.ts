@@ -5,9 +5,9 @@ import {
   distanceToRect,
   inflateRect,
   containsPoint,
-  insidePolygon,
+  isInsidePolygon,
   rectsOverlap,
-  signedArea,
+  doubledSignedArea,
 } from '../../../../src/ui/map/render/geometry.ts';
 import type { Point, Rect } from '../../../../src/ui/map/render/geometry.ts';
 import { toClockwise, smoothRing } from '../../../../src/ui/map/render/coast.ts';
@@ -116,7 +116,7 @@ describe.each(VIEWPORTS)(
                 ]),
               ]
             : [];
-          expect(probes.some((p) => shape !== undefined && insidePolygon(p, shape.polygon))).toBe(
+          expect(probes.some((p) => shape !== undefined && isInsidePolygon(p, shape.polygon))).toBe(
             true,
           );
         }
@@ -197,12 +197,12 @@ test('a polygon keeps most of its area when it is ordered clockwise and smoothed
     { x: 10, y: 10 },
     { x: 10, y: 0 },
   ];
-  expect(signedArea(square)).toBeLessThan(0);
-  expect(signedArea(toClockwise(square))).toBe(200);
+  expect(doubledSignedArea(square)).toBeLessThan(0);
+  expect(doubledSignedArea(toClockwise(square))).toBe(200);
   const round = smoothRing(toClockwise(square), 2);
   expect(round).toHaveLength(16);
-  expect(signedArea(round)).toBeGreaterThan(150);
-  expect(signedArea(round)).toBeLessThan(200);
+  expect(doubledSignedArea(round)).toBeGreaterThan(150);
+  expect(doubledSignedArea(round)).toBeLessThan(200);
 });
 
 /** Font widths relative to the page’s font (1); 1.28 is a monospace font. */

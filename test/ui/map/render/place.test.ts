@@ -5,7 +5,7 @@ import { essayFigures } from '../../../../src/course/figure/run/essay-runs.ts';
 import { parseFigureFragment } from '../../../../src/course/figure/run/figure-run.ts';
 import {
   compileLessonStep,
-  mechanismAt,
+  mechanismViewAtStep,
   showsDiagram,
 } from '../../../../src/course/lesson/lesson-steps.ts';
 import { DEFAULT_PREFERENCES } from '../../../../src/app/persistence/saved.ts';
@@ -272,7 +272,8 @@ function stepsOf(lesson: Lesson): Moment[] {
     return {
       name: `step ${index + 1}`,
       screen:
-        (mechanismAt(lesson, index) ?? lesson.steps[index]!.figure) && showsDiagram(lesson, index)
+        (mechanismViewAtStep(lesson, index) ?? lesson.steps[index]!.figure) &&
+        showsDiagram(lesson, index)
           ? 'scene'
           : 'lesson',
       run,

@@ -10,7 +10,7 @@ import {
 import type { CableCurve } from '../../../../src/ui/map/render/cable-curve.ts';
 import {
   distance,
-  insidePolygon,
+  isInsidePolygon,
   segmentCrossing,
 } from '../../../../src/ui/map/render/geometry.ts';
 import type { Point } from '../../../../src/ui/map/render/geometry.ts';
@@ -184,7 +184,7 @@ test('a loop drawn on the map cuts exactly the network links between its inside 
     }));
     const within = HOSTS.filter((host) => {
       const node = layout.nodes[host];
-      return node !== undefined && insidePolygon(node, ring);
+      return node !== undefined && isInsidePolygon(node, ring);
     });
     fc.pre(within.length > 0);
     const cut = cutsOfStroke(ring, layout.cables, nodesOf(layout), 'mouse').map(

@@ -7,7 +7,7 @@ import {
   distance,
   inflateRect,
   containsPoint,
-  insidePolygon,
+  isInsidePolygon,
 } from '../../../../src/ui/map/render/geometry.ts';
 import type { Point } from '../../../../src/ui/map/render/geometry.ts';
 import { connectedComponents } from '../../../../src/ui/map/render/groups.ts';
@@ -172,7 +172,7 @@ describe('the map layout after zooming', () => {
       const rings = whole.lands.flatMap(({ polygon }) => polygon);
       fc.pre(rings.every((corner) => distance(corner, p) > 12));
       const onLand = (layout: MapLayout, q: Point): boolean =>
-        layout.lands.some(({ polygon }) => insidePolygon(q, polygon));
+        layout.lands.some(({ polygon }) => isInsidePolygon(q, polygon));
       expect(onLand(closer, seen)).toBe(onLand(whole, p));
     });
   });

@@ -6,7 +6,7 @@ import type { Intervention } from '../../../../src/engine/internal.ts';
 import { isAnomaly } from '../../../../src/engine/measure/outcomes/judge.ts';
 import { en } from '../../../../src/ui/text/en.ts';
 import { rupees } from '../../../../src/ui/text/format.ts';
-import { customerOutcomes } from '../../../../src/ui/map/run/customer-outcome.ts';
+import { createCustomerOutcomeLookup } from '../../../../src/ui/map/run/customer-outcome.ts';
 import { judgedResultIcon, phoneAnswer } from '../../../../src/ui/wording/phone-answer.ts';
 import { operationResultText } from '../../../../src/ui/wording/phone-text.ts';
 import type { PhoneState, RunSummary } from '../../../../src/worker/shared/summary-types.ts';
@@ -61,7 +61,7 @@ test('the customers and the phones agree with each other and with the engine’s
       for (let time = ms(2900); time < 10 * SECOND; time += ms(1700)) {
         simulation.runUntil(time);
         const summary = takeSummary(simulation);
-        const drawnAs = customerOutcomes({ scenario, summary });
+        const drawnAs = createCustomerOutcomeLookup({ scenario, summary });
         const { judge } = createRequestJudge(simulation);
         const ended = simulation.history
           .filter(({ outcome }) => outcome !== null)
@@ -139,7 +139,9 @@ test('after a double debit the phone, the map and the meter all say that the bal
     tone: 'agreed',
     detail: expect.stringContaining(rupees(700)),
   });
-  expect(customerOutcomes({ scenario, summary })(phone.lastOperation!.client)).toBe('agreed');
+  expect(createCustomerOutcomeLookup({ scenario, summary })(phone.lastOperation!.client)).toBe(
+    'agreed',
+  );
   expect(readingsOf({ scenario, summary, mode: 'cp' }).consistency).toMatchObject({
     shouldBe: expect.stringContaining(rupees(700)),
     verdict: { grade: 'none' },

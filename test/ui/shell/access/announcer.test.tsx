@@ -1,9 +1,13 @@
 import { act, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { ANNOUNCED, NOT_ANNOUNCED, announcementProps } from '../../../../src/ui/kit/announced.ts';
+import {
+  ANNOUNCED_PROPS,
+  NOT_ANNOUNCED_PROPS,
+  announcementProps,
+} from '../../../../src/ui/kit/announced.ts';
 import { attachAnnouncer } from '../../../../src/ui/shell/access/announcer.ts';
-import type { RunPace } from '../../../../src/ui/shell/access/announcer.ts';
-import { runPaceOf } from '../../../../src/ui/shell/access/run-pace.ts';
+import type { RunActivity } from '../../../../src/ui/shell/access/announcer.ts';
+import { runActivityOf } from '../../../../src/ui/shell/access/run-pace.ts';
 import { SeededRandom } from '../../../../src/engine/internal.ts';
 import { sized } from '../../../tiers.ts';
 import { renderFreePlay } from '../render-app.tsx';
@@ -12,7 +16,7 @@ import type { RenderedApp } from '../render-app.tsx';
 const fakeClock = () => vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
 afterEach(() => vi.useRealTimers());
 
-function listen(pace?: () => RunPace): string[] {
+function listen(pace?: () => RunActivity): string[] {
   const heard: string[] = [];
   onTestFinished(attachAnnouncer(pace));
   new MutationObserver((changes) => {
@@ -32,10 +36,10 @@ describe('the announcer @everyday', () => {
     const page = (mode: string) => (
       <>
         <p {...announcementProps({ order: 'figures' })}>Figures of {mode}</p>
-        <div {...ANNOUNCED}>
+        <div {...ANNOUNCED_PROPS}>
           <p>The same.</p>
           <p>
-            Caption of {mode}. <span {...NOT_ANNOUNCED}>3 s ago</span>{' '}
+            Caption of {mode}. <span {...NOT_ANNOUNCED_PROPS}>3 s ago</span>{' '}
             <i aria-hidden="true">icon</i>
           </p>
         </div>
@@ -54,11 +58,11 @@ describe('the announcer @everyday', () => {
   });
 
   test('speaks a counter once, when it has stopped', async () => {
-    const { rerender } = render(<p {...ANNOUNCED} />);
+    const { rerender } = render(<p {...ANNOUNCED_PROPS} />);
     const heard = listen();
     await pass(10_000);
     for (let count = 1; count <= 17; count++) {
-      rerender(<p {...ANNOUNCED}>{count} lost</p>);
+      rerender(<p {...ANNOUNCED_PROPS}>{count} lost</p>);
       await pass(1000);
     }
     await pass(30_000);
@@ -79,10 +83,10 @@ describe('the announcer @everyday', () => {
   test('says nothing of a replay, nor of a run behind a page until it is back', async () => {
     const page = (hidden: boolean, text: string) => (
       <main hidden={hidden}>
-        <p {...ANNOUNCED}>{text}</p>
+        <p {...ANNOUNCED_PROPS}>{text}</p>
       </main>
     );
-    let phase: RunPace['phase'] = 'busy';
+    let phase: RunActivity['phase'] = 'busy';
     const { rerender } = render(page(false, 'Before'));
     const heard = listen(() => ({ phase }));
     rerender(page(false, 'Replaying'));
@@ -108,7 +112,7 @@ describe('in the playground', () => {
     });
     ui.settleAfter(({ summary }) => summary.time > 4_000_000);
     fakeClock();
-    const heard = listen(() => runPaceOf(ui.state()));
+    const heard = listen(() => runActivityOf(ui.state()));
     /** Returns what is announced in the next `seconds`. */
     const watch = async (seconds: number): Promise<string[]> => {
       for (let i = 0; i < 5 * seconds; i++)

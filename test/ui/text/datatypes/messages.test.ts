@@ -5,12 +5,12 @@ import { loadRewording } from '../../../../src/ui/text/datatypes/page/index.ts';
 import type { ValueKind } from '../../../../src/ui/text/datatypes/record.ts';
 import { loadInspectorMessages } from '../../../../src/ui/text/inspector/load.ts';
 import { loadCompareMessages } from '../../../../src/ui/compare/text/load.ts';
-import { loadMeters } from '../../../../src/playground/inspect/metrics/text/load.ts';
+import { loadMeterMessages } from '../../../../src/playground/inspect/metrics/text/load.ts';
 import { loadPanelMessages } from '../../../../src/ui/text/panels/load.ts';
 import { loadProofMessages } from '../../../../src/ui/proof/text/load.ts';
 import { loadPresenterMessages } from '../../../../src/course/teach/presenter/text/load.ts';
 import { loadShareMessages } from '../../../../src/ui/share/text/load.ts';
-import { loadSpaceTime } from '../../../../src/playground/inspect/why/diagram/text/load.ts';
+import { loadSpaceTimeMessages } from '../../../../src/playground/inspect/why/diagram/text/load.ts';
 import { loadTimelinePanelMessages } from '../../../../src/ui/time-line/axis/text/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../../../src/ui/text/load.ts';
 import type { Language } from '../../../../src/ui/text/load.ts';
@@ -88,9 +88,9 @@ async function messagesFor(language: Language, name: ValueKind): Promise<[string
     proof: await loadProofMessages(language, name),
     lanes: await loadCompareMessages(language, name),
     feed: (await loadInspectorMessages(language, name)).feed,
-    meters: await loadMeters(language, name),
+    meters: await loadMeterMessages(language, name),
     time: await loadTimelinePanelMessages(language, name),
-    'space-time': await loadSpaceTime(language, name),
+    'space-time': await loadSpaceTimeMessages(language, name),
     room: await loadPresenterMessages(language, name),
     about: (await loadPanelMessages(language, name)).about.act,
     lent: (await loadShareMessages(language, name)).lent,

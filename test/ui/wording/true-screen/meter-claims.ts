@@ -7,13 +7,13 @@ import { en as labels } from '../../../../src/ui/meters/text/en.ts';
 import { en as words } from '../../../../src/ui/text/en.ts';
 import { meterFiguresText } from '../../../../src/ui/summary/sentences.ts';
 import { en as text } from '../../../../src/ui/summary/text/en.ts';
-import { hasWrongPhone } from '../../../../src/ui/wording/expected-balance.ts';
+import { showsWrongBalanceOnPhone } from '../../../../src/ui/wording/expected-balance.ts';
 import { sharePercentText } from '../../../../src/ui/wording/figures.ts';
 import { latencyLineText } from '../../../../src/ui/wording/latency-line.ts';
 import { cableSlowdownOf } from '../../../../src/ui/wording/map-choice.ts';
 import { availabilityMeter, consistencyMeter } from '../../../../src/ui/wording/meters.ts';
 import { verdictsOf } from '../../../../src/ui/wording/outcomes.ts';
-import { runCaption } from '../../../../src/ui/wording/run-caption.ts';
+import { captionOfRun } from '../../../../src/ui/wording/run-caption.ts';
 import { metricsOf } from '../../../../src/worker/shared/metrics.ts';
 
 /** What the screen would show for a run's state. */
@@ -29,7 +29,7 @@ export function readingsOf({
     consistency: consistencyMeter(run, {
       verdicts: verdictsOf(words, scenario, metrics, metrics.live.judged),
       expectedBalance: summary.expectedBalance,
-      isPhoneWrong: hasWrongPhone(summary),
+      isPhoneWrong: showsWrongBalanceOnPhone(summary),
       isScripted: false,
     }),
     latency: latencyLineText(run),
@@ -77,7 +77,7 @@ export function* meterErrors(state: State, simulation: Simulation) {
   if (erased !== all.filter((outcome) => outcome === 'lostWrite').length - (wholeRun.atRisk ?? 0))
     yield 'the meter miscounts the erased payments';
 
-  const [headline] = runCaption(words, state);
+  const [headline] = captionOfRun(words, state);
   const lost = /(\d+) payments? (?:is|are) lost/.exec(headline)?.[1];
   if (lost && Number(lost) !== erased) yield 'the caption and the meter count different losses';
   if (consistency.tone === 'agreed' && /balances|still differ|No answer was wrong/.test(headline))

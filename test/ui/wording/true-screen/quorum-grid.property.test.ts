@@ -6,7 +6,7 @@ import { applySettingChanges } from '../../../../src/app/run/tuning.ts';
 import {
   gridConclusion,
   isAvailableAndConsistent,
-  cellServiceText,
+  cellAvailabilityText,
   cellVerdict,
 } from '../../../../src/playground/what-if/r-and-w/cell-text.ts';
 import {
@@ -17,7 +17,7 @@ import {
 } from '../../../../src/playground/what-if/r-and-w/options.ts';
 import { en as text } from '../../../../src/playground/what-if/r-and-w/text/en.ts';
 import { en } from '../../../../src/ui/text/en.ts';
-import { createQuorumMeasurer } from '../../../../src/worker/run/quorum-cells.ts';
+import { createQuorumReplayTask } from '../../../../src/worker/run/quorum-cells.ts';
 import { takeSummary } from '../../../../src/worker/run/summary.ts';
 import { onLayout } from '../../../engine/layouts.ts';
 import { ISLAND, SECOND, partition, simulated } from '../../../engine/runs.ts';
@@ -32,7 +32,7 @@ function gridOf(run, ...times) {
   const replicaCount = tunable.quorumAnalysis.replicas.length;
   const settings = cellsNearestFirst(offeredQuorumSizes(replicaCount), { read: 1, write: 1 });
   const runs = settings.map((sizes) => runWithQuorumSizes(run, tunable, sizes));
-  const measure = createQuorumMeasurer();
+  const measure = createQuorumReplayTask();
   const cells = times
     .map((until) => [...measure({ runs, until, isWholeRun: false })])
     .at(-1)
@@ -51,7 +51,7 @@ function gridOf(run, ...times) {
 
 const whoIn = (scenario, cell) =>
   /^Reads: (.+) \(.+\)\. Payments: (.+) \(.+\)\.$/
-    .exec(cellServiceText(en, text, scenario, cell))
+    .exec(cellAvailabilityText(en, text, scenario, cell))
     ?.slice(1);
 
 const medianOf = (records) =>

@@ -24,7 +24,7 @@ import {
   focusOperationFilter,
   measuredKeyFilter,
 } from '../../../../src/worker/shared/focus.ts';
-import { createRowMeasurer } from '../../../../src/course/systems/live-rows-task.ts';
+import { createMultiRunMeasurer } from '../../../../src/course/systems/live-rows-task.ts';
 import { ObservedRun, recount } from '../../../engine/analysis/outcome-recount.ts';
 import type { Recounted } from '../../../engine/analysis/outcome-recount.ts';
 import { SECOND, resolved } from '../../../engine/runs.ts';
@@ -133,7 +133,7 @@ function recounted(reading: Reading, { simulation: { history, scenario } }: Trut
 function* tableErrors(readings: Readings, truth: Truth, hasRow: boolean) {
   const { simulation } = truth;
   const [row] = hasRow
-    ? createRowMeasurer()({ runs: [simulation.run], readings, at: simulation.now })
+    ? createMultiRunMeasurer()({ runs: [simulation.run], readings, at: simulation.now })
     : [];
   for (const [name, reading] of Object.entries(readings)) {
     const { value } = evaluateReading(reading, simulation);

@@ -12,7 +12,7 @@ import { buildMapModel } from '../../../../src/ui/map/run/map-model.ts';
 import { cableSlowdownOf } from '../../../../src/ui/wording/map-choice.ts';
 import { otherModeText } from '../../../../src/ui/wording/other-mode-text.ts';
 import { verdictsOf } from '../../../../src/ui/wording/outcomes.ts';
-import { runCaption } from '../../../../src/ui/wording/run-caption.ts';
+import { captionOfRun } from '../../../../src/ui/wording/run-caption.ts';
 import { measureMetrics } from '../../../../src/worker/run/run-figures.ts';
 import { takeSummary } from '../../../../src/worker/run/summary.ts';
 import { metricsOf } from '../../../../src/worker/shared/metrics.ts';
@@ -33,7 +33,7 @@ const SETTLING = 3 * SECOND;
 const WATCHING = 5 * SECOND;
 
 function* captionErrors(state: State, truth: Truth) {
-  const caption = runCaption(en, state);
+  const caption = captionOfRun(en, state);
   const { untrue, named } = judgeCaption(caption, truth, state.summary);
   yield* untrue;
   const explains = (network: ReturnType<typeof networkUnder>, one: Truth['settled'][number]) =>
@@ -46,7 +46,7 @@ function* captionErrors(state: State, truth: Truth) {
     yield 'a fault that takes a quorum away is not named';
   else if (unexplained.length > 0 && !namesDelay) yield 'a fault that delays requests is not named';
   if (/\b1 replicas/.test(caption.join())) yield 'one replica is plural';
-  for (const [headline, line] of [en, hiLatn, hi].map((words) => runCaption(words, state)))
+  for (const [headline, line] of [en, hiLatn, hi].map((words) => captionOfRun(words, state)))
     if (headline.length > CHARACTERS.headline || line.length > CHARACTERS.captionLineAtWorst)
       yield 'the caption is too long';
 }
@@ -209,7 +209,7 @@ function judge({ run, other, lastActionAt }: Play) {
   const simulation = simulated(run, playhead, { observers: () => [{ noted }] });
   const otherSimulation = simulated(other, playhead);
   const state = stateOf(simulation);
-  const caption = runCaption(en, state).join(' ');
+  const caption = captionOfRun(en, state).join(' ');
   const settledAt = lastActionAt + SETTLING;
   // Split votes can outlast the settling time. The caption then has to say how long no leader was there.
   const firstElection = elections.find((at) => at >= lastActionAt) ?? 0;

@@ -3,7 +3,7 @@ import { parseTextbookHistory } from '../../../../src/tools/model.ts';
 import type { TextbookHistory } from '../../../../src/tools/model.ts';
 import { fitHistoryToBoard, searchHistory } from '../../../../src/whiteboard/model.ts';
 import type { HistorySystem, HistorySearchResult } from '../../../../src/whiteboard/model.ts';
-import type { HistorySearch } from '../../../../src/whiteboard/model/history/search.ts';
+import type { HistorySearchInput } from '../../../../src/whiteboard/model/history/search.ts';
 
 export function typed(...lines: readonly string[]): TextbookHistory {
   const parsed = parseTextbookHistory(lines.join('\n'));
@@ -20,7 +20,7 @@ export function fitted(history: TextbookHistory) {
 export const answerOf = (
   history: TextbookHistory,
   system: HistorySystem,
-  more: Partial<HistorySearch> = {},
+  more: Partial<HistorySearchInput> = {},
 ) =>
   [...searchHistory({ target: fitted(history).target, system, ...more })].at(
     -1,

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SECOND } from '../../../../src/engine/model.ts';
-import { checkModelsOfTextbook } from '../../../../src/tools/model.ts';
+import { checkTextbookHistoryModels } from '../../../../src/tools/model.ts';
 import type { TextbookHistory, TextbookOperation } from '../../../../src/tools/model.ts';
 import { HISTORY_SYSTEMS } from '../../../../src/whiteboard/model.ts';
 import { findLegalOrder } from '../../../../src/whiteboard/model/history/legal-order.ts';
@@ -81,7 +81,7 @@ test(
   () =>
     forAll(sized(100, 2000), histories(7), (history) => {
       const { verdict } =
-        checkModelsOfTextbook(history)[history.isTimed ? 'linearizable' : 'sequential'];
+        checkTextbookHistoryModels(history)[history.isTimed ? 'linearizable' : 'sequential'];
       expect(answerOf(history, 'cp').kind).toBe(verdict === 'ok' ? 'yes' : 'no');
     }),
   SLOW,

@@ -5,10 +5,10 @@ import { claimBuilderFor } from '../../../../engine/systems/system.ts';
 import type { SystemVariant } from '../../../../engine/systems/system.ts';
 import {
   EDGE_SITE_PARTITION,
-  LIKES_DATA,
+  LIKES_LOCATION,
   REGION_PARTITION,
   SLOW_CLOCK_SETTING,
-  WALLET_DATA,
+  WALLET_LOCATION,
   walletPayment,
 } from './scenario.ts';
 
@@ -88,15 +88,19 @@ export const READINGS = {
   'likes-missing': {
     op: 'minus',
     of: [
-      { measure: 'ok', service: LIKES_DATA.service, operation: 'write' },
+      { measure: 'ok', service: LIKES_LOCATION.service, operation: 'write' },
       {
         op: 'min',
-        of: ['ahmedabad', 'lucknow'].map((host) => ({ measure: 'stored', ...LIKES_DATA, host })),
+        of: ['ahmedabad', 'lucknow'].map((host) => ({
+          measure: 'stored',
+          ...LIKES_LOCATION,
+          host,
+        })),
       },
     ],
     unit: 'count',
   },
-  paid: { measure: 'amount', ...WALLET_DATA, outcome: 'ok', unit: 'rupees' },
+  paid: { measure: 'amount', ...WALLET_LOCATION, outcome: 'ok', unit: 'rupees' },
   'pay-refused': { measure: 'unanswered', site: 'ahmedabad', client: 'pay-*', unit: 'count' },
   'far-refused': { measure: 'unanswered', site: 'ahmedabad', client: 'exact-far-*', unit: 'count' },
   'bounded-lasted': {

@@ -2,10 +2,10 @@ import { ms } from '../../../../engine/scenario/common.ts';
 import { mustBeZero, onOffSlider } from '../../../../engine/systems/controls.ts';
 import type { SystemControls, ScoreboardRow } from '../../../../engine/systems/controls.ts';
 import {
-  LIKES_DATA,
-  PRODUCT_PAGE_DATA,
+  LIKES_LOCATION,
+  PRODUCT_PAGE_LOCATION,
   SLOW_CLOCK_SETTING,
-  WALLET_DATA,
+  WALLET_LOCATION,
   walletServiceSettings,
 } from './scenario.ts';
 
@@ -19,7 +19,7 @@ export const PAGE_CONTROLS: SystemControls = {
   choices: ['home', 'everywhere'],
   views: [
     {
-      ...WALLET_DATA,
+      ...WALLET_LOCATION,
       sliders: [
         {
           id: 'bound',
@@ -39,12 +39,12 @@ export const PAGE_CONTROLS: SystemControls = {
       ],
     },
     {
-      ...PRODUCT_PAGE_DATA,
+      ...PRODUCT_PAGE_LOCATION,
       choices: [],
       scoreboard: [answered('cached-now'), { reading: 'page-age' }],
     },
     {
-      ...LIKES_DATA,
+      ...LIKES_LOCATION,
       choices: [],
       scoreboard: [answered('cached-now'), { reading: 'likes-missing' }],
     },

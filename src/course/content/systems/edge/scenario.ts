@@ -71,9 +71,9 @@ const raftServiceIn = (centre: string, initial: ServiceSettings['initial'], read
     dynamo,
   }) satisfies ServiceSettings;
 
-export const WALLET_DATA = { service: 'wallets-mumbai', key: 'wallet' };
-export const PRODUCT_PAGE_DATA = { service: 'pages', key: 'price' };
-export const LIKES_DATA = { service: 'likes', key: 'likes' };
+export const WALLET_LOCATION = { service: 'wallets-mumbai', key: 'wallet' };
+export const PRODUCT_PAGE_LOCATION = { service: 'pages', key: 'price' };
+export const LIKES_LOCATION = { service: 'likes', key: 'likes' };
 
 const WALLETS = REGIONS.map(({ id }): [string, ServiceSettings] => {
   const own = EDGES.filter(({ home }) => home === id).map((edge) => [`family-${edge.id}`, 50_000]);
@@ -84,7 +84,7 @@ const WALLETS = REGIONS.map(({ id }): [string, ServiceSettings] => {
 export const walletServiceSettings = (field: string, value: Setting['value']): Setting[] =>
   WALLETS.map(([id]) => ({ path: `services.${id}.${field}`, value }));
 
-type Focus = typeof WALLET_DATA;
+type Focus = typeof WALLET_LOCATION;
 const walletAt = (edge: string): Focus => ({
   service: `wallets-${EDGES.find(({ id }) => id === edge)!.home}`,
   key: `family-${edge}`,
@@ -121,8 +121,8 @@ const CUSTOMERS = EDGES.flatMap(({ id, near, far }, index): ClientSettings[] => 
     { ...backgroundClient(`exact-far-${n}`, id, walletAt(far)), linearizableReads: true },
     backgroundClient(`bounded-near-${n}`, id, walletAt(near)),
     backgroundClient(`bounded-far-${n}`, id, walletAt(far)),
-    backgroundClient(`page-${n}`, id, PRODUCT_PAGE_DATA),
-    backgroundClient(`like-${n}`, id, LIKES_DATA, { readShare: 0, change: 'add', payMax: 1 }),
+    backgroundClient(`page-${n}`, id, PRODUCT_PAGE_LOCATION),
+    backgroundClient(`like-${n}`, id, LIKES_LOCATION, { readShare: 0, change: 'add', payMax: 1 }),
   ];
 });
 
@@ -157,7 +157,7 @@ export const SLOW_CLOCK_SETTING: Setting = { path: 'hosts.ahmedabad.clockDrift',
 export const walletPayment = (client: string, amount: number): WithoutTime<Intervention> => ({
   kind: 'invoke',
   client,
-  request: { kind: 'change', key: WALLET_DATA.key, change: { kind: 'pay', amount } },
+  request: { kind: 'change', key: WALLET_LOCATION.key, change: { kind: 'pay', amount } },
 });
 
 export const edgeScenario: Scenario = {
@@ -189,14 +189,14 @@ export const edgeScenario: Scenario = {
     },
   },
   clients: [
-    phone('asha', 'ahmedabad', WALLET_DATA),
-    phone('ravi', 'lucknow', WALLET_DATA),
-    { ...phone('asha-page', 'ahmedabad', PRODUCT_PAGE_DATA), onlyReads: true },
-    { ...phone('ravi-page', 'lucknow', PRODUCT_PAGE_DATA), onlyReads: true },
-    phone('asha-likes', 'ahmedabad', LIKES_DATA),
-    phone('ravi-likes', 'lucknow', LIKES_DATA),
+    phone('asha', 'ahmedabad', WALLET_LOCATION),
+    phone('ravi', 'lucknow', WALLET_LOCATION),
+    { ...phone('asha-page', 'ahmedabad', PRODUCT_PAGE_LOCATION), onlyReads: true },
+    { ...phone('ravi-page', 'lucknow', PRODUCT_PAGE_LOCATION), onlyReads: true },
+    phone('asha-likes', 'ahmedabad', LIKES_LOCATION),
+    phone('ravi-likes', 'lucknow', LIKES_LOCATION),
     ...CUSTOMERS,
-    backgroundClient('shop', 'hyderabad-1', PRODUCT_PAGE_DATA, {
+    backgroundClient('shop', 'hyderabad-1', PRODUCT_PAGE_LOCATION, {
       readShare: 0,
       blind: true,
       payMin: 400,

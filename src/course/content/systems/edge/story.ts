@@ -7,7 +7,7 @@ import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/sto
 import type { SystemVariant } from '../../../../engine/systems/system.ts';
 import {
   EDGE_SITE_PARTITION,
-  WALLET_DATA,
+  WALLET_LOCATION,
   edgeScenario,
   walletServiceSettings,
   walletPayment,
@@ -37,7 +37,7 @@ export const DEMO_METRICS: Readings = {
   'read-time': {
     measure: 'latency',
     percentile: 100,
-    ...WALLET_DATA,
+    ...WALLET_LOCATION,
     operation: 'read',
     to: 'partition',
     unit: 'ms',
@@ -45,23 +45,23 @@ export const DEMO_METRICS: Readings = {
   'pay-time': {
     measure: 'latency',
     percentile: 100,
-    ...WALLET_DATA,
+    ...WALLET_LOCATION,
     client: 'ravi',
     operation: 'write',
     unit: 'ms',
   },
   overspent: {
     op: 'max',
-    of: [0, { op: 'minus', of: [{ measure: 'amount', ...WALLET_DATA, outcome: 'ok' }, 600] }],
+    of: [0, { op: 'minus', of: [{ measure: 'amount', ...WALLET_LOCATION, outcome: 'ok' }, 600] }],
     unit: 'rupees',
   },
-  stale: { measure: 'staleReads', ...WALLET_DATA, unit: 'count' },
-  refused: { measure: 'unanswered', ...WALLET_DATA, unit: 'count' },
+  stale: { measure: 'staleReads', ...WALLET_LOCATION, unit: 'count' },
+  refused: { measure: 'unanswered', ...WALLET_LOCATION, unit: 'count' },
 };
 
 const START = {
   from: ms(4000),
-  view: WALLET_DATA,
+  view: WALLET_LOCATION,
   mechanism: { view: 'lanes', id: 'phones', manual: true, large: true },
 } as const;
 const CUT: DemoStep = {
@@ -69,7 +69,7 @@ const CUT: DemoStep = {
   action: { kind: 'cut', fibres: EDGE_SITE_PARTITION.fibres },
 };
 const ASHA_READS: DemoStep = {
-  action: { kind: 'invoke', client: 'asha', request: { kind: 'check', key: WALLET_DATA.key } },
+  action: { kind: 'invoke', client: 'asha', request: { kind: 'check', key: WALLET_LOCATION.key } },
 };
 
 /**

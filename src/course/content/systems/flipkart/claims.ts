@@ -7,13 +7,13 @@ import {
   CITIES,
   PARTITION_PERIOD,
   AMPLE_STOCK_SETTING,
-  STOCK_DATA,
+  STOCK_LOCATION,
   purchaseBy,
 } from './scenario.ts';
 
 const checkouts = { service: 'checkout-*', operation: 'write' } as const;
 const SOLD = { measure: 'stored', service: 'orders' } as const;
-const LEFT = { measure: 'stored', ...STOCK_DATA } as const;
+const LEFT = { measure: 'stored', ...STOCK_LOCATION } as const;
 const REFUSED = { measure: 'unanswered', ...checkouts } as const;
 const withoutOrder = { ...checkouts, notApplied: ['order'] } as const;
 const HELD = { measure: 'requests', ...withoutOrder, applied: ['reserve'] } as const;

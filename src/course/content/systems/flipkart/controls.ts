@@ -1,12 +1,12 @@
 import { DEFAULT_CHOICE, mustBeZero, onOffSlider } from '../../../../engine/systems/controls.ts';
 import type { SystemControls } from '../../../../engine/systems/controls.ts';
-import { AMPLE_STOCK_SETTING, PHONE_PRICE, STOCK_DATA } from './scenario.ts';
+import { AMPLE_STOCK_SETTING, PHONE_PRICE, STOCK_LOCATION } from './scenario.ts';
 
 export const PAGE_CONTROLS: SystemControls = {
   choices: ['cp', 'ap'],
   views: [
     {
-      ...STOCK_DATA,
+      ...STOCK_LOCATION,
       amounts: [PHONE_PRICE],
       sliders: [onOffSlider('plenty', [AMPLE_STOCK_SETTING])],
       scoreboard: [

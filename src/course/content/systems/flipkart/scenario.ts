@@ -27,9 +27,12 @@ export const PHONE_PRICE = 15_000;
  * The service and key that hold the number of phones in stock. The checkout keys below share the
  * prefix `stock:`, because the UI groups keys by prefix.
  */
-export const STOCK_DATA = { service: 'stock', key: 'stock:phones' };
+export const STOCK_LOCATION = { service: 'stock', key: 'stock:phones' };
 /** A setting that raises the stock above the number of buyers. */
-export const AMPLE_STOCK_SETTING = { path: `services.stock.initial.${STOCK_DATA.key}`, value: 500 };
+export const AMPLE_STOCK_SETTING = {
+  path: `services.stock.initial.${STOCK_LOCATION.key}`,
+  value: 500,
+};
 const ONLINE = 'stock:';
 const ON_DELIVERY = 'stock:cash-';
 
@@ -40,9 +43,9 @@ const ON_DELIVERY = 'stock:cash-';
 const CASH = {
   request: 'pay',
   calls: {
-    reserve: { act: 'take', ...STOCK_DATA, amount: 1 },
+    reserve: { act: 'take', ...STOCK_LOCATION, amount: 1 },
     order: { act: 'give', service: 'orders', key: 'orders', amount: 1 },
-    release: { act: 'undo', of: 'reserve', ...STOCK_DATA },
+    release: { act: 'undo', of: 'reserve', ...STOCK_LOCATION },
   },
   start: 'reserving',
   stages: {
@@ -202,7 +205,7 @@ export const flipkartScenario: Scenario = {
       mode: 'cp',
       switchable: true,
       ...everywhere,
-      initial: { [STOCK_DATA.key]: 60 },
+      initial: { [STOCK_LOCATION.key]: 60 },
       keys: { 'stock:': pieces },
       raft,
     },

@@ -3,14 +3,14 @@ import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
 import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
-import { HYDERABAD_CABLES, SALE_PERIOD, STOCK_DATA, cartEdit } from './scenario.ts';
+import { HYDERABAD_CABLES, SALE_PERIOD, STOCK_LOCATION, cartEdit } from './scenario.ts';
 
 export const DEMO_METRICS: Readings = {
   'buyers-done': { measure: 'requests', service: 'checkout-*', unit: 'count' },
   'told-no': { measure: 'requests', service: 'checkout-*', outcome: 'declined', unit: 'count' },
   'sold-in-hyderabad': { measure: 'ok', service: 'checkout-hyderabad', unit: 'count' },
-  'left-in-hyderabad': { measure: 'stored', ...STOCK_DATA, host: 'hyderabad', unit: 'count' },
-  'left-in-mumbai': { measure: 'stored', ...STOCK_DATA, host: 'mumbai', unit: 'count' },
+  'left-in-hyderabad': { measure: 'stored', ...STOCK_LOCATION, host: 'hyderabad', unit: 'count' },
+  'left-in-mumbai': { measure: 'stored', ...STOCK_LOCATION, host: 'mumbai', unit: 'count' },
   'time-apart': { measure: 'partitionTime', unit: 'ms' },
 };
 
@@ -31,7 +31,7 @@ const sale = (id: string, setup: readonly DemoStep[], during: DemoStep): Demo =>
   id,
   variant: 'cash',
   from: SALE_PERIOD.from - ms(1000),
-  view: STOCK_DATA,
+  view: STOCK_LOCATION,
   mechanism: { view: 'values', id: 'stock' },
   steps: [
     ...setup,

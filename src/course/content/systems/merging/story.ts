@@ -2,7 +2,12 @@ import type { Reading, Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
 import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
-import type { DemoAction, Ending, SystemStory, Demo } from '../../../../engine/systems/story.ts';
+import type {
+  DemoAction,
+  EndingSentence,
+  SystemStory,
+  Demo,
+} from '../../../../engine/systems/story.ts';
 import type { SystemVariant } from '../../../../engine/systems/system.ts';
 import { INTERCITY_CABLES, CITIES, SEAT_COUNT } from './scenario.ts';
 
@@ -77,7 +82,7 @@ const partitionDemo = (id: string, key: 'likes' | 'seats', effect: string): Demo
   endings: [{ caption: `end.${id}` }],
 });
 
-const SEAT_ENDINGS: readonly Ending[] = [
+const SEAT_ENDINGS: readonly EndingSentence[] = [
   { if: [['seats-oversold', '>=', 1]], caption: 'end.oversold' },
   { if: [['seats-sold', '>=', 1]], caption: 'end.sold' },
 ];

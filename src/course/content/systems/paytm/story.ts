@@ -2,7 +2,12 @@ import type { OperationFilter, Readings } from '../../../../engine/reading/types
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
 import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
-import type { DemoAction, Ending, SystemStory, Demo } from '../../../../engine/systems/story.ts';
+import type {
+  DemoAction,
+  EndingSentence,
+  SystemStory,
+  Demo,
+} from '../../../../engine/systems/story.ts';
 import type { SystemVariant } from '../../../../engine/systems/system.ts';
 import { ACCOUNT_KEY, CARD_KEY, NORTH_SOUTH_CABLES, WALLET_KEY, paymentBy } from './scenario.ts';
 
@@ -70,7 +75,7 @@ const repair: DemoAction = { kind: 'repair' };
  */
 const ELECTION_TIME = ms(2000);
 
-const WALLET_ENDINGS: readonly Ending[] = [
+const WALLET_ENDINGS: readonly EndingSentence[] = [
   { if: [['wallet-requests', 'is', 0]], caption: 'end.no-payments', continues: true },
   { if: [['wallet-requests', '>=', 1]], caption: 'end.answered', continues: true },
   { if: [['overdrafts', '>=', 1]], caption: 'end.overdrafts', continues: true },

@@ -1,4 +1,4 @@
-import { oneWayCutBlock } from '../../../../engine/scenario/one-way.ts';
+import { oneWayBlockIntervention } from '../../../../engine/scenario/one-way.ts';
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
 import { LOST_REPLIES_PARTITION } from '../upi/scenario.ts';
 import { EXPECTED_RESULTS, READINGS } from './claims.ts';
@@ -6,7 +6,7 @@ import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
 import { PARTITION_PERIOD, upiEveningScenario } from './scenario.ts';
 import { LOAD_VIEW, GUIDED_DEMOS, DEMO_METRICS } from './story.ts';
 
-const { pairs } = oneWayCutBlock(upiEveningScenario, LOST_REPLIES_PARTITION);
+const { pairs } = oneWayBlockIntervention(upiEveningScenario, LOST_REPLIES_PARTITION);
 
 export const UPI_EVENING_SYSTEM: SystemRecord = {
   scenario: upiEveningScenario,

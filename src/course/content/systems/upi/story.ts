@@ -1,9 +1,14 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { oneWayCutBlock } from '../../../../engine/scenario/one-way.ts';
+import { oneWayBlockIntervention } from '../../../../engine/scenario/one-way.ts';
 import { mustBeZero } from '../../../../engine/systems/controls.ts';
 import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
-import type { Ending, SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
+import type {
+  EndingSentence,
+  SystemStory,
+  Demo,
+  DemoStep,
+} from '../../../../engine/systems/story.ts';
 import { LOST_REPLIES_PARTITION, accountKeyOf, bankServiceOf, upiScenario } from './scenario.ts';
 
 const HOMES = { meera: 'mumbai', divya: 'bengaluru' } as const;
@@ -55,7 +60,7 @@ export const DEMO_METRICS: Readings = {
  * Sentences that sum up a run by saying whether money was conserved. None is shown while a bank is down, because the
  * total is then unknown.
  */
-export const MONEY_SUMMARY_SENTENCES: readonly Ending[] = [
+export const MONEY_SUMMARY_SENTENCES: readonly EndingSentence[] = [
   { if: [['money-created', 'is', 0]], caption: 'end.money-conserved', continues: true },
   { if: [['money-created', '>=', 1]], caption: 'end.money-created', continues: true },
   { if: [['money-lost', '>=', 1]], caption: 'end.money-lost', continues: true },
@@ -72,7 +77,7 @@ const payment = (id: string, ...steps: DemoStep[]): Demo => ({
   from: ms(3000),
   view: MEERA_ACCOUNT_VIEW,
   steps: [
-    { action: oneWayCutBlock(upiScenario, LOST_REPLIES_PARTITION) },
+    { action: oneWayBlockIntervention(upiScenario, LOST_REPLIES_PARTITION) },
     { action: paymentBetween('meera', 'divya') },
     ...steps,
   ],

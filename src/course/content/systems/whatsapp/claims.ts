@@ -4,7 +4,7 @@ import type { NamedCut } from '../../../../engine/scenario/types.ts';
 import { claimBuilderFor } from '../../../../engine/systems/system.ts';
 import type { Claim, InclusiveRange, SystemVariant } from '../../../../engine/systems/system.ts';
 import {
-  ASHA_POSTS_DATA,
+  ASHA_POSTS_LOCATION,
   ALL_CABLES_CUT,
   MUMBAI_PARTITION,
   WITHDRAW_ROUTES_SETTINGS,
@@ -99,7 +99,7 @@ export const READINGS = {
   'went-back': { measure: 'regressions', unit: 'count' },
   'cut-answered': share(inCut),
   'cut-home': share({ ...inCut, ...atHome }),
-  'cut-away': share({ ...inCut, service: ASHA_POSTS_DATA.service, client: TRAVELLERS }),
+  'cut-away': share({ ...inCut, service: ASHA_POSTS_LOCATION.service, client: TRAVELLERS }),
   'cut-news': { measure: 'largestRise', ...inCut, client: 'friends-*', unit: 'count' },
   lost: { measure: 'lostWrites', unit: 'count' },
   agreed: { measure: 'convergenceTime', since: 'heal', unit: 'ms' },

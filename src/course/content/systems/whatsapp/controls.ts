@@ -1,14 +1,14 @@
 import { ms } from '../../../../engine/scenario/common.ts';
 import { ideallyZero, mustBeZero, onOffSlider } from '../../../../engine/systems/controls.ts';
 import type { SystemControls } from '../../../../engine/systems/controls.ts';
-import { ASHA_POSTS_DATA, WITHDRAW_ROUTES_SETTINGS } from './scenario.ts';
+import { ASHA_POSTS_LOCATION, WITHDRAW_ROUTES_SETTINGS } from './scenario.ts';
 
 const choices = ['eventual', 'session', 'majority'];
 
 export const PAGE_CONTROLS: SystemControls = {
   choices,
   sliders: [onOffSlider('routes', WITHDRAW_ROUTES_SETTINGS)],
-  views: [{ ...ASHA_POSTS_DATA, amounts: [1] }],
+  views: [{ ...ASHA_POSTS_LOCATION, amounts: [1] }],
   scoreboard: [
     mustBeZero('missing', 'stalest'),
     ideallyZero('own-refused'),

@@ -40,13 +40,13 @@ const PEOPLE = 12;
 const keysOf = (home: string): string[] =>
   Array.from({ length: PEOPLE }, (_, i) => `posts-${REGIONS.indexOf(home) * PEOPLE + i + 1}`);
 
-export const ASHA_POSTS_DATA = { service: 'posts-mumbai', key: 'posts-asha' };
+export const ASHA_POSTS_LOCATION = { service: 'posts-mumbai', key: 'posts-asha' };
 
 const logOf = (home: string): ServiceSettings => ({
   mode: 'cp',
   hosts: REGIONS,
   initial: {
-    ...(home === 'mumbai' && { [ASHA_POSTS_DATA.key]: 0 }),
+    ...(home === 'mumbai' && { [ASHA_POSTS_LOCATION.key]: 0 }),
     ...Object.fromEntries(keysOf(home).map((key) => [key, 0])),
   },
   keys: { posts: { kind: 'counter' } },
@@ -149,8 +149,8 @@ export const whatsappScenario: Scenario = {
   hosts: REGIONS.map((id) => ({ id, site: id })),
   services: Object.fromEntries(REGIONS.map((home) => [`posts-${home}`, logOf(home)])),
   clients: [
-    { ...client('asha', 'mumbai', 'mumbai'), key: ASHA_POSTS_DATA.key },
-    { ...client('ravi', 'guwahati', 'mumbai'), key: ASHA_POSTS_DATA.key, onlyReads: true },
+    { ...client('asha', 'mumbai', 'mumbai'), key: ASHA_POSTS_LOCATION.key },
+    { ...client('ravi', 'guwahati', 'mumbai'), key: ASHA_POSTS_LOCATION.key, onlyReads: true },
     ...REGIONS.flatMap(peopleOf),
   ],
   cuts: [MUMBAI_PARTITION, cutOff('east-off', 'east', ['kolkata', 'guwahati']), ALL_CABLES_CUT],

@@ -5,7 +5,7 @@ import { predictionFor } from '../../../../engine/systems/story.ts';
 import type { DemoAction, SystemStory, Demo } from '../../../../engine/systems/story.ts';
 import type { SystemVariant } from '../../../../engine/systems/system.ts';
 import {
-  ASHA_POSTS_DATA,
+  ASHA_POSTS_LOCATION,
   ALL_CABLES_CUT,
   WITHDRAW_ROUTES_SETTINGS,
   whatsappScenario,
@@ -36,7 +36,7 @@ export const DEMO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
  */
 const from = ms(3000);
 const wait = ms(1500);
-const { key } = ASHA_POSTS_DATA;
+const { key } = ASHA_POSTS_LOCATION;
 const posts: DemoAction = {
   kind: 'invoke',
   client: 'asha',

@@ -1,5 +1,5 @@
 import { catalogueLoader } from '../../../../ui/text/catalogue.ts';
-import { loadDatabases } from './settings/load.ts';
+import { loadDatabaseText } from './settings/load.ts';
 import type { Language } from '../../../../ui/text/load.ts';
 import { loadLaneMessages } from '../../../../ui/lanes/text/load.ts';
 
@@ -13,7 +13,7 @@ export async function loadRecordingWords(language: Language) {
   const [text, lanes, databases] = await Promise.all([
     loadOwn(language),
     loadLaneMessages(language),
-    loadDatabases(language),
+    loadDatabaseText(language),
   ]);
   return { text, lanes, databases };
 }

@@ -3,7 +3,7 @@
  * answer at random, and then picks a situation that produces this answer. That way, every answer is
  * right equally often.
  */
-import { shuffled } from '../question.ts';
+import { shuffledCopy } from '../question.ts';
 import type { QuestionGenerator, QuestionOption } from '../question.ts';
 import {
   HOSTS,
@@ -110,7 +110,7 @@ export const drawCrashQuestion: QuestionGenerator = (random) => {
   const side = hostsOnSideOf(layout, payer);
   const running = MAJORITY_SIZE - random.integerBelow(2);
   const others = side.filter((host) => host !== layout.hostOf[payer]);
-  const crashed = shuffled(random, others).slice(0, side.length - running);
+  const crashed = shuffledCopy(random, others).slice(0, side.length - running);
   const scene = {
     setting: CP_SETTING,
     layout,

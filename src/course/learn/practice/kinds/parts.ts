@@ -1,7 +1,7 @@
 /** Helpers that several generators of practice questions share. */
 import type { ReadingCondition, SeededRandom } from '../../../../engine/internal.ts';
 import { rupees } from '../../../../ui/text/format.ts';
-import { shuffled } from '../question.ts';
+import { shuffledCopy } from '../question.ts';
 import type { QuestionOption, QuestionTextContext } from '../question.ts';
 import { PRACTICE_CLIENTS, areClientsOnSameSide, sideSizeOf } from '../scene.ts';
 import type { PartitionLayout, Person, PracticeScene } from '../scene.ts';
@@ -39,8 +39,8 @@ export const readBy = (by: Person) => ({ kind: 'read', by }) as const;
  * payments that the balance covers.
  */
 export function randomWalletSetup(random: SeededRandom) {
-  const [first, second] = shuffled(random, PRACTICE_CLIENTS) as [Person, Person];
-  const [firstAmount, secondAmount] = shuffled(random, [100, 200, 300]) as [number, number];
+  const [first, second] = shuffledCopy(random, PRACTICE_CLIENTS) as [Person, Person];
+  const [firstAmount, secondAmount] = shuffledCopy(random, [100, 200, 300]) as [number, number];
   return { first, second, firstAmount, secondAmount, initial: 100 * random.between(6, 9) };
 }
 

@@ -1,7 +1,7 @@
 /** Generates practice questions about which writes survive once a partition has healed. */
 import type { QuestionGenerator, QuestionOption, QuestionTextContext } from '../question.ts';
 import {
-  CLOCK_LEAD_MINUTES,
+  CLOCK_SKEW_MINUTES,
   areClientsOnSameSide,
   randomLayout,
   areClientsSeparated,
@@ -113,7 +113,7 @@ export const drawLostWriteQuestion: QuestionGenerator = (random) => {
     story: (wording) => {
       const names = named(wording, wallet);
       return hasFastClock
-        ? wording.text.clock.story({ ...names, who: names.first, minutes: CLOCK_LEAD_MINUTES })
+        ? wording.text.clock.story({ ...names, who: names.first, minutes: CLOCK_SKEW_MINUTES })
         : wording.text.repair.story(names);
     },
     prompt: ({ text }) => (hasFastClock ? text.repair.promptAfterRepair : text.repair.prompt),
@@ -151,7 +151,7 @@ export const drawClockSkewQuestion: QuestionGenerator = (random) => {
       wording.text.clock.story({
         ...named(wording, wallet),
         who: wording.nameOf(fast),
-        minutes: CLOCK_LEAD_MINUTES,
+        minutes: CLOCK_SKEW_MINUTES,
       }),
     prompt: ({ text }) => text.clock.prompt,
     measures: ['lostToClock'],

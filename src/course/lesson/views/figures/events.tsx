@@ -4,12 +4,12 @@
 import { useMemo } from 'react';
 import type { Diagram } from '../../../../engine/internal.ts';
 import type { LessonStep } from '../../../../formats/lesson/types.ts';
-import type { RunEvents } from '../../../model.ts';
+import type { EventsFigureData } from '../../../model.ts';
 import { rupees } from '../../../../ui/text/format.ts';
 import { SpaceTimeDiagram } from '../../../../ui/diagram/diagram.tsx';
 import type { DrawingProps } from './props.ts';
 
-const isFaulty = ({ diagram }: RunEvents): number =>
+const isFaulty = ({ diagram }: EventsFigureData): number =>
   Number(diagram.requests.some(({ anomaly }) => anomaly));
 
 /** Returns the time from the diagram's start to its last mark, message or request. */

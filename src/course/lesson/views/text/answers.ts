@@ -9,12 +9,12 @@ import { ANSWERS, lessonIdOfAnswer, sceneOfAnswer } from '../../../content/answe
 import type { DatabaseModelId } from '../../../content/answers/database-models.ts';
 import type { Answer, SceneId } from '../../../content/answers/list.ts';
 import { loadBugMessages } from '../../../../ui/text/bugs/load.ts';
-import { loadDatabases } from '../../../learn/databases/text/settings/load.ts';
+import { loadDatabaseText } from '../../../learn/databases/text/settings/load.ts';
 import { upperFirst } from '../../../../ui/text/datatypes/record.ts';
 import type { Language } from '../../../../ui/text/load.ts';
-import { loadQuestions } from '../../../content/answers/text/questions/load.ts';
+import { loadQuestionText } from '../../../content/answers/text/questions/load.ts';
 import { SAFEGUARD_NAMES } from '../../../../ui/text/safeguard-names.ts';
-import { loadScenes } from '../../../content/answers/text/scenes/load.ts';
+import { loadSceneText } from '../../../content/answers/text/scenes/load.ts';
 import type { LearnMessages } from './all-en.ts';
 
 type Words = Readonly<Record<string, string>>;
@@ -28,10 +28,10 @@ export async function withAnswerTexts(
   language: Language,
 ): Promise<LearnMessages> {
   const [scenes, questions, bugs, databases] = await Promise.all([
-    loadScenes(language),
-    loadQuestions(language),
+    loadSceneText(language),
+    loadQuestionText(language),
     loadBugMessages(language),
-    loadDatabases(language),
+    loadDatabaseText(language),
   ]);
 
   function headingOf({ subject }: Answer): Words {

@@ -9,7 +9,7 @@ import { walletPaymentAmount } from '../../../../engine/reading/debits.ts';
 import type { ObservedRun } from '../short-forms.ts';
 import type { LessonFigure } from '../../../../formats/lesson/types.ts';
 
-export interface RunEvents {
+export interface EventsFigureData {
   readonly diagram: Diagram;
   /** The sum of the confirmed payments. */
   readonly paid: number;
@@ -17,7 +17,7 @@ export interface RunEvents {
   readonly initial: number | null;
 }
 
-export function eventsFigureData(seen: ObservedRun, figure: LessonFigure): RunEvents {
+export function eventsFigureData(seen: ObservedRun, figure: LessonFigure): EventsFigureData {
   const { simulation, interventions, service, key } = seen;
   // The `leaders` figure starts just before the partition, because the partition is what causes a
   // second leader.

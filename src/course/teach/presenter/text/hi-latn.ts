@@ -1,4 +1,4 @@
-import { dailyPriceOf } from './price/hi-latn.ts';
+import { latencyCostFormatter } from './price/hi-latn.ts';
 import type { PresenterMessages } from './en.ts';
 import { valueNounsFor, MONEY_NOUNS } from '../../../../ui/text/datatypes/hi-latn.ts';
 import type { ValueSubject } from '../../../../ui/text/datatypes/record.ts';
@@ -18,7 +18,7 @@ const presenterMessages = (nouns: ValueNounsHi): PresenterMessages => ({
     repair: 'Ab sab kuch repair.',
     story: 'Ab poori kahani, shuru se.',
   },
-  dailyPrice: dailyPriceOf(nouns),
+  dailyPrice: latencyCostFormatter(nouns),
 });
 
 export const forValueKind = (subject: ValueSubject): PresenterMessages =>

@@ -1,4 +1,4 @@
-import { dailyPriceOf } from './price/hi.ts';
+import { latencyCostFormatter } from './price/hi.ts';
 import type { PresenterMessages } from './en.ts';
 import { valueNounsFor } from '../../../../ui/text/datatypes/hi.ts';
 import type { ValueSubject } from '../../../../ui/text/datatypes/record.ts';
@@ -17,7 +17,7 @@ const presenterMessages = (nouns: ValueNounsHi): PresenterMessages => ({
     repair: 'अब सब कुछ रिपेयर।',
     story: 'अब पूरी कहानी, शुरू से।',
   },
-  dailyPrice: dailyPriceOf(nouns),
+  dailyPrice: latencyCostFormatter(nouns),
 });
 
 export const forValueKind = (subject: ValueSubject): PresenterMessages =>

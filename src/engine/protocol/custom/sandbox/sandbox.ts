@@ -11,7 +11,7 @@
 import type { QuickJSHandle } from 'quickjs-emscripten-core';
 import { HandlerCallLog } from '../event-cache.ts';
 import { PROTOCOL_LIMITS } from '../limits.ts';
-import { ProtocolError, checkSize } from '../problem.ts';
+import { ProtocolError, assertSizeWithinLimit } from '../problem.ts';
 import type { ProtocolProblem } from '../problem.ts';
 import type { HandlerOutcome, Sandbox, SandboxEvent, SandboxOptions } from '../types.ts';
 import {
@@ -143,8 +143,8 @@ class QuickJsSandbox implements Sandbox {
     if (memory === undefined || disk === undefined || declaration === undefined)
       throw new ProtocolError(OUT_OF_MEMORY_PROBLEM);
     this.perform(queued);
-    checkSize('node.state', memory.length, PROTOCOL_LIMITS.state);
-    checkSize('node.disk', disk.length, PROTOCOL_LIMITS.state);
+    assertSizeWithinLimit('node.state', memory.length, PROTOCOL_LIMITS.state);
+    assertSizeWithinLimit('node.disk', disk.length, PROTOCOL_LIMITS.state);
     const steps = Math.max(this.steps, this.interpreter.stepsBurnt());
     return { memory, disk, declaration, steps };
   }

@@ -3,7 +3,7 @@
  * that two proposers do not keep pre-empting each other forever.
  */
 import type { Micros } from '../../../model.ts';
-import { UNMEASURED_PEER_ROUTE } from '../round-trips.ts';
+import { UNMEASURED_ROUND_TRIP } from '../round-trips.ts';
 import type { DynamoStep } from '../types.ts';
 import type { Proposer } from './types.ts';
 
@@ -21,7 +21,7 @@ const ROUNDS = 4;
 function roundTime({ state }: DynamoStep, { acceptors, quorum }: Proposer): Micros {
   const measured = acceptors
     .map((acceptor) => (acceptor === state.self ? 0 : state.peerRoutes[acceptor]!.roundTrip))
-    .filter((roundTrip) => roundTrip !== UNMEASURED_PEER_ROUTE.roundTrip)
+    .filter((roundTrip) => roundTrip !== UNMEASURED_ROUND_TRIP.roundTrip)
     .toSorted((a, b) => a - b);
   return Math.max(
     SHORTEST_ROUND,

@@ -1,7 +1,7 @@
 /** Rejects service settings under which Paxos could not order a key's writes. */
-import { fieldConflict } from '../../../validation/checks.ts';
+import { fieldConflictFailure } from '../../../validation/checks.ts';
 import type { ValidationFailure } from '../../../validation/checks.ts';
-import { isSerial } from '../../../validation/level.ts';
+import { isSerialLevel } from '../../../validation/level.ts';
 import type { ProtocolSetup } from '../../record.ts';
 import type { DynamoScenarioSettings } from '../settings-schema.ts';
 
@@ -10,20 +10,20 @@ export function validatePaxosSettings(
   path: string,
 ): ValidationFailure | null {
   const { read, write, quorum, initial, kindOf } = setup;
-  if (!isSerial(read) && !isSerial(write)) return null;
-  const [level, other] = isSerial(write) ? ['write', 'read'] : ['read', 'write'];
+  if (!isSerialLevel(read) && !isSerialLevel(write)) return null;
+  const [level, other] = isSerialLevel(write) ? ['write', 'read'] : ['read', 'write'];
   const field = `${path}.${level}`;
   // If reads use a serial level, writes must use the same level, because a plain write would bypass
   // Paxos. Serial writes with plain reads are allowed, because a plain read sees only committed
   // versions.
-  if (isSerial(read) && read !== write)
-    return fieldConflict(field, 'serial-mixed', `${path}.${other}`);
-  if (quorum === 'sloppy') return fieldConflict(field, 'serial-sloppy', `${path}.quorum`);
+  if (isSerialLevel(read) && read !== write)
+    return fieldConflictFailure(field, 'serial-mixed', `${path}.${other}`);
+  if (quorum === 'sloppy') return fieldConflictFailure(field, 'serial-sloppy', `${path}.quorum`);
   if (Object.keys(initial).some((key) => kindOf(key).join))
-    return fieldConflict(field, 'serial-merging', `${path}.keys`);
+    return fieldConflictFailure(field, 'serial-merging', `${path}.keys`);
   const { reportsStaleness, maxAge } = setup.settings as DynamoScenarioSettings;
   if (reportsStaleness === true)
-    return fieldConflict(field, 'serial-age', `${path}.dynamo.reportsStaleness`);
+    return fieldConflictFailure(field, 'serial-age', `${path}.dynamo.reportsStaleness`);
   if (maxAge === undefined) return null;
-  return fieldConflict(field, 'serial-age', `${path}.dynamo.maxAge`);
+  return fieldConflictFailure(field, 'serial-age', `${path}.dynamo.maxAge`);
 }

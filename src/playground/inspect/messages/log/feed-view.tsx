@@ -6,9 +6,9 @@ import { count, simTimeToMillis } from '../../../../ui/text/format.ts';
 import type { InspectorMessages } from '../../../../ui/text/inspector/en/index.ts';
 import { useActions, useApp, useMessages } from '../../../../ui/kit/context.ts';
 import { linkGlossaryTerms } from '../../../../ui/kit/terms.tsx';
-import { FocusNote } from '../../focus-notes.tsx';
+import { DisplayedKeyNote } from '../../focus-notes.tsx';
 import { KindIcon } from './kind-icon.tsx';
-import { logFocusFilter } from '../focus-filter.ts';
+import { logFilterForDisplayedKey } from '../focus-filter.ts';
 import { FEED_KINDS, involvesHost, feedKindOf, displayedRepeatCount } from '../kinds.ts';
 import type { FeedKind } from '../kinds.ts';
 import type { EventLogTextContext } from '../../../../ui/wording/parts.ts';
@@ -43,7 +43,7 @@ function Log({ inspectorText }: { readonly inspectorText: InspectorMessages }) {
   // not move when the user tries to click one.
   const [held, setHeld] = useState<EventLog | null>(null);
   const shown = playing && held ? held : feed;
-  const about = useMemo(() => logFocusFilter(scenario), [scenario]);
+  const about = useMemo(() => logFilterForDisplayedKey(scenario), [scenario]);
   const last = shown.lines.at(-1)?.serial ?? -1;
   const newer = feed.lines.filter((line) => line.serial > last).flatMap(about).length;
   const lines = shown.lines
@@ -58,7 +58,7 @@ function Log({ inspectorText }: { readonly inspectorText: InspectorMessages }) {
   return (
     <>
       <p className="second feed-means">{linkGlossaryTerms(inspectorText.feed.means)}</p>
-      <FocusNote />
+      <DisplayedKeyNote />
       <Filters
         textContext={context}
         kinds={kinds}

@@ -20,7 +20,7 @@ interface CaseFormatting {
 const total = (all: readonly { readonly amount: number }[]): number =>
   all.reduce((sum, { amount }) => sum + amount, 0);
 
-export function CaseTable(props: {
+export function MetricCaseTable(props: {
   readonly text: CaseFormatting['text'];
   readonly reading: NamedReading;
   readonly title: string;

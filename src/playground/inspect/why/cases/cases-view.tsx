@@ -10,11 +10,11 @@ import { useScreen, useShell } from '../../../../ui/kit/context.ts';
 import { usePanelChunk } from '../../../../ui/kit/lazy.ts';
 import { useScoreboard } from '../../../../ui/systems/scoreboard.ts';
 import { metricCellText } from '../../../../ui/text/readings.ts';
-import { useCases, useReadings, useSystemText } from '../../../../ui/systems/system.ts';
-import { CaseTable } from './case-table.tsx';
+import { useMetricCases, useReadings, useSystemText } from '../../../../ui/systems/system.ts';
+import { MetricCaseTable } from './case-table.tsx';
 import { linkGlossaryTerms } from '../../../../ui/kit/terms.tsx';
 import { NumberField } from '../../../../ui/kit/number-field.tsx';
-import { NOT_ANNOUNCED } from '../../../../ui/kit/announced.ts';
+import { NOT_ANNOUNCED_PROPS } from '../../../../ui/kit/announced.ts';
 import './cases.css';
 
 /**
@@ -27,7 +27,7 @@ const isReconciliation = (reading: NamedReading | undefined): boolean =>
   reading.measure === 'discrepancyAmount' &&
   reading.kind === undefined;
 
-export function CasesView() {
+export function MetricCasesView() {
   const text = usePanelChunk(loadControlMessages)?.cases;
   const shell = useShell();
   const chosen = useScreen(({ casesMetric }) => casesMetric);
@@ -41,7 +41,7 @@ export function CasesView() {
   const name = names.find((candidate) => candidate === chosen) ?? row?.reading ?? '';
   const values = useReadings([...rows.map(({ reading }) => reading), ...names], readings);
   const reading = readings[name];
-  const groups = useCases(reading);
+  const groups = useMetricCases(reading);
   const gloss = useSystemText(`reading.${name}.gloss`);
   if (!text) return null;
   const show = (casesMetric: string): void => shell.screen.setState({ casesMetric });
@@ -68,7 +68,7 @@ export function CasesView() {
             {rows.map((metricRow) => chip(metricRow.reading))}
           </fieldset>
           {groups && groups.length > 0 && (
-            <CaseTable
+            <MetricCaseTable
               key={name}
               text={text}
               reading={reading}
@@ -121,7 +121,7 @@ function Price(props: {
         value={price}
         onChange={onChange}
       />
-      <output htmlFor={id} {...NOT_ANNOUNCED}>
+      <output htmlFor={id} {...NOT_ANNOUNCED_PROPS}>
         {`${count(caseCount)} × ₹${price} = ${rupees(Math.round(caseCount * price))}`}
       </output>
     </p>

@@ -21,7 +21,7 @@ import { list } from '../../../../ui/text/format.ts';
 import { fibreName } from '../../../../ui/text/names.ts';
 import { shortHash } from '../../../../ui/wording/block-sentence.ts';
 import { callStepSentence } from '../../../../ui/wording/call-sentence.ts';
-import { ballotNumber, ballotText } from '../../../../ui/wording/paxos-sentence.ts';
+import { ballotAsDecimal, ballotText } from '../../../../ui/wording/paxos-sentence.ts';
 import {
   resultAsClause,
   operationResultText,
@@ -282,7 +282,7 @@ class PayloadDescriber {
     const { messages: text, emptyProposal } = inspectorText.paxos;
     const nameOf = (replica: number) =>
       places.hostName(places.hostOfPeer(this.message.to, replica));
-    const ballot = ballotNumber(message.ballot);
+    const ballot = ballotAsDecimal(message.ballot);
     const sent = {
       ...this.endpoints,
       operationName: this.operationName(message.operation),

@@ -6,7 +6,7 @@ import { saveFile } from '../../../../ui/kit/save-file.ts';
 import { useShell } from '../../../../ui/kit/context.ts';
 import { QuietButton } from '../../../../ui/kit/buttons.tsx';
 import type { DiagramTextContext } from './text-context.ts';
-import { ANNOUNCED } from '../../../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../../../ui/kit/announced.ts';
 
 /** Maps host and client ids to display names, so that an exported trace is readable by itself. */
 function idNames({
@@ -62,7 +62,7 @@ export function TraceExportSection({
           </QuietButton>
         ))}
       </div>
-      <output {...ANNOUNCED}>{writing && save.writing}</output>
+      <output {...ANNOUNCED_PROPS}>{writing && save.writing}</output>
       {failed && <p role="alert">{save.failed}</p>}
     </section>
   );

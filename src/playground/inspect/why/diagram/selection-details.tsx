@@ -8,7 +8,7 @@ import type {
 import { simTimeToMillis } from '../../../../ui/text/format.ts';
 import { personName } from '../../../../ui/text/names.ts';
 import { loadProofMessages } from '../../../../ui/proof/text/load.ts';
-import { ANNOUNCED } from '../../../../ui/kit/announced.ts';
+import { ANNOUNCED_PROPS } from '../../../../ui/kit/announced.ts';
 import { Button, QuietButton } from '../../../../ui/kit/buttons.tsx';
 import { useActions } from '../../../../ui/kit/context.ts';
 import { useLazy } from '../../../../ui/kit/lazy.ts';
@@ -67,7 +67,7 @@ export function SelectionDetails(
       : [details?.record.invokedAt ?? 0, details?.record.id];
   return (
     <>
-      <p className="st-lead" {...ANNOUNCED}>
+      <p className="st-lead" {...ANNOUNCED_PROPS}>
         {details ? <b>{leadText(textContext, details)}</b> : reason}
       </p>
       {!details && <p className="second">{text.means}</p>}

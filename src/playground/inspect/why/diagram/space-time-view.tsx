@@ -18,13 +18,13 @@ import { createHostLookup } from '../../../../ui/wording/places.ts';
 import { TraceExportSection } from './save.tsx';
 import { SelectionDetails } from './selection-details.tsx';
 import type { DiagramTextContext } from './text-context.ts';
-import { loadSpaceTime } from './text/load.ts';
+import { loadSpaceTimeMessages } from './text/load.ts';
 import './space-time.css';
 
 const loadWords = async (language: Language) => {
   const [inspectorText, text] = await Promise.all([
     loadInspectorMessages(language),
-    loadSpaceTime(language),
+    loadSpaceTimeMessages(language),
   ]);
   return { inspectorText, text };
 };

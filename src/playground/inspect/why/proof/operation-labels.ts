@@ -10,7 +10,7 @@ export type OperationLabeler = (operation: OperationRecord) => OperationLabel;
 const kindOf = (operation: OperationRecord) =>
   operation.op.f === 'read' ? 'check' : writeVerb(operation);
 
-export function operationLabeler(
+export function createOperationLabeler(
   evidence: EvidenceContext,
   operations: readonly OperationRecord[],
 ): OperationLabeler {

@@ -17,7 +17,7 @@ import type { ProofDiagramModel } from '../../../../ui/proof/picture.ts';
  * cycle, and a band for the partition that caused the violation. Events are positioned by their
  * order, not by their exact times.
  */
-export function runProofDiagram(drawn: {
+export function buildRunProofDiagram(drawn: {
   readonly text: ProofMessages;
   readonly evidence: EvidenceContext;
   readonly interventions: readonly Intervention[];

@@ -11,7 +11,7 @@
  */
 
 import {
-  findContradictionAmong,
+  findContradictionInOperations,
   explainViolation,
   reindexCycle,
 } from '../../../../engine/internal.ts';
@@ -28,11 +28,11 @@ import { clientName, evidenceContext, violationText } from '../../../../ui/wordi
 import { requestedAmountOf, changeVerb } from '../../../../ui/wording/phone-text.ts';
 import type { EvidenceContext } from '../../../../ui/wording/evidence.ts';
 import { violationCauseText } from '../../../../ui/proof/cause-text.ts';
-import { operationLabeler } from './operation-labels.ts';
+import { createOperationLabeler } from './operation-labels.ts';
 import type { OperationLabeler } from './operation-labels.ts';
 import { validReplyText } from './valid-reply-text.ts';
 import type { ProofDiagramModel } from '../../../../ui/proof/picture.ts';
-import { runProofDiagram } from './run-picture.ts';
+import { buildRunProofDiagram } from './run-picture.ts';
 
 export interface RunProof {
   readonly headline: string;
@@ -49,7 +49,7 @@ export interface RunProof {
 }
 
 /** Explains a violation in a simulated run. `interventions` must include both scripted and user-injected faults. */
-export function runProof(
+export function buildRunProof(
   text: ProofMessages,
   evidence: EvidenceContext,
   violation: FoundViolation,
@@ -66,7 +66,7 @@ export function runProof(
     orderSentences: cycle && orderSentencesOf(text, evidence, operations, cycle),
     cause: violationCauseText(text, pictured, violation, interventions),
     validResultsText: validReplyText(text, evidence, simplified),
-    diagram: runProofDiagram({
+    diagram: buildRunProofDiagram({
       text,
       evidence,
       interventions,
@@ -156,7 +156,7 @@ function shortestExplanation(
   const misled = operations.get(reader ?? -1);
   const direct = [misled, operations.get(missed ?? -1), operations.get(misled?.seen?.id ?? -1)];
   const members = [...new Set(direct.filter((operation) => operation !== undefined))];
-  const found = misled ? findContradictionAmong(members, misled.id) : null;
+  const found = misled ? findContradictionInOperations(members, misled.id) : null;
   return found ?? explainViolation(violation, (id) => operations.get(id));
 }
 
@@ -190,7 +190,7 @@ function orderSentencesOf(
   operations: readonly OperationRecord[],
   { after, before }: OrderCycle,
 ): NonNullable<RunProof['orderSentences']> {
-  const name = operationLabeler(evidence, operations);
+  const name = createOperationLabeler(evidence, operations);
   const a = operations[0]!;
   const b = operations[1]!;
   // With just two operations by different clients, each can be labelled by its client's name alone.

@@ -13,7 +13,7 @@ export function validReplyText(
   if (!blamed) return null;
   const b = clientName(evidence, blamed);
   if (violation.kind === 'fork') return text.fineIfNo({ clientName: b });
-  const fine = validVersion(evidence.operations, violation);
+  const fine = findExpectedUpdate(evidence.operations, violation);
   const rupees = fine && balanceOfVersion(evidence, fine.id);
   return rupees === null ? null : text.fineIf({ clientName: b, validBalance: rupees });
 }
@@ -22,7 +22,7 @@ export function validReplyText(
  * Finds the update that a stale read should have seen: the newest update that completed before the
  * read began. Returns null if that update cannot be determined.
  */
-export function validVersion(
+export function findExpectedUpdate(
   operations: EvidenceContext['operations'],
   { kind, blame, versions }: FoundViolation,
 ): OperationRecord | null {

@@ -19,7 +19,7 @@ import { ReplicaSummarizer } from '../explore/views.ts';
 import type { ReplicaSummary } from '../explore/views.ts';
 import { diffFields, diffOverwrittenEntry, topLevelFields } from './changes.ts';
 import type { CauseMessage, CauseStep, StepTrigger } from './types.ts';
-import { LastWriters } from './writers.ts';
+import { LastWriterTracker } from './writers.ts';
 
 const HANDLER_OF: Record<StepTrigger['kind'], HandlerName> = {
   start: 'onStart',
@@ -70,7 +70,7 @@ export class StepRecorder implements RunObserver {
    */
   readonly touchedKinds: (string | undefined)[] = [];
   private isTouchDue = false;
-  private readonly writers: LastWriters[] = [];
+  private readonly writers: LastWriterTracker[] = [];
   private readonly replicas: () => readonly ReplicaView[];
   private readonly lines: ReadonlyMap<string, number>;
   private readonly summarizer = new ReplicaSummarizer();
@@ -144,7 +144,7 @@ export class StepRecorder implements RunObserver {
       answered: [],
       declared: state.declared && (declared as CauseStep['declared']),
     });
-    const writers = (this.writers[replica] ??= new LastWriters());
+    const writers = (this.writers[replica] ??= new LastWriterTracker());
     this.writersBefore.push(writers.steps);
     writers.observe(id, state);
     this.summaries.push(summary);

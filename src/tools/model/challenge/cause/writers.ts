@@ -21,7 +21,7 @@ function partsOf({ memory, disk, list, timers }: CustomState): Map<string, strin
   return parts.set('timers', [...timers.keys()].sort().join());
 }
 
-export class LastWriters {
+export class LastWriterTracker {
   private parts = new Map<string, { readonly json: string; readonly step: number }>();
   /**
    * The timers that fired or were cancelled, and have not been set again. Each maps to the id of

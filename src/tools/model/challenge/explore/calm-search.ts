@@ -10,14 +10,19 @@ import { getLoadedSandbox } from '../../../../engine/protocol/custom/load.ts';
 import { ProtocolError } from '../../../../engine/protocol/custom/problem.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { SeededRandom } from '../../../../engine/dice.ts';
-import { TIMEOUTS_PER_CALM, CALM_TIMEOUT_MAX, runBusyPeriod, isStuckDuringCalm } from '../calm.ts';
-import type { CalmPeriod } from '../calm.ts';
+import {
+  TIMEOUTS_PER_FAULT_FREE_PERIOD,
+  MAX_FAULT_FREE_TIMEOUT,
+  runBusyPeriod,
+  runAndDetectNoProgress,
+} from '../calm.ts';
+import type { FaultFreePeriod } from '../calm.ts';
 import type { ChallengeRules } from '../rules.ts';
 import type { SearchExecution } from './execution.ts';
 import { CACHE_MISS_COST, RUN_START_COST } from './explore.ts';
 import type { SearchFinding } from './explore.ts';
-import { longestTimer } from './moves.ts';
-import { majorityOf } from '../../../../engine/quorum.ts';
+import { longestTimerDuration } from './moves.ts';
+import { majorityThreshold } from '../../../../engine/quorum.ts';
 
 /**
  * A calm's length is a multiple of the protocol's longest timeout, and this is the lowest timeout
@@ -55,17 +60,19 @@ export class LivenessSearch {
    * code throws. Safety is not checked during the calm, so the caller must replay the run to get a
    * verdict.
    */
-  follow(execution: SearchExecution): (SearchFinding & { readonly calm: CalmPeriod }) | undefined {
+  follow(
+    execution: SearchExecution,
+  ): (SearchFinding & { readonly calm: FaultFreePeriod }) | undefined {
     const { faults, safety } = execution;
     if (safety.violations.length > 0) return undefined;
     this.runs++;
-    this.timeout = Math.max(this.timeout, longestTimer(execution, CALM_TIMEOUT_MAX));
+    this.timeout = Math.max(this.timeout, longestTimerDuration(execution, MAX_FAULT_FREE_TIMEOUT));
     const simulation = execution.unobservedCopy();
     let calm = {
       from: Math.max(simulation.now, ...faults.backAt) + 1,
       members: this.drawMembers(execution),
       timeout: this.timeout,
-      timeouts: TIMEOUTS_PER_CALM,
+      timeouts: TIMEOUTS_PER_FAULT_FREE_PERIOD,
       change: this.rules.faults.change,
     };
     const advance = (until: number): boolean => {
@@ -81,7 +88,7 @@ export class LivenessSearch {
         );
         calm = { ...calm, from: simulation.now };
       }
-      return isStuckDuringCalm(simulation, calm, advance);
+      return runAndDetectNoProgress(simulation, calm, advance);
     };
     try {
       if (!getLoadedSandbox().using({ cache: this.cache }, isStuck)) return undefined;
@@ -105,7 +112,8 @@ export class LivenessSearch {
     const members = new Set(replicas.map(({ id }) => id));
     if (this.rules.calm === 'all' || dice.chance(15)) return [...members];
     if (coordinator && dice.chance(35)) members.delete(coordinator.replica);
-    while (members.size > majorityOf(replicas.length)) members.delete(dice.oneOf([...members]));
+    while (members.size > majorityThreshold(replicas.length))
+      members.delete(dice.oneOf([...members]));
     return [...members];
   }
 }

@@ -31,7 +31,7 @@ const TOURNAMENT = 6;
 const penaltyOf = ({ reached, chosen, execution }: Entry): number =>
   (2 + reached + 3 * chosen) * (10 + execution.length);
 
-export class Corpus {
+export class FuzzingCorpus {
   private readonly grains: { byBehaviour: Map<string, Entry>; entries: Entry[] }[] = [];
 
   /** The number of runs that have started from this corpus. */

@@ -83,7 +83,7 @@ function describeChange({ trigger, sent, before }: ObservedStep, own: ReplicaSum
 }
 
 /** Returns the step's behaviours: one string for each grain. */
-export function behavioursOf(step: ObservedStep): string[] {
+export function coverageSignaturesOf(step: ObservedStep): string[] {
   const { replica, takesOver, all, held, hasRestarted, latestAnswered } = step;
   const own = all[replica]!;
   const others = all.toSpliced(replica, 1);

@@ -24,13 +24,13 @@ import type { ChallengeGoal } from '../goals.ts';
 import { raftFailureOf } from '../play.ts';
 import type { RaftProperty, RaftSafetyChecker } from '../../../../engine/measure/raft-safety.ts';
 import type { ScheduleStep } from '../schedules.ts';
-import { Corpus } from './corpus.ts';
-import { behavioursOf } from './coverage.ts';
+import { FuzzingCorpus } from './corpus.ts';
+import { coverageSignaturesOf } from './coverage.ts';
 import { SearchExecution, SearchObserver } from './execution.ts';
 import { TIMER_WAIT_MAX, drawMoves, sendRandomRequest } from './moves.ts';
 import type { FaultModel, MoveContext } from './moves.ts';
 import {
-  askStaleLeader,
+  sendRequestToStaleLeader,
   reelectFormerLeader,
   changeLeaders,
   interruptRequests,
@@ -106,8 +106,8 @@ export class SafetySearch {
    * often.
    */
   private readonly corpora = {
-    3: { bySuspicion: PROBE_PERCENTS.map(() => new Corpus()), spent: 0 },
-    5: { bySuspicion: PROBE_PERCENTS.map(() => new Corpus()), spent: 0 },
+    3: { bySuspicion: PROBE_PERCENTS.map(() => new FuzzingCorpus()), spent: 0 },
+    5: { bySuspicion: PROBE_PERCENTS.map(() => new FuzzingCorpus()), spent: 0 },
   };
   /** The event cache's counters at the start of the search. */
   private readonly before: { readonly events: number; readonly misses: number };
@@ -210,7 +210,7 @@ export class SafetySearch {
     // a minority and collects acknowledgements from it, which later become stale. With three
     // replicas, the minority is the leader alone, so nobody could acknowledge.
     if (simulation.replicas.length > 3) return dice.chance(20) ? reelectFormerLeader : undefined;
-    return dice.chance(4) ? askStaleLeader : undefined;
+    return dice.chance(4) ? sendRequestToStaleLeader : undefined;
   }
 
   private isOver({ simulation, faults, safety }: SearchExecution): boolean {
@@ -257,7 +257,7 @@ export class SafetySearch {
       idle = execution.changes > before ? 0 : idle + steps.length;
       if (execution.changes === before) continue;
       const corpus = bySuspicion[execution.suspicion]!;
-      for (const step of steps) corpus.offer(behavioursOf(step), execution, this.runs);
+      for (const step of steps) corpus.offer(coverageSignaturesOf(step), execution, this.runs);
     } while (
       !isEnough() &&
       idle < IDLE_EVENTS * simulation.replicas.length &&

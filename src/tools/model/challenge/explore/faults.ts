@@ -12,7 +12,7 @@ import type {
   MessageAction,
   Scenario,
 } from '../../../../engine/scenario/types.ts';
-import { describeMessageTarget } from '../../../../engine/simulation/message-name.ts';
+import { toMessageSelector } from '../../../../engine/simulation/message-name.ts';
 import type { Simulation } from '../../../../engine/simulation/simulation.ts';
 import type { ScheduleStep } from '../schedules.ts';
 import { comparisonSymbol } from './coverage.ts';
@@ -66,7 +66,7 @@ export function messageSelectorFor(scenario: Scenario, flight: Flight, all: read
       other.messageClass === messageClass &&
       other.serves === serves,
   ).length;
-  const name = describeMessageTarget(scenario, { ...flight, relayed: false });
+  const name = toMessageSelector(scenario, { ...flight, relayed: false });
   return nth > 0 ? { ...name, nth } : name;
 }
 

@@ -12,7 +12,7 @@ import type { SeededRandom } from '../../../../engine/dice.ts';
 import { CHALLENGE_KEY } from '../schedules.ts';
 import type { SearchExecution } from './execution.ts';
 import type { ReplicaPairPredicate, MessageTreatment } from './faults.ts';
-import { majorityOf } from '../../../../engine/quorum.ts';
+import { majorityThreshold } from '../../../../engine/quorum.ts';
 
 /**
  * The faults that the search may inject in a challenge. Lost, delayed and reordered messages are
@@ -65,7 +65,7 @@ function groupAround(turn: MoveContext, replica: number, size: number): Set<numb
   return group;
 }
 
-export function drawMinorityWith(
+export function drawMinorityContaining(
   turn: MoveContext,
   replica: number,
   size?: 'largest',
@@ -90,8 +90,8 @@ function drawPairs(turn: MoveContext): ReplicaPairPredicate {
   const { dice } = turn;
   const chosen = drawTargetReplica(turn);
   const count = allReplicaIds(turn).length;
-  const minority = drawMinorityWith(turn, chosen);
-  const majority = groupAround(turn, chosen, majorityOf(count));
+  const minority = drawMinorityContaining(turn, chosen);
+  const majority = groupAround(turn, chosen, majorityThreshold(count));
   const other = dice.oneOf(allReplicaIds(turn).toSpliced(chosen, 1));
   return dice.oneOf<ReplicaPairPredicate>([
     crossesPartition(minority),
@@ -248,7 +248,7 @@ const askEveryone: Move = (turn) =>
 export const isolateLeader: Move = (turn) =>
   turn.execution.faults.setPairs(
     'block',
-    crossesPartition(drawMinorityWith(turn, presumedLeaderOf(turn))),
+    crossesPartition(drawMinorityContaining(turn, presumedLeaderOf(turn))),
   );
 
 export const sendRequestToLeader: Move = (turn) => sendRequestTo(turn, presumedLeaderOf(turn), 10);
@@ -279,7 +279,7 @@ export const probeAllReplicas: Move = (turn) =>
  * Returns the duration of the replicas' longest pending timer, which is usually an election
  * timeout, capped at `most`.
  */
-export function longestTimer(
+export function longestTimerDuration(
   { simulation }: Pick<SearchExecution, 'simulation'>,
   most = TIMER_WAIT_MAX,
 ): Micros {

@@ -13,8 +13,8 @@ import {
   presumedLeaderOf,
   isolateLeader,
   allReplicaIds,
-  longestTimer,
-  drawMinorityWith,
+  longestTimerDuration,
+  drawMinorityContaining,
   probeAllReplicas,
   crossesPartition,
   drawTargetReplica,
@@ -40,7 +40,10 @@ function endMessageFaults({ execution: { faults } }: MoveContext): void {
 /** Waits for a new leader, and returns false if none appears within about two election timeouts. */
 function awaitTakeover({ execution, runFor }: SequenceContext): boolean {
   const { coordinator } = execution;
-  runFor(2 * longestTimer(execution) + ms(250), () => execution.coordinator !== coordinator);
+  runFor(
+    2 * longestTimerDuration(execution) + ms(250),
+    () => execution.coordinator !== coordinator,
+  );
   return execution.coordinator !== coordinator;
 }
 
@@ -91,7 +94,7 @@ export const reelectFormerLeader: MoveSequence = (turn) => {
   };
   startAfresh(turn);
   const former = presumedLeaderOf(turn);
-  const side = drawMinorityWith(turn, former, 'largest');
+  const side = drawMinorityContaining(turn, former, 'largest');
   faults.setPairs('block', crossesPartition(side));
   if (dice.chance(50)) faults.setPairs('hold', (from, to) => side.has(from) && to === former);
   askTwice(former);
@@ -107,7 +110,7 @@ export const reelectFormerLeader: MoveSequence = (turn) => {
     (from, to) => (from !== former && to !== former) || from === successor || to === successor,
   );
   if (!awaitTakeover(turn) && !awaitTakeover(turn)) return;
-  const reached = drawMinorityWith(turn, former, 'largest');
+  const reached = drawMinorityContaining(turn, former, 'largest');
   faults.setPairs('block', (from, to) => from === former && !reached.has(to));
   faults.setPairs('hold', NO_PAIRS);
   askTwice(former);
@@ -118,7 +121,7 @@ export const reelectFormerLeader: MoveSequence = (turn) => {
  * Disconnects one follower from the leader so that the follower takes over. As soon as the new
  * leader has confirmed a write, a request goes to the old leader, which may answer with stale data.
  */
-export const askStaleLeader: MoveSequence = (turn) => {
+export const sendRequestToStaleLeader: MoveSequence = (turn) => {
   const { execution, dice, runFor } = turn;
   startAfresh(turn);
   const old = presumedLeaderOf(turn);
@@ -146,7 +149,10 @@ export const interruptRequests: MoveSequence = (turn) => {
     execution.faults.setPairs('block', NO_PAIRS);
     sendRequestTo(turn, replica, 50);
     runFor(ms(300), () => execution.broadcasts > broadcasts);
-    execution.faults.setPairs('block', crossesPartition(drawMinorityWith(turn, execution.actor)));
+    execution.faults.setPairs(
+      'block',
+      crossesPartition(drawMinorityContaining(turn, execution.actor)),
+    );
     runFor(ms(300));
   }
 };
@@ -159,7 +165,7 @@ export const recoverAndProbe: MoveSequence = (turn) => {
   const { execution, dice, runFor } = turn;
   for (let left = dice.between(1, 2); left > 0 && !turn.isOver(); left--) {
     settleNetwork(turn);
-    if (dice.chance(60)) runFor(longestTimer(execution) + ms(250));
+    if (dice.chance(60)) runFor(longestTimerDuration(execution) + ms(250));
     probeAllReplicas(turn);
     runFor(ms(600));
   }

@@ -5,7 +5,7 @@
  */
 import { DEFAULT_PROFILE } from '../../../../engine/bugs/profile.ts';
 import type { RandomRunProfile } from '../../../../engine/bugs/profile.ts';
-import { answeredAfterRecovery, propertyBuildersFor } from '../property.ts';
+import { isAvailableAfterRecovery, propertyBuildersFor } from '../property.ts';
 
 const { safety, liveness } = propertyBuildersFor('custom');
 const given = (): boolean => true;
@@ -15,14 +15,14 @@ export const CUSTOM_PROPERTIES = [
     given,
     holds: ({ simulation }) => simulation.measures().verdict === 'ok',
   }),
-  liveness('answers-again', { given, holds: answeredAfterRecovery }),
+  liveness('answers-again', { given, holds: isAvailableAfterRecovery }),
 ];
 
 /**
  * Returns the profile of random runs for a user's protocol. Clients do not retry, so the protocol
  * does not need to deduplicate requests.
  */
-export const customProfile = (source: string): RandomRunProfile => ({
+export const profileForCustomProtocol = (source: string): RandomRunProfile => ({
   ...DEFAULT_PROFILE,
   modes: ['custom'],
   custom: { source },

@@ -7,7 +7,7 @@
 import { INITIAL_STAMP, compareStamps } from '../../../../engine/causality/stamp.ts';
 import type { Stamp } from '../../../../engine/causality/stamp.ts';
 import { judgeLinearizable } from '../../../../engine/checker/search/judge.ts';
-import { dataFreshAt } from '../../../../engine/history/as-of.ts';
+import { freshnessTimeOf } from '../../../../engine/history/as-of.ts';
 import { recordedEventsOf } from '../../../../engine/history/recorded-events.ts';
 import type { RecordedEvent } from '../../../../engine/history/recorded.ts';
 import { INITIAL_VERSION_ID } from '../../../../engine/model.ts';
@@ -27,7 +27,7 @@ import { hasCrdtKeys } from '../../../../engine/scenario/kinds.ts';
 import type { Simulation } from '../../../../engine/simulation/simulation.ts';
 import type { ConsistencyLevelName } from '../../../../engine/scenario/types.ts';
 import { countMissingCrdtUpdates } from '../../../../engine/money/missing.ts';
-import { answeredAfterRecovery, propertyBuildersFor } from '../property.ts';
+import { isAvailableAfterRecovery, propertyBuildersFor } from '../property.ts';
 import type { SwarmConditions, SwarmObservation, SwarmProperty } from '../property.ts';
 
 const dynamoSettings = ({ service }: SwarmConditions): DynamoScenarioSettings =>
@@ -138,7 +138,7 @@ function withinReportedStaleness({ simulation }: SwarmObservation): boolean {
   const answers = simulation.history.filter(({ outcome }) => outcome === 'ok');
   const over = answers.toSorted((a, b) => a.finishedAt - b.finishedAt);
   const dated = answers.flatMap((record) => {
-    const at = dataFreshAt(record);
+    const at = freshnessTimeOf(record);
     return at === undefined ? [] : [{ at, record }];
   });
   const newest = new Map<Key, Stamp>();
@@ -320,6 +320,6 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
   liveness('answers-again', {
     given: canBeMet,
     afterSwitch: true,
-    holds: answeredAfterRecovery,
+    holds: isAvailableAfterRecovery,
   }),
 ];

@@ -7,7 +7,7 @@ import type { Key } from '../../../../engine/model.ts';
 import type { LedgerBlock } from '../../../../engine/protocol/blocks.ts';
 import type { NakamotoState } from '../../../../engine/protocol/nakamoto/nakamoto.ts';
 import { replayChain } from '../blocks.ts';
-import { answeredAfterRecovery } from '../property.ts';
+import { isAvailableAfterRecovery } from '../property.ts';
 import type { SwarmProperty } from '../property.ts';
 
 /** Checks a replica's chain whenever it changes, and adds the name of each violated property to `broken`. */
@@ -64,5 +64,5 @@ export const NAKAMOTO_PROPERTIES: readonly SwarmProperty[] = [
   property('spent-once-in-a-chain', 'safety'),
   property('longer-chains-only', 'safety'),
   property('common-prefix', 'liveness', shareAPrefix),
-  property('confirms-again', 'liveness', answeredAfterRecovery),
+  property('confirms-again', 'liveness', isAvailableAfterRecovery),
 ];

@@ -3,7 +3,7 @@ import type { ClientId, Key, OperationId } from '../../../../engine/model.ts';
 import type { RaftEntry } from '../../../../engine/protocol/raft/log.ts';
 import { DEFAULT_CLOCK_DRIFT_PPM } from '../../../../engine/protocol/raft/settings.ts';
 import type { RaftState } from '../../../../engine/protocol/raft/state.ts';
-import { answeredAfterRecovery, propertyBuildersFor } from '../property.ts';
+import { isAvailableAfterRecovery, propertyBuildersFor } from '../property.ts';
 import type { SwarmConditions, SwarmObservation, SwarmProperty } from '../property.ts';
 import type { RaftInvariantName } from './invariants.ts';
 
@@ -133,7 +133,7 @@ export const RAFT_PROPERTIES: readonly SwarmProperty[] = [
   liveness('elects-and-commits', {
     given: disksKeepUp,
     afterSwitch: true,
-    holds: answeredAfterRecovery,
+    holds: isAvailableAfterRecovery,
   }),
   liveness('members-change', {
     given: (conditions) => conditions.faults.has('members') && disksKeepUp(conditions),

@@ -6,7 +6,7 @@ import type { TendermintMessage } from '../../../../engine/protocol/tendermint/m
 import { isByzantine, maxByzantineReplicas } from '../../../../engine/protocol/tendermint/state.ts';
 import type { TendermintState } from '../../../../engine/protocol/tendermint/state.ts';
 import { replayChain } from '../blocks.ts';
-import { answeredAfterRecovery } from '../property.ts';
+import { isAvailableAfterRecovery } from '../property.ts';
 import type { SwarmConditions, SwarmProperty } from '../property.ts';
 
 /** Checks Tendermint's safety during a run, adding the name of each violated property to `broken`. */
@@ -85,5 +85,5 @@ export const TENDERMINT_PROPERTIES: readonly SwarmProperty[] = [
       );
     }),
   ),
-  property('decides-again', 'liveness', answeredAfterRecovery),
+  property('decides-again', 'liveness', isAvailableAfterRecovery),
 ];

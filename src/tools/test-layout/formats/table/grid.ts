@@ -10,7 +10,7 @@
  */
 import { findCityByName, normalizeName } from '../../../../engine/internal.ts';
 import { MAX_LOCAL_ROUND_TRIP_MS } from '../../../model.ts';
-import { decisionFailure } from '../decision-notes.ts';
+import { decisionErrorResult } from '../decision-notes.ts';
 import type { ResultWithNotes } from '../decision-notes.ts';
 import {
   sentencesAboutLatency,
@@ -196,7 +196,7 @@ function restoreCorners(rows: LatencyTableRow[]): ResultWithNotes<string[]> {
     if (goesOn || findCityByName(corner)) rows[i] = { ...row, cells: ['', ...row.cells] };
     else if (notationFromCaptions([corner]).unit) continue;
     else if (diagonal.every((ms) => ms <= MAX_LOCAL_ROUND_TRIP_MS)) corners.push(corner);
-    else return decisionFailure('corner-or-site', { line: row.line, name: corner });
+    else return decisionErrorResult('corner-or-site', { line: row.line, name: corner });
   }
   return { ok: true, value: corners };
 }
@@ -205,11 +205,9 @@ export function readLatencyMatrix(
   written: readonly LatencyTableRow[],
 ): ResultWithNotes<LatencyEntries> {
   const rows = withoutSelfMarks(written);
-  const labels = new Set(
-    rows.flatMap(({ cells }) => (cells.some(isTimeCell) ? (cells.find(isNameCell) ?? '') : [])),
-  );
+  const labels = namesOfRowsWithTimes(rows);
   if (labels.size > MAX_TABLE_SITES)
-    return decisionFailure('too-many-places', { limit: MAX_TABLE_SITES });
+    return decisionErrorResult('too-many-places', { limit: MAX_TABLE_SITES });
   const corners = restoreCorners(rows);
   if (!corners.ok) return corners;
   const folded = new Set([...labels].map(normalizeName));
@@ -241,7 +239,10 @@ export function readLatencyMatrix(
       const { cells } = row;
       const at = cells.findIndex(isNameCell);
       if (at < 0)
-        return decisionFailure('nameless-row', { line: row.line, text: cells.find(isTimeCell)! });
+        return decisionErrorResult('nameless-row', {
+          line: row.line,
+          text: cells.find(isTimeCell)!,
+        });
       const from = cells[at]!;
       if (!isSite(from)) continue;
       ofRows.add(from);
@@ -253,7 +254,7 @@ export function readLatencyMatrix(
         if (column === at || text === '' || isExtra) continue;
         if (to === '' && isTimeCell(text)) {
           if (!isPlain || isPlainTime(text))
-            return decisionFailure('long-row', { line: row.line, from, text });
+            return decisionErrorResult('long-row', { line: row.line, from, text });
           skipped.add(text);
         }
         if (to === '' || !isSite(to)) continue;
@@ -262,7 +263,7 @@ export function readLatencyMatrix(
       }
     }
   }
-  if (timed.size === 0) return decisionFailure('no-table');
+  if (timed.size === 0) return decisionErrorResult('no-table');
   const headings = new Set(blocks.flatMap(({ header }) => header).filter(Boolean));
   for (const name of remarksAmong(entries, headings)) {
     timed.delete(name);
@@ -291,4 +292,9 @@ export function readLatencyMatrix(
       notes: [],
     },
   };
+}
+
+function namesOfRowsWithTimes(rows: readonly LatencyTableRow[]): Set<string> {
+  const rowsWithTimes = rows.filter(({ cells }) => cells.some(isTimeCell));
+  return new Set(rowsWithTimes.map(({ cells }) => cells.find(isNameCell) ?? ''));
 }

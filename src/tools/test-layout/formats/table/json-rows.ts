@@ -4,7 +4,7 @@
  * matrix with a list of names, or a map from sites to times.
  */
 import { LIMITS } from '../../../../engine/internal.ts';
-import { decisionFailure } from '../decision-notes.ts';
+import { decisionErrorResult } from '../decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from '../decision-notes.ts';
 import { readJson } from '../../../../formats/scenario/json.ts';
 import { isTimeCell, findTypicalLatencyHeading } from './cell.ts';
@@ -119,12 +119,12 @@ export function jsonToTableRows(
   if (!json.ok) return json;
   const { value, lineOf, duplicatePaths } = json.value;
   const tables = [...tablesIn(value, [])];
-  if (tables.length === 0) return decisionFailure('no-table');
+  if (tables.length === 0) return decisionErrorResult('no-table');
   const [name] = duplicatePaths;
-  if (name !== undefined) return decisionFailure('field-twice', { line: lineOf(name), name });
+  if (name !== undefined) return decisionErrorResult('field-twice', { line: lineOf(name), name });
   const paths = tables.map(({ path }) => path);
   const table = tables[tables.length === 1 ? 0 : findTypicalLatencyHeading(paths)];
-  if (!table) return decisionFailure('which-table', { names: paths.slice(0, 10).join(', ') });
+  if (!table) return decisionErrorResult('which-table', { names: paths.slice(0, 10).join(', ') });
   const caption: JsonRow = { cells: [[...captionsOf(value), table.path].join(', ')] };
   const rows = [caption, ...table.rows].map(({ cells, path }) => ({
     cells: cells.map(textOf),

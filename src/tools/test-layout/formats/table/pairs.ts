@@ -7,7 +7,7 @@
  * several columns hold times, the parser picks the most typical statistic, such as the median.
  */
 import { normalizeName } from '../../../../engine/internal.ts';
-import { decisionFailure } from '../decision-notes.ts';
+import { decisionErrorResult } from '../decision-notes.ts';
 import type { ResultWithNotes } from '../decision-notes.ts';
 import {
   sentencesAboutLatency,
@@ -161,7 +161,7 @@ export function readLatencyPairs(
       ? times[0]
       : times[findTypicalLatencyHeading(times.map((at) => head[at] ?? ''))];
   if (column === undefined)
-    return decisionFailure('which-column', { line: (rows[header] ?? rows[start]!).line });
+    return decisionErrorResult('which-column', { line: (rows[header] ?? rows[start]!).line });
   const captions: string[] = [];
   const skippedNames: string[] = [];
   const found: (Omit<LatencyEntry, 'scale'> & { readonly position: LatencyTableRow })[] = [];
@@ -176,10 +176,11 @@ export function readLatencyPairs(
       const [from = '', to = ''] = ends;
       const beyond =
         header >= 0 && cells.find((cell, k) => k > column && !head[k] && isTimeCell(cell));
-      if (beyond) return decisionFailure('long-row', { line: position.line, from, text: beyond });
+      if (beyond)
+        return decisionErrorResult('long-row', { line: position.line, from, text: beyond });
       found.push({ from, to, text: cells[column] ?? '', position });
     } else if (hasTime(position) && i > (header < 0 ? start : header)) {
-      return decisionFailure('no-pair', { line: position.line, text: cells.find(isTimeCell)! });
+      return decisionErrorResult('no-pair', { line: position.line, text: cells.find(isTimeCell)! });
     } else {
       const caption = cells.filter(Boolean).join(', ');
       for (const text of i > start ? sentencesAboutLatency(caption) : [caption])

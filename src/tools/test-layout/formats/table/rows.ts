@@ -5,7 +5,7 @@
  * commas, pipes or spaces, and as sentences. Each result is scored by its number of rows that have
  * both a name and a time, and the best one is used.
  */
-import { csvRows } from '../../../../formats/scenario/csv-rows.ts';
+import { parseCsvRows } from '../../../../formats/scenario/csv-rows.ts';
 import type { ResultWithNotes } from '../decision-notes.ts';
 import { isNameCell, isTimeCell } from './cell.ts';
 import type { LatencyTableRow } from './entries.ts';
@@ -25,7 +25,7 @@ export const cleanTableCell = (cell: string): string =>
     .replace(/(?<=.) ?[([]ms[)\]]$/i, '');
 
 const delimited = (text: string, delimiter: string): LatencyTableRow[] =>
-  csvRows(text, delimiter, ({ cells, line }) => ({ cells: cells.map(cleanTableCell), line }));
+  parseCsvRows(text, delimiter, ({ cells, line }) => ({ cells: cells.map(cleanTableCell), line }));
 
 const split = (text: string, between: RegExp): LatencyTableRow[] =>
   text.split('\n').map((line, i) => ({

@@ -8,7 +8,7 @@
  */
 import { normalizeName } from '../../../../engine/internal.ts';
 import { MAX_LOCAL_ROUND_TRIP_MS } from '../../../model.ts';
-import { decisionFailure } from '../decision-notes.ts';
+import { decisionErrorResult } from '../decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from '../decision-notes.ts';
 import { parseRoundTripMs, normalizeHeading } from './cell.ts';
 import { MAX_TABLE_SITES } from './entries.ts';
@@ -67,7 +67,7 @@ export function buildTableSites({
       const site = byName.get(normalizeName(name)) ?? { ...blank, tags: parsePlaceTags(name) };
       site[axis] = at;
       if (byName.set(normalizeName(name), site).size > MAX_TABLE_SITES)
-        return decisionFailure('too-many-places', { limit: MAX_TABLE_SITES });
+        return decisionErrorResult('too-many-places', { limit: MAX_TABLE_SITES });
     }
   }
   const fileEntries = (): void => {

@@ -6,7 +6,7 @@
  * column headings. Copying loses empty cells, and their positions are unknown, so all rows must
  * have the same length.
  */
-import { decisionFailure } from '../decision-notes.ts';
+import { decisionErrorResult } from '../decision-notes.ts';
 import type { ResultWithNotes } from '../decision-notes.ts';
 import { isNameCell, isSelfMarker, isTimeCell } from './cell.ts';
 import { MAX_TABLE_SITES } from './entries.ts';
@@ -93,7 +93,7 @@ export function rebuildStackedTable(
   const runs = runsOf(rows);
   const below = runs.at(-1)!.values.length === 0 ? runs.pop()!.names : [];
   const [first, second] = runs;
-  if (!first || first.names.length === 0) return decisionFailure('no-table');
+  if (!first || first.names.length === 0) return decisionErrorResult('no-table');
   const above = first.names.splice(0, first.names.length - (second?.names.length ?? 1));
   const captions = (cells: readonly Cell[]): LatencyTableRow[] =>
     cells.map((cell) => rowOf([cell]));
@@ -102,7 +102,7 @@ export function rebuildStackedTable(
     return { ok: true, value: [...captions(above), ...pairs, ...captions(below)] };
   }
   if (Math.max(runs.length, above.length / NAME_LINES) > MAX_TABLE_SITES)
-    return decisionFailure('too-many-places', { limit: MAX_TABLE_SITES });
+    return decisionErrorResult('too-many-places', { limit: MAX_TABLE_SITES });
   const labels = runs.map(({ names }) => joined(names.slice(-NAME_LINES)));
   const tags = labels.map(({ text }) => parsePlaceTags(text));
   const rowNamed = ({ text }: Cell): number => {
@@ -116,7 +116,7 @@ export function rebuildStackedTable(
   const size =
     first.names.length === NAME_LINES && heads.length >= NAME_LINES * width ? NAME_LINES : 1;
   const columns = heads.flatMap((_, at) => (at % size ? [] : [joined(heads.slice(at, at + size))]));
-  if (columns.length === 0) return decisionFailure('no-table');
+  if (columns.length === 0) return decisionErrorResult('no-table');
   // Copying loses empty cells. They can be restored in one case: if every row is one cell short,
   // the missing cells are taken to be the diagonal.
   const diagonal = columns.length === width + 1 ? columns.map(rowNamed) : [];
@@ -126,7 +126,7 @@ export function rebuildStackedTable(
     const n = values.length;
     if (diagonal.includes(i)) values.splice(diagonal.indexOf(i), 0, { text: '', line });
     if (values.length !== columns.length)
-      return decisionFailure('row-length', { line, from, n, of: columns.length });
+      return decisionErrorResult('row-length', { line, from, n, of: columns.length });
     grid.push(rowOf([labels[i]!, ...values]));
   }
   return { ok: true, value: [...captions(above), ...grid, ...captions(below)] };

@@ -1,24 +1,24 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { loadOperate } from '../../text/operate/load.ts';
+import { loadOperateText } from '../../text/operate/load.ts';
 import type { OperateMessages } from '../../text/operate/en.ts';
 import { getOperateController } from '../state.ts';
 import { useShell } from '../../../../ui/kit/context.ts';
 import { usePanelChunk } from '../../../../ui/kit/lazy.ts';
 import { IncidentView } from '../incident-view.tsx';
-import { MonitorView } from '../monitor-view.tsx';
+import { AlertMonitorView } from '../monitor-view.tsx';
 import { useOperateWording } from '../use-wording.ts';
 import '../operate.css';
 
-const VIEWS = { monitor: MonitorView, incident: IncidentView };
+const VIEWS = { monitor: AlertMonitorView, incident: IncidentView };
 
 export function AlertsView() {
-  const text = usePanelChunk(loadOperate);
+  const text = usePanelChunk(loadOperateText);
   return text && <Measured text={text} view="monitor" />;
 }
 
 export function ReportView() {
-  const text = usePanelChunk(loadOperate);
+  const text = usePanelChunk(loadOperateText);
   return text && <Measured text={text} view="incident" />;
 }
 

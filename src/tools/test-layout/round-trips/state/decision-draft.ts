@@ -9,11 +9,11 @@ import { DEFAULT_DECISION, DEFAULT_SITE, isInIndia, parseDecisionFile } from '..
 import type { Problem } from '../../../../engine/internal.ts';
 import type { DecisionFile, DecisionInput } from '../../../model.ts';
 import {
-  isDecisionText,
+  looksLikeDecisionFile,
   readDecisionFile,
   withSitesFromTable,
 } from '../../formats/decision-file.ts';
-import { decisionFailure } from '../../formats/decision-notes.ts';
+import { decisionErrorResult } from '../../formats/decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from '../../formats/decision-notes.ts';
 import { readRoundTripTable } from '../../formats/round-trip-table.ts';
 import type { RoundTripTable } from '../../formats/round-trip-table.ts';
@@ -109,7 +109,8 @@ export function createDecisionDraft() {
   const tick = (selectedSites: readonly string[], table = store.getState().table!): void =>
     take(withSitesFromTable(store.getState().file, table, selectedSites), { table, selectedSites });
   const read = (text: string): void => {
-    if (text.length > LIMITS.text || isDecisionText(text)) return take(readDecisionFile(text));
+    if (text.length > LIMITS.text || looksLikeDecisionFile(text))
+      return take(readDecisionFile(text));
     const table = readRoundTripTable(text);
     if (!table.ok) return take(table);
     const { names } = table.value;
@@ -127,7 +128,7 @@ export function createDecisionDraft() {
     read,
     readLink(value: string): void {
       const text = decodeDecision(value);
-      take(text === null ? decisionFailure('bad-link') : readDecisionFile(text));
+      take(text === null ? decisionErrorResult('bad-link') : readDecisionFile(text));
     },
     /** Sets the round trip between two sites. Null (an emptied field) falls back to the estimate. */
     setRoundTrip(i: number, j: number, ms: number | null): void {

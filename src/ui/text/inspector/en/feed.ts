@@ -1,5 +1,5 @@
 import { count, simTimeToMillis } from '../../format.ts';
-import { lostCause } from '../lost-cause/en.ts';
+import { lostWriteCauseText } from '../lost-cause/en.ts';
 import { valueNounsFor, MONEY_NOUNS } from '../../datatypes/en.ts';
 import type { ValueSubject } from '../../datatypes/record.ts';
 import type { ValueNounsEn } from '../../datatypes/en.ts';
@@ -25,7 +25,7 @@ interface PeerParams extends ReplicaParams {
 }
 
 const eventLogMessages = (nouns: ValueNounsEn) => ({
-  lostCause,
+  lostCause: lostWriteCauseText,
   means:
     'Newest first, up to the moment on screen. Press a line to go there. Looking changes nothing.',
   onScreen: 'On screen',

@@ -1,12 +1,12 @@
 import { count, simTimeToMillis, plural } from '../../format.ts';
 import type { EventLogMessages } from '../en/feed.ts';
-import { lostCause } from '../lost-cause/hi-latn.ts';
+import { lostWriteCauseText } from '../lost-cause/hi-latn.ts';
 import { valueNounsFor, MONEY_NOUNS } from '../../datatypes/hi-latn.ts';
 import type { ValueSubject } from '../../datatypes/record.ts';
 import type { ValueNounsHi } from '../../datatypes/hi.ts';
 
 const eventLogMessages = (nouns: ValueNounsHi): EventLogMessages => ({
-  lostCause,
+  lostCause: lostWriteCauseText,
   means:
     'Sabse naya upar, screen wale pal tak. Us pal par jaane ke liye line dabaiye. Dekhne se kuch nahi badalta.',
   onScreen: 'Screen par',

@@ -1,12 +1,12 @@
 import { count, simTimeToMillis } from '../../format.ts';
 import type { EventLogMessages } from '../en/feed.ts';
-import { lostCause } from '../lost-cause/hi.ts';
+import { lostWriteCauseText } from '../lost-cause/hi.ts';
 import { valueNounsFor, MONEY_NOUNS } from '../../datatypes/hi.ts';
 import type { ValueSubject } from '../../datatypes/record.ts';
 import type { ValueNounsHi } from '../../datatypes/hi.ts';
 
 const eventLogMessages = (nouns: ValueNounsHi): EventLogMessages => ({
-  lostCause,
+  lostCause: lostWriteCauseText,
   means: 'सबसे नया ऊपर, स्क्रीन वाले पल तक। उस पल पर जाने के लिए लाइन दबाइए। देखने से कुछ नहीं बदलता।',
   onScreen: 'स्क्रीन पर',
   backTo: (p) => `${simTimeToMillis(p.time)} पर वापस`,

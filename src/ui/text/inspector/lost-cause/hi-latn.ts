@@ -1,6 +1,6 @@
-import type { lostCause as english } from './en.ts';
+import type { lostWriteCauseText as english } from './en.ts';
 
-export const lostCause: typeof english = {
+export const lostWriteCauseText: typeof english = {
   'concurrent-lww': 'Last write wins (LWW): purane timestamp wala write hata diya jaata hai.',
   skew: 'Clock skew: jis write ki ghadi aage thi, woh jeet gaya.',
   'mode-switch': 'Mode tab badla gaya jab replicas ka data alag-alag tha.',

@@ -1,6 +1,6 @@
-import type { lostCause as english } from './en.ts';
+import type { lostWriteCauseText as english } from './en.ts';
 
-export const lostCause: typeof english = {
+export const lostWriteCauseText: typeof english = {
   'concurrent-lww': 'Last write wins (LWW): पुराने timestamp वाला write हटा दिया जाता है।',
   skew: 'Clock skew: जिस write की घड़ी आगे थी, वह जीत गया।',
   'mode-switch': 'Mode तब बदला गया जब replica का डेटा अलग-अलग था।',

@@ -4,7 +4,7 @@ import {
   simTimeToHundredths,
   formatSimTime,
   rupees,
-  wholeSeconds,
+  formatWholeSeconds,
   plural,
 } from '../../format.ts';
 import { spellOutNumber } from '../../grammar/en.ts';
@@ -17,15 +17,15 @@ export const en = {
     notAsked: 'not asked yet',
     fromStart: 'from the start',
     now: 'just now',
-    ago: (p: { age: number }) => `as of ${wholeSeconds(p.age)} ago`,
+    ago: (p: { age: number }) => `as of ${formatWholeSeconds(p.age)} ago`,
     fromStartShort: 'at start',
-    agoShort: (p: { age: number }) => `${wholeSeconds(p.age)} ago`,
+    agoShort: (p: { age: number }) => `${formatWholeSeconds(p.age)} ago`,
     payLabel: (p: { clientName: string; amount: number }) =>
       `${p.clientName}: pay ${rupees(p.amount)}`,
     check: 'Check',
     checkLabel: (p: { clientName: string }) => `${p.clientName}: check the balance`,
     amount: 'Amount to pay',
-    outOfDate: (p: { staleness: number }) => `stale for ${wholeSeconds(p.staleness)}`,
+    outOfDate: (p: { staleness: number }) => `stale for ${formatWholeSeconds(p.staleness)}`,
     broken: 'A session guarantee was violated',
     behindBalance: (p: { clientName: string; balance: number }) =>
       `${p.clientName} was told ${rupees(p.balance)}. Show the operations behind it.`,

@@ -4,7 +4,7 @@ import {
   simTimeToHundredths,
   rupees,
   plural,
-  wholeSeconds,
+  formatWholeSeconds,
 } from '../../format.ts';
 import { seconds } from '../../grammar/hi-latn.ts';
 import type { AnswerMessages } from './en.ts';
@@ -21,7 +21,7 @@ export const hiLatn: AnswerMessages = {
     now: 'abhi-abhi',
     ago: (p) => `${seconds(p.age)} pehle ka`,
     fromStartShort: 'shuru se',
-    agoShort: (p) => `${wholeSeconds(p.age)} pehle`,
+    agoShort: (p) => `${formatWholeSeconds(p.age)} pehle`,
     payLabel: (p) => `${p.clientName}: Pay ${rupees(p.amount)}`,
     check: 'Check',
     checkLabel: (p) => `${p.clientName}: balance check kijiye`,

@@ -4,7 +4,7 @@ import {
   simTimeToHundredths,
   formatSimTime,
   rupees,
-  wholeSeconds,
+  formatWholeSeconds,
 } from '../../format.ts';
 import { seconds } from '../../grammar/hi.ts';
 import type { AnswerMessages } from './en.ts';
@@ -19,7 +19,7 @@ export const hi: AnswerMessages = {
     now: 'अभी-अभी',
     ago: (p) => `${seconds(p.age)} पहले का`,
     fromStartShort: 'शुरू से',
-    agoShort: (p) => `${wholeSeconds(p.age)} पहले`,
+    agoShort: (p) => `${formatWholeSeconds(p.age)} पहले`,
     payLabel: (p) => `${p.clientName}: ${rupees(p.amount)} पेमेंट`,
     check: 'बैलेंस',
     checkLabel: (p) => `${p.clientName}: बैलेंस देखिए`,

@@ -1,4 +1,4 @@
-import { wholeSeconds, plural } from '../../format.ts';
+import { formatWholeSeconds, plural } from '../../format.ts';
 import { modeLabelsIn } from '../../protocols/index.ts';
 import {
   cablesCutClause,
@@ -64,7 +64,7 @@ export const en = {
     replaying: 'Same requests and cuts, replayed.',
     replayingMoment: 'Replaying to this moment …',
     replayed: (p: { reachedTime: number; targetTime: number }) =>
-      `Replaying: ${wholeSeconds(p.reachedTime)} of ${wholeSeconds(p.targetTime)}`,
+      `Replaying: ${formatWholeSeconds(p.reachedTime)} of ${formatWholeSeconds(p.targetTime)}`,
     stillBefore: 'Till then you see the run before.',
   },
   rules: modeLabelsIn('en'),

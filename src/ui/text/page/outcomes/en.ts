@@ -1,4 +1,4 @@
-import { duration, count, plural, wholeSeconds } from '../../format.ts';
+import { duration, count, plural, formatWholeSeconds } from '../../format.ts';
 
 type Count = { count: number };
 
@@ -18,11 +18,11 @@ export const en = {
       },
       sinceDown: (p: { place: string }) => `Since ${p.place} crashed`,
       whileDown: (p: { place: string }) => `While ${p.place} was down`,
-      ended: (p: { duration: number }) => `${wholeSeconds(p.duration)}, ended`,
-      since: (p: { startTime: number }) => `Since ${wholeSeconds(p.startTime)}`,
+      ended: (p: { duration: number }) => `${formatWholeSeconds(p.duration)}, ended`,
+      since: (p: { startTime: number }) => `Since ${formatWholeSeconds(p.startTime)}`,
       last: (p: { duration: number }) => `The faults’ last ${duration(p.duration)}`,
       between: (p: { startTime: number; endTime: number }) =>
-        `From ${wholeSeconds(p.startTime)} to ${wholeSeconds(p.endTime)}`,
+        `From ${formatWholeSeconds(p.startTime)} to ${formatWholeSeconds(p.endTime)}`,
     },
     verdict: {
       linearizable: 'Linearizable',

@@ -1,4 +1,4 @@
-import { duration, count, plural, wholeSeconds } from '../../format.ts';
+import { duration, count, plural, formatWholeSeconds } from '../../format.ts';
 import type { OutcomeMessages } from './en.ts';
 
 export const hiLatn: OutcomeMessages = {
@@ -17,10 +17,10 @@ export const hiLatn: OutcomeMessages = {
       },
       sinceDown: (p) => `${p.place} ke crash ke baad se`,
       whileDown: (p) => `Jab ${p.place} band tha`,
-      ended: (p) => `${wholeSeconds(p.duration)}, ab khatam`,
-      since: (p) => `${wholeSeconds(p.startTime)} ke baad se`,
+      ended: (p) => `${formatWholeSeconds(p.duration)}, ab khatam`,
+      since: (p) => `${formatWholeSeconds(p.startTime)} ke baad se`,
       last: (p) => `Faults ke aakhri ${duration(p.duration)}`,
-      between: (p) => `${wholeSeconds(p.startTime)} se ${wholeSeconds(p.endTime)} tak`,
+      between: (p) => `${formatWholeSeconds(p.startTime)} se ${formatWholeSeconds(p.endTime)} tak`,
     },
     verdict: {
       linearizable: 'Linearizable',

@@ -1,4 +1,4 @@
-import { duration, count, plural, wholeSeconds } from '../../format.ts';
+import { duration, count, plural, formatWholeSeconds } from '../../format.ts';
 import type { OutcomeMessages } from './en.ts';
 
 export const hi: OutcomeMessages = {
@@ -17,10 +17,10 @@ export const hi: OutcomeMessages = {
       },
       sinceDown: (p) => `${p.place} के क्रैश के बाद से`,
       whileDown: (p) => `जब ${p.place} बंद था`,
-      ended: (p) => `${wholeSeconds(p.duration)}, अब ख़त्म`,
-      since: (p) => `${wholeSeconds(p.startTime)} के बाद से`,
+      ended: (p) => `${formatWholeSeconds(p.duration)}, अब ख़त्म`,
+      since: (p) => `${formatWholeSeconds(p.startTime)} के बाद से`,
       last: (p) => `ख़राबियों के आख़िरी ${duration(p.duration)}`,
-      between: (p) => `${wholeSeconds(p.startTime)} से ${wholeSeconds(p.endTime)} तक`,
+      between: (p) => `${formatWholeSeconds(p.startTime)} से ${formatWholeSeconds(p.endTime)} तक`,
     },
     verdict: {
       linearizable: 'Linearizable',

@@ -10,7 +10,7 @@ import {
 } from '../../../../../src/playground/inspect/why/diagram/message-text.ts';
 import type { DiagramTextContext } from '../../../../../src/playground/inspect/why/diagram/text-context.ts';
 import { loadInspectorMessages } from '../../../../../src/ui/text/inspector/load.ts';
-import { loadSpaceTime } from '../../../../../src/playground/inspect/why/diagram/text/load.ts';
+import { loadSpaceTimeMessages } from '../../../../../src/playground/inspect/why/diagram/text/load.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../../../../src/ui/text/load.ts';
 import { MESSAGE_NAMES } from '../../../../../src/ui/text/message-names.ts';
 import { ISLAND, check, ms, pay, runOf } from '../../../../engine/runs.ts';
@@ -116,7 +116,7 @@ describe('message descriptions in the space-time diagram', async () => {
       const words = await loadWords(id);
       const [inspectorText, text] = await Promise.all([
         loadInspectorMessages(id),
-        loadSpaceTime(id),
+        loadSpaceTimeMessages(id),
       ]);
       return { words, inspectorText, text, scenario, places: createHostLookup(words, scenario) };
     }),

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { en } from '../../../../../src/tools/test-layout/text/decide/en.ts';
 import { en as problems } from '../../../../../src/ui/text/problems/en.ts';
 import { decisionProblemText } from '../../../../../src/tools/reports/decision/text.ts';
-import { isDecisionText } from '../../../../../src/tools/test-layout/formats/decision-file.ts';
+import { looksLikeDecisionFile } from '../../../../../src/tools/test-layout/formats/decision-file.ts';
 import type { ResultWithNotes } from '../../../../../src/tools/test-layout/formats/decision-notes.ts';
 import {
   readRoundTripTable,
@@ -17,7 +17,7 @@ function valueOf<T>(result: ResultWithNotes<T>): T {
 }
 
 function read(text: string, sites?: readonly string[]) {
-  expect(isDecisionText(text)).toBe(false);
+  expect(looksLikeDecisionFile(text)).toBe(false);
   const table = valueOf(readRoundTripTable(text));
   const { names, matrix, notes } = valueOf(roundTripsAmong(table, sites ?? table.names));
   const times = matrix.flatMap((row, i) =>

@@ -2,7 +2,7 @@ import { duration } from '../../../../../ui/text/format.ts';
 import type { ValueNouns } from '../../../../../ui/text/datatypes/record.ts';
 import type { LatencyComparison } from './en.ts';
 
-export const dailyPriceOf =
+export const latencyCostFormatter =
   ({ changeSingular }: Pick<ValueNouns, 'changeSingular'>) =>
   ({ cpLatency, apLatency, wasPartitioned }: LatencyComparison): string => {
     const today = wasPartitioned ? 'अब partition नहीं।' : 'कोई partition नहीं।';
