@@ -43,8 +43,10 @@ export const cutsBetweenReplicas = ({ offers, diagram }: BoardView): ActionOf<'c
 
 /**
  * Returns the requests that get their own buttons: one write and one read. Both normally use the
- * key `x`. If the requests on the board have used only other keys, the read uses one of those keys
- * instead. In a puzzle, returns one request of each kind that the puzzle offers.
+ * key `x`. But if the board's requests have used only other keys, the read uses the first of those
+ * keys.
+ *
+ * In a puzzle, it returns one request of each kind that the puzzle offers.
  */
 export function mainRequests({ offers, verdicts, puzzle }: BoardView): ClientRequest[] {
   const keys = verdicts.requests.map(({ op }) => op.key);

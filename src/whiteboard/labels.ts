@@ -79,8 +79,9 @@ function contentOf(context: BoardContext, message: WaitingMessage): string {
 }
 
 /**
- * Returns the description of a message and the name of its receiver. If two senders have messages
- * with the same description waiting for that receiver, the description also names the sender.
+ * Returns the description of a message and the name of its receiver. The description normally omits
+ * the sender. It names the sender only if another sender has a message with the same description
+ * waiting for the same receiver.
  */
 export function messageLabelParts(context: BoardContext, message: WaitingMessage) {
   const { view, text, nameOf } = context;

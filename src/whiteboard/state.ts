@@ -102,9 +102,10 @@ const scriptOf = ({ settings, actions, labels, memory, puzzle }: BoardScript): B
 });
 
 /**
- * Returns the state that Undo would restore, or undefined if there is nothing to undo. A reload
- * keeps an attempt at a puzzle but loses the undo stack. So if the stack is empty in a puzzle, Undo
- * removes the last step.
+ * Returns the state that Undo would restore, or undefined if there is nothing to undo. After a
+ * reload, an attempt at a puzzle is still on the board, but the undo stack is empty. The player
+ * should still be able to take moves back. So in a puzzle with an empty stack, Undo removes the
+ * last step.
  */
 export function undoTargetOf({ view, undoStack }: BoardState): UndoEntry | undefined {
   if (undoStack.length > 0 || !view?.puzzle || view.actions.length === 0) return undoStack.at(-1);

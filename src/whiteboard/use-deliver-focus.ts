@@ -13,8 +13,8 @@ const buttonsIn = (list: Element): HTMLElement[] => [
 
 /**
  * Focuses another Deliver button. The first choice is the button of a new message, then the next
- * button in the list, then the last one. If only blocked messages are left, the page itself gets
- * the focus.
+ * button in the list, then the last one. A blocked message has no Deliver button to focus, so if
+ * only blocked messages are left, the page itself gets the focus.
  */
 function focusAnother(list: Element, before: readonly HTMLElement[], position: number): void {
   const buttons = buttonsIn(list);

@@ -255,8 +255,9 @@ function Credit({ lesson }: Pick<FigureRun, 'lesson'>) {
 }
 
 /**
- * The notices that the app shows when it falls back to a different run. On these notices a figure
- * shows an error instead, so that the reader does not mistake the fallback for the embedded run.
+ * If the app cannot show a run, it falls back to a different run and shows one of these notices. In
+ * a figure, the reader could mistake the fallback for the run that the author embedded. So a figure
+ * shows an error instead.
  */
 const FAILURE_NOTICES: readonly (string | undefined)[] = [
   'runFailed',

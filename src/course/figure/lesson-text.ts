@@ -3,9 +3,9 @@ import type { Lesson } from '../../formats/lesson/types.ts';
 import { loadLessonText, loadLessonTextWithAnswers } from '../lesson/views/text/load.ts';
 
 /**
- * Returns the function that loads a lesson's captions. Some lessons answer a common question, and
- * their captions are a separate download. To save bandwidth, that download is included only for
- * such a lesson.
+ * Returns the function that loads a lesson's captions. The lessons that answer common questions
+ * keep their captions in an extra download. To save bandwidth, the function fetches that download
+ * only if `lesson` is one of them.
  */
 export const lessonTextLoaderFor = (lesson: Lesson) =>
   answerPlayedBy(lesson) ? loadLessonTextWithAnswers : loadLessonText;

@@ -25,8 +25,9 @@ export const isPayment = ({ op }: OperationRecord): boolean =>
 /**
  * Returns the payment that a stale read missed, or undefined if there is none.
  *
- * Only the last write that was confirmed before `read` began is considered. It counts as missed if
- * it is a payment, and the read returned more than the balance after that payment.
+ * The only candidate is the last write that was confirmed before `read` began. That write must be a
+ * payment. A payment lowers the balance, so the read missed it if the read returned more than the
+ * balance after the payment.
  */
 export function findPaymentMissedByRead(read: OperationRecord, all: readonly OperationRecord[]) {
   const write = all.findLast(

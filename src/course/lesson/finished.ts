@@ -101,9 +101,9 @@ export class LessonCompletionTracker {
   }
 
   /**
-   * Returns the index of the first step that is new to the learner, which is normally 0. The
-   * exception is the AP lesson, which repeats the app's opening sequence up to its first exercise.
-   * For a learner who has seen that sequence, the exercise is the first new step.
+   * Returns the index of the first step that is new to the learner, which is normally 0. The AP
+   * lesson is an exception, because the steps before its first exercise repeat the app's opening
+   * sequence. A learner who has seen that sequence can start at the exercise.
    */
   private firstNewStep(lesson: Lesson): number {
     const isRepeat =

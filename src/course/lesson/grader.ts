@@ -77,9 +77,9 @@ export class LessonGrader {
   }
 
   /**
-   * Call this before applying an action of the learner. If the last attempt has failed, it resets
-   * the exercise. The reset waits until now so that the failed attempt stays on screen with its
-   * explanation. If the exercise has only paused playback, it resumes playback.
+   * Call this before applying an action of the learner. A failed attempt stays on screen with its
+   * explanation until the learner acts again, so this is where the exercise is reset. If the
+   * attempt has not failed, but the exercise has paused playback, playback resumes.
    */
   beforeAction(): void {
     const { store } = this.app;

@@ -65,9 +65,10 @@ const needsTime = ({ exercise }: LessonStep): boolean =>
   exercise?.allowed?.some((free) => free !== 'changeMode') ?? true;
 
 /**
- * Returns the steps to put in the player's script. Normally these are all steps of the lesson or
- * talk that contains the step `stop`. If a talk is in progress and does not contain `stop`, only
- * `stop` is returned, so that the talk can resume afterwards.
+ * Returns the steps to put in the player's script, in order to show the step `stop`. Normally these
+ * are all steps of the lesson, or all steps of the talk in progress. But a presenter may open a
+ * step that is not part of the talk. The script then has only that step, so that the talk can
+ * resume afterwards.
  */
 function scriptStepsFor(stop: LessonStepRef, talkMinutes: number): readonly LessonStepRef[] {
   const { lesson } = stop;
@@ -142,9 +143,9 @@ class Lessons {
   }
 
   /**
-   * Returns true if the end of the open lesson leads to the next item of the course. In presenter
-   * view, the end leads to the next lesson instead, because a lesson can be played with a
-   * presentation remote.
+   * Returns true if the end of the open lesson leads to the next item of the course. That is never
+   * so in presenter view, where the end leads to the next lesson. The presenter may have only a
+   * remote, which is enough for a lesson but not for every item of the course.
    */
   isSelfStudy(): boolean {
     const { lesson, talkMinutes } = this.grader.store.getState();
@@ -262,9 +263,10 @@ class Lessons {
   }
 
   /**
-   * Returns true if the step `next` should keep the run on screen instead of loading its own run.
-   * Only a text-only step does so, in two cases: it follows the learner's own solution, or a talk
-   * reaches it by skipping steps.
+   * Each step normally loads its own scripted run. Returns true if the step `next` should instead
+   * keep the run that is on screen. Only a text-only step does so, and only in two cases:
+   * - The run on screen is the learner's own solution to an exercise.
+   * - A talk reaches `next` by skipping the steps before it.
    */
   private commentsOnRun(next: LessonStepRef): boolean {
     const { lesson, stepIndex, solution } = this.grader.store.getState();

@@ -85,8 +85,8 @@ export function advanceResumeIndex(storage: Storage, item: CourseItem, place: nu
  * `ending` is the item that the learner has just completed, if any. The search starts after
  * `ending`, or else at the item that was opened last. It wraps around, to pick up skipped items.
  *
- * If all items have ended, the result depends on `ending`. With it, the result is undefined.
- * Without it, the result is the first item that is not finished.
+ * If all items have ended, there are two cases. If `ending` is given, the result is undefined.
+ * Otherwise it is the first item that has ended without being finished (see the top of this file).
  */
 export function nextCourseItem(storage: Storage, ending?: CourseItem): CourseItem | undefined {
   const ended = ending ? indexInCourse(ending) : -1;

@@ -262,9 +262,10 @@ class Recorder {
   }
 
   /**
-   * Records new interventions as a step. If the author acts while a step is still playing, the
-   * action is normally postponed to that step's end. The action keeps its exact time if the author
-   * had paused playback, or has picked a specific message.
+   * Records new interventions as a new step. The author may act while the selected step is still
+   * playing. The action is then normally postponed to that step's end. But the timing is taken to
+   * be deliberate if the author had paused playback, or has picked a specific message. In those
+   * cases the action keeps its exact time.
    */
   private recordActions(added: readonly Intervention[]): void {
     const { demo, selected } = this.state;
@@ -313,8 +314,8 @@ class Recorder {
 }
 
 /**
- * Returns true if an edit may have made a caption or a question wrong. That is the case if the edit
- * changed the run or the end time of a step that has such a text.
+ * Returns true if an edit may have made a caption or a question wrong. Such a text describes what
+ * its step shows. So it is in doubt if the edit changed the step's run or the step's end time.
  */
 function outdatesText(before: RecordedDemo, after: RecordedDemo): boolean {
   const old = scenesOfDemo(before);

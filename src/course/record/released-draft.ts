@@ -32,8 +32,8 @@ const OPTIONS = 3;
 
 /**
  * Parses a version 1 draft, or returns null if it is invalid. The result's `source` is the run that
- * the draft belongs to. `source` is null if that run was not saved with the draft and is not on
- * screen either.
+ * the draft belongs to. That run is either saved with the draft, or is the run on screen. If it is
+ * in neither place, `source` is null.
  */
 export function parseLegacyDraft(text: string, onScreen?: Source) {
   const {

@@ -11,9 +11,9 @@ import { interventionPhrase } from '../../ui/wording/time-phrases.ts';
 import type { Recording } from './use-recording.ts';
 
 /**
- * Lessons generate labels for common actions. This returns that label, or null if the action has
- * none. If a step's actions have such labels, the step needs no stored caption, and each viewer
- * sees the labels in their own language.
+ * Returns the label that the lesson player generates for a common action, or null if it has none
+ * for this action. A step whose actions all have such labels needs no stored caption. Each viewer
+ * then sees the labels in their own language.
  */
 export function commonActionName(
   { lessonContext, scenario }: Recording,

@@ -9,8 +9,8 @@ import { recorderOf } from './recorder.ts';
 import { loadRecorderText } from './text/load.ts';
 
 /**
- * Returns the demo that is being recorded, with the recorder and the texts needed to display it.
- * Returns null until all of these have loaded.
+ * Returns the demo that is being recorded, the recorder, and the texts that are needed to display
+ * the demo. Returns null until all of these have loaded.
  */
 export function useRecording() {
   const { app, words } = useShell();

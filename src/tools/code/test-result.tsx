@@ -20,10 +20,10 @@ import { ANNOUNCED_PROPS, NOT_ANNOUNCED_PROPS } from '../../ui/kit/announced.ts'
 type Props = TextProps & { readonly onShow: () => void };
 
 /**
- * Returns true if the code passed all of a basic challenge's fixed runs, and failed only in the
- * search for failures that follows them. Passing the fixed runs is enough for homework, unless the
- * homework's link also requires the search. This does not apply to the Raft stages, which are
- * always graded with the search.
+ * A test has two phases: the fixed runs, and then a search for failures. Returns true if the code
+ * passed the first phase of a basic challenge, and failed only in the second. Such code is good
+ * enough for homework, unless the homework's link also requires the search. The result is always
+ * false for the Raft stages, because they are always graded with the search.
  */
 const hasPassedFixedRuns = (challenge: ChallengeId, failedRun: number): boolean =>
   BASIC_CHALLENGES.some(

@@ -103,9 +103,9 @@ const LAST_RUN_KEY = 'cap-local-last-protocol';
 const LEAD_IN: Micros = 500_000;
 
 /**
- * When a run ends in an error in the user's code, the playback pauses this long before the error.
- * One microsecond would not be enough, because the app already discards a run that gets that close
- * to the error.
+ * If the user's code throws during a run, playback pauses this long before the error. The app
+ * discards a run once the playhead is within one microsecond of the error, so the pause must come
+ * earlier than that.
  */
 const BEFORE_ERROR: Micros = 2;
 
@@ -450,7 +450,8 @@ class Workbench {
 
   /**
    * Returns true if the code in the editor is not saved in My work, and is not a challenge's
-   * starter code either. An example is unedited code from a link or a file.
+   * starter code either. For example, code from a link or a file is unsaved until the user edits
+   * it.
    */
   private hasUnsavedCode(): boolean {
     const { source, challenge } = this.state;

@@ -93,8 +93,9 @@ export function checkResultNotes(
 }
 
 /**
- * Describes the counts of stale reads, dirty reads and lost writes. "No stale reads" alone would
- * add nothing to the verdict, so it is stated only if the other two counts are stated too.
+ * Describes the counts of stale reads, dirty reads and lost writes. If all three are known, all are
+ * stated, even if they are zero. If only the stale reads are known, a count of zero is omitted,
+ * because it would add nothing to the verdict.
  */
 function countSentences(words: HistoryIoMessages, { stale, dirty, lost }: AnomalyCounts): string[] {
   if (stale === undefined) return [];

@@ -122,8 +122,9 @@ function whereOf(w: SurvivalWording, family: FailureFamily, outcome: FailureOutc
 }
 
 /**
- * Adds a condition about the leader to the description `harm`, if the row's worst outcome occurs
- * only under some leaders. The condition names every leader under which a failure has that effect.
+ * `harm` describes the row's worst outcome. If that outcome occurs only under some leaders, this
+ * adds a condition such as "if Mumbai leads". The condition names every leader under which some
+ * failure has the same effect.
  */
 function withLeader(
   { text, name }: SurvivalWording,

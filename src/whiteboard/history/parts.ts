@@ -1,7 +1,7 @@
 /**
- * Collects everything that `feature.ts` loads lazily from this folder. `feature.ts` is part of the
- * initial download, and each `import()` call in it makes that download larger. With this object,
- * one call is enough.
+ * Collects everything that `feature.ts` loads lazily from this folder, so that one `import()` call
+ * is enough. Each such call adds to the size of `feature.ts`, which is part of the app's initial
+ * download.
  */
 import { BoardConsistencyModelsSheet } from './board-ladder.tsx';
 import { HistoryPage } from './page.tsx';

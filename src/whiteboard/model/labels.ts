@@ -59,9 +59,10 @@ export function withLabels(run: Run, labels: BoardLabels): Run {
 }
 
 /**
- * Returns placeholder writes that reserve the numbers used as value labels. For example, if the
- * value 1 is labelled "5", a later write of 5 would look the same, so 5 must be reserved. Only the
- * labels of initial values, and of values that `requests` write, are considered.
+ * Returns placeholder writes of the numbers that new writes must avoid. A value's label can itself
+ * be a number. For example, if the value 1 is labelled "5", a later write of 5 would look the same,
+ * so 5 must be avoided. A label counts only if its value is in use: the value is an initial value,
+ * or one of the `requests` writes it.
  */
 export function writesReservedByLabels(
   { values }: BoardLabels,

@@ -2,13 +2,13 @@
  * Extra state that a whiteboard keeps alongside its steps, so that a search or a change of settings
  * loses none of the user's work. Two things are remembered.
  *
- * The first is the user's requests. A replay under other settings may skip some requests, and a
- * search drops the requests that its result does not need. The next search must still try all of
- * them, or it could wrongly report that a broken configuration is safe.
+ * The first is the user's requests, because they can disappear from the board. A replay under other
+ * settings may skip some, and a search drops those that its result does not need. The next search
+ * must still try all of them, or it could wrongly report that a broken configuration is safe.
  *
- * The second is the message order of each mode. Changing the mode replaces the order of deliveries,
- * which the user may have arranged by hand. The old order is saved, and restored when the user
- * returns to the old mode.
+ * The second is the order in which messages were delivered in each mode. The user may have arranged
+ * that order by hand, and changing the mode replaces it. So the old order is saved, and restored
+ * when the user returns to the old mode.
  *
  * Both are forgotten when the user changes the requests.
  */
@@ -90,8 +90,9 @@ const inUse = (settings: BoardSettings): Partial<BoardSettings> =>
   Object.fromEntries(boardSettingsInUse(settings).map((name) => [name, settings[name]]));
 
 /**
- * Replays the run that was saved for a mode. `left` holds the settings of the mode that the user is
- * leaving. A setting that applies to both modes keeps its value from `left`.
+ * Replays `order`, the run that was saved for the mode to which the user is returning. `left` holds
+ * the settings of the mode that the user is leaving. If a setting applies to both modes, its value
+ * in `left` overrides the saved value.
  */
 function resumeMode(order: ModeOrder, left: BoardSettings, changes: Partial<BoardSettings>) {
   const { board } = boardFromRun(order.run)!;

@@ -112,8 +112,8 @@ function cutsOf(settings: BoardSettings): ActionOf<'cut'>[] {
 
 /**
  * Returns the actions that are possible on the board, and its undelivered messages. Each offered
- * write gets a value that has not been used on the board or in `reserved`. For example, `reserved`
- * holds the requests of later steps.
+ * write gets a new value, which no request on the board has used. `reserved` lists further requests
+ * whose values must be avoided, such as those of later steps.
  */
 export function availableBoardActions(
   board: Board,

@@ -29,9 +29,9 @@ export const BOARD_SERVICE_ID = 'main';
  */
 export const STEP_MICROS: Micros = 4000;
 /**
- * The time between the replies within one step, in microseconds. Each reply gets its own
- * millisecond, because Paxos ballots have millisecond resolution. So does the clock that a
- * user-written protocol sees.
+ * The time between the replies within one step, in microseconds. Paxos ballots, and the clock that
+ * a user-written protocol sees, both count whole milliseconds. Each reply gets its own millisecond,
+ * so that they can tell the replies' times apart.
  */
 export const SUBSTEP_MICROS: Micros = 1000;
 const LATENCY = { kind: 'constant', micros: 10 } as const;

@@ -62,9 +62,10 @@ export interface BoardRequest {
 export interface BoardViolation
   extends ViolationExplanation, Pick<Violation, 'kind' | 'key' | 'blame' | 'wrongValue'> {
   /**
-   * The request that conflicts with the blamed request (the one with the wrong result). If two
-   * updates were based on the same version, this is the other update. Otherwise it is a request
-   * that ended before the blamed one began, preferably from the same client.
+   * A violation blames one request for its wrong result. This is the request that it conflicts
+   * with. If the two are updates that were based on the same version, this is the other update.
+   * Otherwise it is a request that ended before the blamed one began, preferably from the same
+   * client.
    */
   readonly other: OperationId | null;
   /**

@@ -33,8 +33,9 @@ const MAX_HITS = 8;
 /** The maximum number of results for a question that the app does not cover. */
 const MAX_UNCOVERED_HITS = 3;
 /**
- * The size of the bonus for an entry that explains a symptom, as a fraction of the best BM25 score.
- * The bonus is added once for each of the symptom's signs, such as "saved" or "unseen".
+ * The bonus for an entry that explains the question's symptom, as a fraction of the best BM25
+ * score. A symptom consists of signs, such as "something was saved" and "it is not seen". The entry
+ * gets this bonus once for each sign.
  */
 const SHARE_PER_SIGN = 0.4;
 /** If the question names a database, that database is listed within this many top results. */
@@ -147,9 +148,9 @@ function bestPart(
 }
 
 /**
- * Finds the step of a lesson that contains the question word for word, or else the shortest step
- * that has all of the question's terms. BM25 would miss such a step, because it is only a small
- * part of its lesson's long text.
+ * Finds the lesson step that fits the question best. A step that contains the question word for
+ * word wins. Otherwise the shortest step with all of the question's terms does. BM25 would miss
+ * such a step: it scores a lesson as one long text, of which the step is only a small part.
  */
 function fittingStep(
   documents: readonly Document[],

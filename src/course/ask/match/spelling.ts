@@ -8,8 +8,9 @@ const MIN_LENGTH_FOR_TWO_ERRORS = 9;
 const MAX_CORRECTED_LENGTH = 24;
 
 /**
- * Returns every variant of the word with two adjacent letters swapped. These are tried separately,
- * because Levenshtein distance counts this single typo as two errors.
+ * Returns every variant of the word with two adjacent letters swapped. A swap is a single typo, but
+ * the fuzzy search uses Levenshtein distance, which counts it as two errors. So the swapped
+ * variants are looked up separately.
  */
 const swapsOf = (word: string): string[] =>
   Array.from(

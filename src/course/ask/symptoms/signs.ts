@@ -79,8 +79,9 @@ export const SYMPTOM_SIGNS = {
 export type SymptomSign = keyof typeof SYMPTOM_SIGNS;
 
 /**
- * Cue words for related subjects that the app does not cover. Questions about them use much of the
- * app's vocabulary, so they would otherwise seem to be answered.
+ * Cue words for related subjects that the app does not cover, such as deadlocks. A question on such
+ * a subject shares many words with the app's lessons. Without this list, the search would offer
+ * those lessons as if they answered it.
  */
 export const UNCOVERED_SUBJECTS = `deadlock, oom, oomkilled, out of memory, memory leak, memory usage, memory exhausted, heap,
   cpu, disk full, disk space, disk usage, no space, bloat, vacuum, tombstone, resurrect, mysqldump,

@@ -26,8 +26,9 @@ import type { SceneScript } from './script.ts';
 const atLevel = (level: string) => ({ service: { read: level, write: level } });
 
 /**
- * Interventions that leave a payment stored on only one replica, Andheri. The payment first reads
- * from a quorum. Andheri is then cut off before the payment's write reaches the other replicas.
+ * Interventions that leave a payment stored on only one replica, Andheri. A payment has two phases:
+ * it reads the balance from a quorum, and then writes the new balance. Andheri is cut off after the
+ * read, but before the write reaches the other replicas.
  */
 export const PAYMENT_ON_ONE_REPLICA = [payAt(1, 'ravi'), cutOrHealAround('cut', 1.06, 'andheri')];
 

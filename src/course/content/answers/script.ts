@@ -39,8 +39,8 @@ export interface StepScript {
   readonly interventions?: Interventions;
   readonly until?: number;
   /**
-   * If set, the step replays the scene from its start with these changes. `interventions` and
-   * `until` then default to the values of the first run.
+   * If set, the step replays the scene from its start, with the changes given here. If the step has
+   * no `interventions` or `until` of its own, it reuses those of the scene's first run.
    */
   readonly restart?: SceneSetup;
   readonly assertions: readonly ReadingCondition[];

@@ -28,9 +28,9 @@ const bobSees = (value: number | null): ReadingCondition[] => [['bob.lastRead', 
 const REGISTER = { zero: bobSees(0), one: bobSees(1), nothing: bobSees(null) };
 
 /**
- * Returns the answer options for a prediction about Bob's read. The value alone would be too easy
- * to predict, since the diagram shows the values of Bob's replicas. So each option also states
- * whether the read violates linearizability.
+ * Returns the options of a question that asks the learner to predict Bob's read. The diagram
+ * already shows what Bob's replicas hold, so asking only for the value would be too easy. Each
+ * option therefore also states whether the read violates linearizability.
  */
 const judgedRead = (newest: number): Record<string, ReadingCondition[]> => ({
   fresh: [...bobSees(newest), ['violations', 'is', 0]],

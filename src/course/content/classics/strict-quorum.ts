@@ -57,9 +57,9 @@ const scenario: Scenario = {
 };
 
 /**
- * A write that reaches replicas 2 and 3 late. The delay is very long, to keep the arrows of both
- * late messages clear of replica 2's line in the diagram. An arrow that touched the line would look
- * like a delivered message.
+ * A write that reaches replicas 2 and 3 late. The delay is very long for the sake of the diagram.
+ * With a shorter delay, the arrows of the two late messages would touch replica 2's line, and would
+ * look as if they had been delivered there.
  */
 const slowWrite = [
   ...REPLICAS.slice(1).map((replica) =>

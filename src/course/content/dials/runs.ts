@@ -64,9 +64,9 @@ const paysOrReads = (client: string, amount: number) =>
   amount > 0 ? lessonPayment(client, amount) : lessonRead(client);
 
 /**
- * Builds a run in which Ravi pays and then Asha reads. She reads once the payment is confirmed, or
- * at the time that `earliest` returns, whichever is later. Both times come from a preliminary
- * simulation of the payment alone.
+ * Builds a run in which Ravi pays and then Asha reads. To choose the time of her read, the payment
+ * is first simulated alone. She reads just after the payment is confirmed. `earliest` can postpone
+ * the read: it gets the result of that first simulation, and returns the earliest time allowed.
  */
 function readAfterPayment(
   buildRun: ReturnType<typeof runBuilder>,

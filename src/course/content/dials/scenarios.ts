@@ -76,9 +76,9 @@ const FIVE = inRow(
 );
 
 /**
- * A chain of five replicas. The links are slow towards the client Asha and fast in the other
- * direction. Her read can therefore query every replica before Ravi's write has advanced by one
- * more link.
+ * A chain of five replicas, with the client Ravi at one end and the client Asha at the other.
+ * Messages travel slowly towards Asha, and quickly towards Ravi. So Ravi's write creeps along the
+ * chain, while Asha's read reaches every replica before the write has crossed one more link.
  */
 export const ASYMMETRIC_LATENCY_SCENARIO: Scenario = {
   ...FIVE,

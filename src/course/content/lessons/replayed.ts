@@ -3,9 +3,9 @@ import type { LessonStep } from '../../../formats/lesson/types.ts';
 import { LESSON_START_TIME } from '../../../formats/lesson/builders.ts';
 
 /**
- * Returns the fields of a lesson step that restarts the run with the given interventions and shows
- * its final state. This is meant for a lesson's conclusion. The restart ensures that the run
- * matches the caption, whatever the learner did in the preceding exercise.
+ * Returns the fields for a lesson's concluding step. The step restarts the run with the given
+ * interventions, and shows the run's final state. The restart is needed because the learner may
+ * have changed the run in the preceding exercise, and the caption would then no longer match it.
  */
 export const finishedRunStep = (
   { interventions, duration = 0 }: Pick<LessonStep, 'interventions' | 'duration'>,

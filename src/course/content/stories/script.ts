@@ -1,7 +1,7 @@
 /**
  * Converts a story, which is a scripted sequence of whiteboard steps, to a lesson. The conversion
- * does not simulate anything. A test therefore checks that the lesson's run equals the run that the
- * same steps produce on the whiteboard.
+ * builds the lesson's run directly, without playing the steps on a whiteboard. A test checks that
+ * playing them there gives the same run.
  */
 import type {
   ReadingCondition,
@@ -28,8 +28,9 @@ export interface StoryMove {
   /** The delivery of the reply, which follows shortly after the interventions. */
   readonly reply?: LessonIntervention;
   /**
-   * The time of the move. Set only for a move that fires a timer. The value is the time of the
-   * first whiteboard step at or after the timer's deadline.
+   * The time of the move. Set only for a move that fires a timer, because such a move must wait for
+   * the timer's deadline. Whiteboard steps begin at fixed intervals, so the value is the deadline
+   * rounded up to the start of a step.
    */
   readonly at?: Micros;
 }

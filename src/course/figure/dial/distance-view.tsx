@@ -18,8 +18,9 @@ const COSTS = ['wait', 'stale'] as const;
 /**
  * Returns how long the write waited and how long reads could be stale, in microseconds.
  *
- * In the run, Asha reads at the last moment at which a read could be stale. If the checker flags
- * her read, then reads can be stale from the end of the write until her read.
+ * The run times Asha's read for the last moment at which a read could be stale. If the checker
+ * flags her read, the stale period therefore lasts from the end of the write until her read.
+ * Otherwise there is no stale period.
  */
 function costsOf(result: DialResult) {
   const payment = firstRequestOfClient(result, 'ravi');

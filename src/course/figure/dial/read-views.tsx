@@ -24,8 +24,9 @@ import { DialTimelineRowNames, DialTimeline } from './timeline.tsx';
  * Renders a timeline with a slider that moves one read in time. The read belongs to the last client
  * in `readers`.
  *
- * `announcing` is the first request whose response reveals the payment to a client. Once that
- * request has ended, a read of the old balance is stale.
+ * A read of the old balance is stale only if some client has already learnt of the payment.
+ * `announcing` is the first request whose response reveals the payment, so reads are stale only
+ * after it has ended.
  */
 function DraggedRead(props: {
   readonly dial: Dial;

@@ -9,9 +9,10 @@ import { parseCsvRows } from '../../../formats/scenario/csv-rows.ts';
 const DELIMITERS = ['\t', ';', ',', '|'];
 
 /**
- * Removes the spaces between a delimiter and a quoted cell. People type a space after a comma, and
- * the parser would then miss the opening quote. A doubled quote inside a cell is not treated as an
- * opening quote.
+ * Removes the spaces between a delimiter and a quoted cell. People type a space after a comma, as
+ * in `Asha, "B.Tech, CSE"`. The parser recognizes an opening quote only at the very start of a
+ * cell, so it would miss this one. A doubled quote inside a cell is not treated as an opening
+ * quote.
  */
 const withoutPadding = (text: string, delimiter: string): string =>
   text.replace(
@@ -23,9 +24,9 @@ const withoutPadding = (text: string, delimiter: string): string =>
   );
 
 /**
- * Adds quotes around each unquoted cell that begins with a quoted word, such as `"Bunty" Singh`.
- * Well-formed CSV never matches. There, a quote character that is not doubled must either open or
- * close a cell.
+ * Repairs cells such as `"Bunty" Singh`, which begin with a quoted word but are not quoted as a
+ * whole. Each such cell is wrapped in quotes. Well-formed CSV is never changed, because there a
+ * closing quote is always the last character of its cell.
  */
 const withNicknamesQuoted = (text: string, delimiter: string): string =>
   text.replace(
@@ -50,8 +51,9 @@ function evennessOf(rows: readonly (readonly string[])[]): number {
 }
 
 /**
- * Returns true if most of the rows that contain a link have it in a cell of its own. A link that
- * follows ", " or "; " does not count, because that punctuation may be part of a sentence.
+ * Returns true if the delimiter puts the links into cells of their own, in most of the rows that
+ * have a link. A link that follows ", " or "; " does not count. The space suggests that the comma
+ * or semicolon is punctuation in a sentence, and not a delimiter.
  */
 function isolatesLinks(
   rows: readonly (readonly string[])[],

@@ -80,8 +80,9 @@ export function listParsingNotes(
 }
 
 /**
- * Students who submit the same link are not always marked as identical. Returns a note that
- * explains why, or null if this affects none of the rows.
+ * The results normally mark students who submitted the same link as identical. Rows without a
+ * `fingerprint` are exempt from this check. If some exempt rows do share a link, returns a note
+ * that explains why they are not marked. Otherwise returns null.
  */
 export function sameLinkNote(
   { results }: HomeworkMessages,

@@ -121,8 +121,9 @@ const headingCountOf = (cells: readonly string[]): number =>
   cells.filter((cell) => [NAME, IDENTITY, OTHER_HEADING].some((word) => word.test(cell))).length;
 
 /**
- * Returns the header if it contains a link, and otherwise null. A form's question may quote the
- * task's link, which makes the header look like a student's row.
+ * Normally the first row with a link is a student's row. But a form uses its questions as headings,
+ * and a question may quote the task's link. Returns the first row with a link if it is such a
+ * header, and null otherwise.
  */
 function headerWithLinkOf(rows: readonly Row[]): Row | null {
   const at = rows.findIndex(({ cells }) => cells.some(hasAddress));
@@ -136,9 +137,9 @@ function headerWithLinkOf(rows: readonly Row[]): Row | null {
 }
 
 /**
- * Finds the header among the rows above the first link. It is the row with the most recognised
- * headings. The header need not be directly above that link, because the first students may have
- * submitted nothing.
+ * Finds the header. Of the rows above the first link, it is the one with the most recognised
+ * headings. The header need not be directly above the first link, because the first students in the
+ * list may have submitted nothing.
  */
 function headerOf(rows: readonly Row[], linkColumn: number): Row | null {
   const above = rows.slice(

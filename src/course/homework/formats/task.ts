@@ -32,8 +32,9 @@ export interface PuzzleTask {
 }
 
 /**
- * A lesson's exercise, a whiteboard puzzle or a coding challenge. A challenge includes its starter
- * code, because a worker loads the code sandbox only if its input contains code.
+ * A lesson's exercise, a whiteboard puzzle or a coding challenge. Grading a challenge needs the
+ * code sandbox, which a worker loads only if it finds code in its input. For that reason, a
+ * challenge includes its starter code.
  */
 export type HomeworkTask = ExerciseTask | PuzzleTask | ChallengeInput;
 
@@ -75,9 +76,9 @@ export const omittedTestPart = ({ search }: ChallengeInput) =>
   search ? (search.safetyOnly ? 'liveness' : null) : 'search';
 
 /**
- * Returns the challenge with the given id. `level` selects its test (see `searchLevelOf`). A stage
- * of the Raft course includes the search for a failing run even at level 0, because teachers could
- * never set those stages without the search.
+ * Returns the challenge with the given id. `level` selects its test (see `searchLevelOf`). Level 0
+ * normally means that there is no search for a failing run. The stages of the Raft course are an
+ * exception: teachers could never set them without the search, so they get it even at level 0.
  */
 function challengeTaskById(id: string, level = 0): TaskResult {
   const task = challengeTasks().find(({ challenge }) => challenge === id);

@@ -29,8 +29,9 @@ function cellCountOf(xml: string): number {
 }
 
 /**
- * Unzips the workbook's XML files and zips them again without compression, so that the library
- * cannot inflate an unlimited amount of data. Returns null if the files exceed the size limits.
+ * Unzips the workbook's XML files, and zips them again without compression. Returns null if the
+ * files exceed the size limits. This guards against a zip bomb: the workbook library would itself
+ * unpack any amount of data.
  */
 function repackWithinLimits(bytes: Uint8Array): ArrayBuffer | null {
   let size = 0;

@@ -55,8 +55,9 @@ export function recordingHeadline({ text }: RecordingWords, recording: Recording
 }
 
 /**
- * A setting is recorded with the leader on each side of the partition. If only the other recording
- * has an anomaly, returns that recording's leader side and result. Otherwise returns null.
+ * Each setting is recorded twice, with the leader on either side of the partition. `recording` may
+ * be free of anomalies although the other recording has one. In that case, returns the other
+ * recording's leader side and result. Otherwise returns null.
  */
 function otherPlacementOf(words: RecordingWords, recording: Recording) {
   const side = recording.leader === 'minority' ? 'majority' : 'minority';

@@ -16,8 +16,9 @@ import type { LessonStepProps } from './step.ts';
 import { NOT_ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 
 /**
- * The step is simulated again with other seeds, to see whether it has the same outcome. The results
- * are shown only after this many runs, because agreement among fewer runs means little.
+ * After a prediction, the lesson's step is simulated again with other seeds, to see whether it
+ * always has the same outcome. This is the number of such runs that must finish before their
+ * results are shown. Agreement among fewer runs means little.
  */
 const MIN_RUNS_SHOWN = 5;
 

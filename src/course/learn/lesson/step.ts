@@ -34,9 +34,9 @@ export function sideColumnContentKind({
 }
 
 /**
- * Returns true if the current step starts a new run. A lesson that answers a common question may
- * reload the same run at every step. In such a lesson, a run counts as new only if the simulated
- * time goes back.
+ * Returns true if the current step starts a new run. Normally that is so whenever the step has
+ * `restart`. But a lesson that answers a common question may use `restart` at every step, just to
+ * reload the same run. In such a lesson, a run counts as new only if the simulated time goes back.
  */
 export function isNewRun({ lesson, scenes, stepIndex }: LessonProgress): boolean {
   if (!lesson?.steps[stepIndex]?.restart) return false;
@@ -48,8 +48,9 @@ export const currentMechanismView = ({ lesson, progress }: LessonStepProps) =>
   mechanismViewAtStep(lesson, progress.stepIndex);
 
 /**
- * Returns true if the exercise's button for `offer` belongs in the row that shows a client's phone.
- * In built-in lessons, that row has a button for each required payment, and no other controls.
+ * Returns true if the exercise's button for the action `offer` is placed on a client's phone. That
+ * is so for the payments in a built-in lesson. There a phone is shown as a compact row, whose only
+ * controls are the buttons for the required payments.
  */
 export const isPhoneButton = (lesson: Lesson, offer: LessonIntervention): boolean =>
   builtInLesson(lesson.id) === lesson && offer.kind === 'invoke';

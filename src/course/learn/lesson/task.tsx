@@ -155,9 +155,9 @@ export function LessonExercise(props: LessonStepProps) {
 }
 
 /**
- * Shows basic instructions for a student who has opened the exercise directly from a link. On a
- * phone, the instructions appear only in homework. In a lesson, the caption is longer and leaves no
- * room for them.
+ * Shows basic instructions, for a student who has opened the exercise directly from a link. A wide
+ * screen shows them in both homework and lessons. A phone shows them only in homework, because a
+ * lesson's longer caption leaves no room for them.
  */
 function TaskNotes({ textContext, lesson, step }: LessonStepProps) {
   const { task: text } = textContext.text;
@@ -292,9 +292,9 @@ function SolutionActions({ textContext, progress, step }: LessonStepProps) {
 }
 
 /**
- * Shows the exercise's goal and focuses it. Until the goal is met, Enter does not trigger the
- * lesson's main button from here. That button reveals the solution, which should not happen by
- * accident.
+ * Shows the exercise's goal and focuses it. Enter normally triggers the lesson's main button. But
+ * until the goal is met, that button reveals the solution, which should not happen by accident. So
+ * Enter does nothing here until then.
  */
 function Goal({ isMet, children }: { readonly isMet: boolean; readonly children: ReactNode }) {
   const entry = useFocusOnMount<HTMLUListElement>();

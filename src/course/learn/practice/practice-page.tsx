@@ -170,8 +170,8 @@ const EXAMPLE: PracticeScene = {
 };
 
 /**
- * Shows the picture on the start page. If the learner missed a `kind` of question and the next set
- * begins with it, the picture is an example of that kind.
+ * Shows the picture on the start page. The next set of questions may begin with a kind of question
+ * that the learner missed before. `kind` is then that kind, and the picture shows an example of it.
  */
 function Example({
   text,

@@ -82,9 +82,11 @@ const CROWDED_SITE = 'worli';
 const PIN_HOSTS = HOSTS.filter((host) => host !== CROWDED_SITE);
 
 /**
- * Returns true if a side of the partition would be hard to recognise on the map. One such side is
- * the site Worli alone. The others are connected only across the harbour, so they curve around the
- * site BKC.
+ * Returns true if a side of the partition would be hard to recognise on the map. There are two
+ * cases:
+ * - The side is the site Worli alone.
+ * - The side has Nariman Point and Vashi, but not BKC. It is then connected only across the
+ *   harbour, so it curves around BKC.
  */
 const isHardToSee = (side: readonly string[]): boolean =>
   side.join() === CROWDED_SITE ||

@@ -31,8 +31,9 @@ import { PRACTICE_CLIENTS, sideSizeOf } from './scene.ts';
  * The generator of each kind of question. A set that covers the whole course asks the kinds in this
  * order.
  *
- * Add new kinds only at the end. If a kind is not in `NUMBERED_KINDS`, its position here determines
- * its random numbers. Saved attempts rely on those numbers staying the same.
+ * Add new kinds only at the end. Each kind has its own stream of random numbers. For a kind outside
+ * `NUMBERED_KINDS`, the position in this object selects the stream. If the position changed, a
+ * saved attempt would get different questions from its seed.
  */
 export const QUESTION_GENERATORS = {
   majority: drawMajorityQuestion,
@@ -154,8 +155,9 @@ export function setNumberFromQuery(search: string): number | null | 'damaged' {
 }
 
 /**
- * Returns another question of the same kind. The new seed is greater than any set number, so the
- * question is not among the ten questions of any numbered set.
+ * Returns another question of the same kind. The questions of a numbered set use the set's number
+ * as their seed. The new seed is greater than every set number, so the new question does not belong
+ * to a numbered set.
  */
 export const withNextSeed = ({ kind, seed }: QuestionRef): QuestionRef => ({
   kind,
@@ -238,9 +240,12 @@ export const drawChapterSet = (
   );
 
 /**
- * Returns a key that is equal for questions that would feel like repeats. Most questions use their
- * premises as the key. A question on choosing a product's mode is the same whichever cables are
- * cut. It uses its `secondTry` instead, which is unique to the product.
+ * Returns a key that is equal for questions that would feel like repeats. Normally the key is the
+ * question's premises (see `premisesOf`).
+ *
+ * The exception is a question that asks which mode suits a product. It feels the same whichever
+ * cables are cut, so only the product should count. Its key is its `secondTry`, which differs for
+ * each product.
  */
 const situationOf = (ref: QuestionRef): string =>
   drawQuestion(ref).secondTry?.join() ?? premisesOf(ref);

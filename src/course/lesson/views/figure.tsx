@@ -181,8 +181,9 @@ function Grid({ textContext, hosts, rows }: DrawingProps<'grid'>) {
 }
 
 /**
- * A full-length bar represents at least this latency, in µs. Without this minimum, the bar of a
- * single fast run would fill the width and look slow.
+ * The bars are scaled so that the slowest run fills the width. But the full width always represents
+ * at least this latency, in µs. Otherwise a single fast run would get a full-length bar, and look
+ * slow.
  */
 const MIN_BAR_SCALE = 75_000;
 

@@ -113,8 +113,9 @@ export const checkAllProofReplies = (setup: ProofSetup): readonly ProofAttempt[]
  * Counts the answers to the CAP proof exercise that are consistent and available in both
  * executions, the one with the payment and the one without.
  *
- * If `hears` is true, the replica that serves the read can learn of the payment. Its reply may then
- * differ between the two executions.
+ * Normally the replica that serves the read is cut off, so it must give the same reply in both
+ * executions. If `hears` is true, the replica can learn of the payment, and may therefore give a
+ * different reply in each.
  */
 export function countValidProofReplies(setup: ProofSetup, hears: boolean): number {
   const all = checkAllProofReplies(setup);

@@ -14,17 +14,17 @@ const DELAYS: readonly Micros[] = [200_000, 1_200_000, 5_000_000];
 const ACTIONS_CHECKED = 20;
 
 /**
- * Returns the sorted times at which to check whether a submitted run meets an exercise's goal.
- * Checking only at the playhead in the shared link is not enough, because the goal may hold earlier
- * or later. So the times around the last actions are included too.
+ * Returns the sorted times at which to check whether a student's run meets an exercise's goal. The
+ * student's link includes a playhead, but the goal may hold only before or after that time. So
+ * besides the playhead, the result has times around the student's last actions.
  */
 export function goalCheckTimes(start: Micros, run: Run, playhead: Micros): Micros[] {
   const aroundActions = run.interventions
     .filter(({ at }) => at > start)
     .slice(-ACTIONS_CHECKED)
-    // Check just before each action, and at several delays after it. A check at time t already
-    // includes the actions at t + 1 µs. So the last time that excludes this action is `at - 2`, not
-    // `at - 1`.
+    // Check just before each action, and at several delays after it. To check a time t, the callers
+    // simulate up to and including t + 1 µs. A check at `at - 1` would therefore already see the
+    // action, so "just before" has to be `at - 2`.
     .flatMap(({ at }) => [at - 2, ...DELAYS.map((delay) => at + delay)]);
   const moments = [start, playhead, ...aroundActions]
     .map((at) => Math.min(Math.max(at, start), LIMITS.played))

@@ -36,8 +36,8 @@ const goal = v.object({
 });
 
 /**
- * A prediction question. `feedback` has a text for each option. Its key is the option's condition,
- * with the condition's parts joined by commas.
+ * A prediction question. `feedback` maps each option to its feedback text. An option is a
+ * condition, which is an array, so its key is the array's items joined by commas.
  */
 const question = v.object({ reading, question: text, feedback: v.record(v.string(), text) });
 

@@ -141,9 +141,10 @@ function read(
       const stakes = findProofSetup(seen, left);
       return stakes && countValidProofReplies(stakes, isWhole());
     }
-    // Count the violations of the invariant `id`. `isWhole()` says whether the replicas must agree
-    // by now. So when there is no partition, even a brief disagreement violates the convergence
-    // invariant.
+    // Count the violations of the invariant named `id`. Some invariants, such as convergence, apply
+    // only once the replicas are expected to agree. A lesson expects agreement whenever the network
+    // has no partition, which is what `isWhole()` reports. There is no grace period, so even a
+    // write that is still being replicated counts as a failure to converge.
     case 'broken':
       return countInvariantBreaches(
         id as InvariantName,

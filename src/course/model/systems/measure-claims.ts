@@ -49,8 +49,9 @@ function crashLeader(
 }
 
 /**
- * Returns the time up to which a simulation can be advanced before `valueOf` takes over to measure
- * `claim`. Several claims can then share the simulation of that first part.
+ * Returns the time at which `valueOf` must take over the simulation in order to measure `claim`.
+ * From then on it may have to crash the leader, poll for a condition or read the result. Before
+ * that time the claim needs nothing special, so several claims can share one simulation.
  */
 function startOf(system: SystemRecord, claim: Claim): number {
   const { at = Infinity } = claim;

@@ -3,8 +3,9 @@ import { useActions, useApp, useShell } from '../../../ui/kit/context.ts';
 import { formatStoryTime } from '../../../ui/systems/story-clock.ts';
 
 /**
- * True if the scenario has scripted events that the user can turn off. Also checks the original scenario, because the
- * resolved one omits events that are turned off.
+ * True if the scenario has scripted events that the user can turn off. An event that is turned off
+ * disappears from the resolved scenario, but the user must still be able to turn it on again. So
+ * the original scenario is checked too.
  */
 function useHasDecisions(): boolean {
   const record = useShell().system?.record;

@@ -17,8 +17,8 @@ export function decisionsOf(run: Run): Decision[] {
 
 /**
  * Returns a run of the system's complete scripted scenario, or null if `run` is already such a run.
- * The operators' decisions need this run, because they respond to the scripted faults. Free play
- * removes those faults, so the decisions would make no sense there.
+ * The scenario's operators make their decisions in response to its scripted faults. Free play
+ * removes those faults, so the decisions make sense only in the complete run.
  */
 export function fullScenarioRunOf(run: Run): Run | null {
   const scenario = baseScenarioOf(run.scenario);

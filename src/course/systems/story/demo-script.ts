@@ -19,8 +19,9 @@ export interface PlannedDemo {
  */
 const READING_MS = 2500;
 /**
- * How many real seconds it takes to play from one step to the next. `usual` is the normal target.
- * `most` is the limit for a demo that asks for a particular speed.
+ * How many real seconds it takes to play from one step to the next. The playback speed is normally
+ * chosen to take at most `usual`. A demo may ask for a particular speed, which is used only if it
+ * takes no longer than `most`.
  */
 const SECONDS_BETWEEN = { usual: 3, most: 6 };
 const SPEEDS = [1 / 100, 1 / 40, 1 / 20, 1 / 10, 1 / 4, 1 / 2, 1, 2, 4, 10, 20];

@@ -24,9 +24,9 @@ export const optionalDemosByChapter = (system: SystemRecord) =>
     .filter(({ demos }) => demos.length > 0);
 
 /**
- * Returns the demo that follows `demo`. If `demo` is null, returns the first demo. Returns
- * undefined if the summary comes next, which it does after the last main demo and after a chapter's
- * last optional demo.
+ * Returns the demo that follows `demo`, or the first demo if `demo` is null. Returns undefined if
+ * the summary comes next. The summary follows the last main demo, and also the last optional demo
+ * of each chapter.
  */
 export function demoAfter(system: SystemRecord, demo: Demo | null): Demo | undefined {
   const isIt = ({ id }: Demo): boolean => id === demo?.id;

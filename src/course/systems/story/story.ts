@@ -368,9 +368,9 @@ class Story {
   }
 
   /**
-   * Resumes a demo after a link was opened or the page was reloaded. Those restore only a run and a
-   * time, and not the demo. If the restored run equals a demo's run, that demo continues from the
-   * restored time.
+   * Resumes a demo after a link was opened or the page was reloaded. The URL holds only a run and a
+   * time, and does not say which demo was playing. So the restored run is compared with each demo's
+   * run. A demo that matches continues from the restored time.
    */
   private resume(source: Omit<DemoInput, 'demo'>): void {
     const { store } = this.app;

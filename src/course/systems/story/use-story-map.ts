@@ -13,8 +13,8 @@ const STORY_TEXT_KEY = /^(question|setting|answer|chapter|demo|say|end)\b/;
 
 /**
  * Returns the map's label for the leader. If the system defines its own word for a leader, that
- * word is used. Otherwise the label is `term`, provided that the system's captions use `term`. If
- * they do not, returns null.
+ * word is used. Otherwise the label is `term`, the app's usual word. But if the system's captions
+ * never use `term`, the result is null.
  */
 function leaderNameIn(text: Readonly<Record<string, string>>, term: string): string | null {
   const isUsed = Object.entries(text).some(

@@ -103,9 +103,10 @@ function useDemos(text: StoryMessages): Strategy[] {
 }
 
 /**
- * Returns the rows to compare in free play. Usually they are the options of the system's strategy
- * control. But in some chapters, the demos differ in something other than the strategy, such as a
- * circuit breaker. After such a chapter, the rows are that chapter's demos.
+ * Returns the rows of the table that compares strategies in free play. Usually there is one row for
+ * each option of the system's strategy control. But the demos of some chapters vary another
+ * setting, such as a circuit breaker. In free play after such a chapter, there is one row for each
+ * of the chapter's demos.
  */
 export function useStrategies(text: StoryMessages, choices: ChoiceControl): readonly Strategy[] {
   const { chapter, latest } = useStory();

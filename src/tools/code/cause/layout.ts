@@ -96,9 +96,10 @@ export function abbreviateMessageFields({
 }
 
 /**
- * Maps a line number in the code that was tested to its number in the current `source`. This works
- * if the user has edited only above the line or only below it. Returns undefined if the line cannot
- * be found.
+ * Maps a line number in the code that was tested to its number in the current `source`. Two
+ * positions are tried: the same distance from the start of the code, and the same distance from the
+ * end. So the line is found if the user has edited only below it, or only above it. Otherwise the
+ * result may be undefined.
  */
 export function lineInEditedSource(
   line: number,

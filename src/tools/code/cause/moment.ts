@@ -35,9 +35,9 @@ export const replicaStatesAtStep = (failing: FailingRun, step: CauseStep) =>
   });
 
 /**
- * Builds the space-time diagram around `step`, with one lane for each replica. The diagram
- * highlights messages of the kind `write`, so that kind is given to every message that the step
- * receives or sends.
+ * Builds the space-time diagram around `step`, with one lane for each replica. The messages that
+ * the step receives or sends should stand out. The diagram highlights messages of the kind `write`,
+ * so they are all given that kind, whatever they contain.
  */
 export function diagramAroundStep(failing: FailingRun, step: CauseStep): Diagram {
   const { trace } = failing;

@@ -105,8 +105,9 @@ export class HistoryBuilder {
   private notFoundIndexes = new Set<number>();
   private timeoutIndexes: number[] = [];
   /**
-   * Set if the history begins with a completed transaction, which suggests that the file records
-   * only completions. An `invoke` event would contradict that, and this is the error to throw then.
+   * A history that begins with a completed transaction is assumed to record only completions. In
+   * that case, this field holds an error that is prepared in advance. The error applies if an
+   * `invoke` event appears later and disproves the assumption (see `turnIntoExcerpt`).
    */
   private lateInvokeError: HistoryFileError | null = null;
   private readonly invokers = new Set<number | string>();
@@ -225,9 +226,9 @@ export class HistoryBuilder {
   }
 
   /**
-   * Returns true if the events' indexes show that some transactions were left out. This applies
-   * only to input that consists of completed transactions. An index that is higher than the number
-   * of events then reveals a gap.
+   * Returns true if the events' indexes show that some transactions were left out. In a complete
+   * history, the indexes count the events. So an index that is higher than the number of events
+   * reveals a gap. This test is used only for input that consists of completed transactions.
    */
   private hasIndexGaps(): boolean {
     const indexes = this.origins.flatMap((origin) => origin?.index ?? []);

@@ -61,8 +61,11 @@ export function initialValueWarnings(
 
 /**
  * Returns a warning about a write that is recorded as failed, although it only timed out and may
- * have taken effect. If the violation is that a read saw a failed write, only that write can get
- * the warning. Otherwise the first timed-out write gets it.
+ * have taken effect. `timeouts` lists such writes, and the warning normally names the first of
+ * them.
+ *
+ * The exception is a violation in which a read saw the value of a failed write. The warning then
+ * names that write, or is omitted if that write did not time out.
  */
 export function timeoutWarnings(
   timeouts: readonly number[],

@@ -177,9 +177,9 @@ function withCounts(record: HistoryRecord, judged: JudgedHistory): JudgedRecord 
 }
 
 /**
- * Checks an excerpt again, but only on the keys whose writes the excerpt contains. Otherwise one
- * key with missing writes would make the whole verdict unknown, and hide a real violation on
- * another key. Returns the result if it is a violation, and null otherwise.
+ * Checks an excerpt again, leaving out each key that depends on writes from outside the excerpt.
+ * Such a key makes the verdict of the whole excerpt unknown, which could hide a real violation on
+ * another key. Returns the new result if it is a violation, and null otherwise.
  */
 function violationOnShownKey(
   record: HistoryRecord,

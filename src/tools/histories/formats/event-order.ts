@@ -64,9 +64,10 @@ export interface ClientAssignment {
 }
 
 /**
- * Detects different clients that share a process number, as happens when concatenated logs each
- * number their processes from 0. A new client starts wherever an invocation has an earlier time
- * than the previous invocation of the same process. Returns undefined if no number is shared.
+ * Detects different clients that share a process number. This happens in concatenated logs, which
+ * each number their processes from 0. One client's invocations never go back in time. So if a
+ * process's invocation is earlier than its previous one, a new client must have started. Returns
+ * undefined if no number is shared.
  */
 export function splitSharedProcessNumbers(
   events: readonly RecordedEvent[],
@@ -126,10 +127,12 @@ const MAX_LOGS = 8;
 
 /**
  * Splits a file that consists of several concatenated logs. A new log starts wherever the index
- * decreases. Returns the event positions of each log, for at most `MAX_LOGS` of the longest logs.
+ * decreases. Returns the event positions of each log. If there are more than `MAX_LOGS` logs, only
+ * the longest are returned.
  *
- * Splitting is needed only if the indexes do not show how the logs interleave: either two processes
- * use the same index, or one process's indexes decrease. Otherwise this returns undefined.
+ * If the logs share one numbering, the indexes show how they interleave, and this returns
+ * undefined. There are two signs of separate numberings: two processes use the same index, or one
+ * process's indexes decrease.
  */
 export function splitConcatenatedLogs(events: readonly RecordedEvent[], indexes: Stamps) {
   const logs: number[][] = [];

@@ -14,9 +14,9 @@ import { isTransaction } from '../../../formats/history/transaction-steps.ts';
  * Makes up a write transaction for each value that the excerpt reads but never writes. Each made-up
  * write has an unknown outcome, and is returned with the position of the event that read its value.
  *
- * `startsLate` is true if the only sign of an excerpt is that its first index is high. In that
- * case, a key that is read as empty is assumed to have no earlier writes, and none are made up for
- * it.
+ * `startsLate` is true if the history is taken for an excerpt only because its first index is high.
+ * That is weak evidence, so more care is taken. If a key is read as empty, the history is assumed
+ * to cover it from the beginning, and no writes are made up for that key.
  */
 export function synthesizeOutsideWrites(events: readonly RecordedEvent[], startsLate: boolean) {
   const stepsOf = ({ value }: RecordedEvent) => {
@@ -52,9 +52,10 @@ export function synthesizeOutsideWrites(events: readonly RecordedEvent[], starts
 }
 
 /**
- * Moves the synthetic invocations in `added` as early as possible within `positions`. Each goes
- * right after its process's previous completion, or to the start if there is none. In the input,
- * each synthetic invocation is directly before its own completion.
+ * An excerpt may hold the completion of an operation, but not its invocation. `added` lists the
+ * invocations that were made up for such operations, each directly before its completion. The real
+ * invocation may have been much earlier. So this function moves each of them as early as possible
+ * within `positions`: right after its process's previous completion, or else to the start.
  */
 export function withEarliestInvocations(
   events: readonly RecordedEvent[],

@@ -22,9 +22,10 @@ function readsBeforeTransfers(events: readonly RecordedEvent[]): boolean {
  * Returns true if the history passes only because its initial state `init` was guessed.
  *
  * The guess is chosen to fit the reads, so it explains any first read, even a corrupt one. A pass
- * therefore counts only if the history also passes from a usual initial state, in which all keys
- * are nil, all are 0, or all have the same empty value. `holdsFrom` checks the history from a given
- * initial state.
+ * therefore counts only if the history also passes from a usual initial state. In a usual state,
+ * all keys are nil, all are 0, or all have the same empty value.
+ *
+ * `holdsFrom` checks the history from a given initial state.
  */
 export function dependsOnGuessedInitialState(
   { history: { model, events }, initialCandidates }: BuiltHistory,

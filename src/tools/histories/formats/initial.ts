@@ -121,8 +121,9 @@ class ValueOrigins {
   }
 
   /**
-   * True if `value` seems to have leaked from another key: it was written only to other keys, and no read returned it
-   * before the first of those writes.
+   * True if `value` seems to have leaked to `key` from another key. That is the case if the value
+   * was written, but only to other keys. There is one exception: if some read returned the value
+   * before it was written anywhere, it can be a real initial value.
    */
   leakedFromOtherKey(key: string | null, value: unknown): boolean {
     const name = JSON.stringify(value);
@@ -228,8 +229,9 @@ function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
 type Steps = readonly (readonly [f: string, key: string | number, value: unknown])[];
 
 /**
- * Infers the initial value of each register in a history of transactions. The initial value is the
- * first value that a read returned before that value had been written to the register.
+ * Infers the initial value of each register in a history of transactions. If a read returns a value
+ * that has not yet been written to the register, that value must have been there from the start.
+ * The first such value is used.
  */
 function firstTable(events: readonly RecordedEvent[]): InitialValueCandidates {
   const origins = new ValueOrigins();

@@ -2,9 +2,9 @@
  * Keeps distinct EDN values from comparing as equal after they are converted to JSON.
  *
  * EDN distinguishes values that look the same in JSON: `#{1 2}` and `[1 2]`, `:a` and `"a"`, `1`
- * and `1.0`. If a history contains both values of such a pair, the value that JSON cannot express
- * is stored as EDN text. The comparison uses each value's "exact form", a second parse that
- * preserves these differences.
+ * and `1.0`. A history may contain both values of such a pair. The one that JSON cannot express,
+ * such as the set `#{1 2}`, is then stored as EDN text. To find such pairs, this module compares
+ * each value's "exact form", a second parse that preserves the differences.
  */
 import { wrapEdnText } from '../../../engine/internal.ts';
 import type { RecordedEvent, RecordedModel } from '../../../engine/internal.ts';

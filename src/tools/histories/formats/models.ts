@@ -179,10 +179,11 @@ const REGISTER_NAMES: Readonly<Record<string, string>> = {
  * Converts `get` and `put` operations to a register's `read` and `write`, and returns the events
  * with their model.
  *
- * If the model is `named`, the conversion happens only if that is a register model. Otherwise it
- * happens only if the events do not fit the `kv-append` model, which allows only string values and
- * has no `cas`. Returns null if there is no conversion, or if the events have operations that a
- * register lacks.
+ * `get` and `put` also belong to the `kv-append` model, which allows only string values and has no
+ * `cas`. So events that fit `kv-append` are normally left alone. If the model was `named`
+ * explicitly, that model decides instead: the events are converted only if it is a register model.
+ *
+ * Returns null if there is no conversion, or if the events have operations that a register lacks.
  */
 export function convertToRegisterEvents(
   events: readonly RecordedEvent[],

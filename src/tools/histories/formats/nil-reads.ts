@@ -1,7 +1,8 @@
 /**
- * Handles reads of nil. In the models of the Knossos checker, a read of nil matches any value. The
- * user can choose that convention by naming such a model. If the model was only inferred, the
- * history must also pass with nil as an ordinary value.
+ * Handles reads of nil, which can have two meanings. In the models of the Knossos checker, a read
+ * of nil matches any value. But nil can also be an ordinary value. A user who names a Knossos model
+ * has chosen the first meaning. If the model was only inferred, the meaning is unknown, so the
+ * history must pass under both.
  */
 import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../../engine/internal.ts';
 import type { BuiltHistory } from './built-history.ts';

@@ -4,8 +4,9 @@ import type { HistoryWarningCollector } from './warnings.ts';
 const WRITES = new Set(['write', 'put', 'append', 'cas', 'update', 'add']);
 
 /**
- * Returns the keys that some operation reported as "not found". Also warns if such a key was known to exist: the
- * checker ignores failed operations, so it cannot catch that contradiction.
+ * Returns the keys that some operation reported as "not found". It also adds a warning if such a
+ * key was known to exist at the time. The checker cannot catch that contradiction, because "not
+ * found" counts as a failed operation, and the checker ignores those.
  */
 export function keysReportedNotFound(
   events: readonly RecordedEvent[],

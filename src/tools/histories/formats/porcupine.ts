@@ -240,8 +240,9 @@ function asWritten({
 /** Splits a client's overlapping operations into processes that each run one operation at a time. */
 class ProcessAssigner {
   /**
-   * For each client, the number of processes that it has been split into, and the time at which
-   * each process finishes its last operation.
+   * A process can run only one operation at a time, so a client with overlapping operations is
+   * split into several processes. For each client, this map holds the number of its processes, and
+   * the time at which each of them finishes its last operation.
    */
   private readonly clients = new Map<
     string,

@@ -45,8 +45,8 @@ export function eventIndexField({ otherFields }: RawEvent): number | null {
 
 /**
  * Finds the first stamp that is lower than an earlier stamp, and returns its position. Returns null
- * if the stamps never decrease. In the result, `isSlight` is true if no stamp is too low by more
- * than a thousandth of the range of all stamps.
+ * if the stamps never decrease. In the result, `isSlight` is true if every decrease is small: at
+ * most a thousandth of the range from the lowest stamp to the highest.
  */
 export function findOutOfOrderStamp(stamps: readonly (number | null)[]) {
   let earliest = Infinity;

@@ -2,10 +2,12 @@
  * Finds a short proof that a set's history is not linearizable.
  *
  * A read of a set depends on the addition of every element that it returns, so a direct proof would
- * list all those additions. Most elements can be left out, however. If a history is linearizable,
- * it stays linearizable when elements are ignored, so a violation on a few elements proves a
- * violation of the whole history. This module removes elements for as long as the violation
- * remains, and explains the violation on those that are left.
+ * list all those additions. Most of them can be left out, however. Ignoring elements never makes a
+ * linearizable history non-linearizable. So if a violation remains when elements are ignored, the
+ * whole history has a violation too.
+ *
+ * This module removes elements for as long as the violation remains, and explains the violation on
+ * those that are left.
  */
 import { judgeLinearizable, operationsOf } from '../../../engine/internal.ts';
 import type { JudgeOptions, RecordedEvent, RecordedHistory } from '../../../engine/internal.ts';

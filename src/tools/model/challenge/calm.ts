@@ -37,14 +37,16 @@ export interface FaultFreePeriod {
 /** The usual length of a calm, as a multiple of the protocol's longest timeout. */
 export const TIMEOUTS_PER_FAULT_FREE_PERIOD = 20;
 /**
- * The maximum value of a calm's `timeout`. The page can play at most ten minutes of a run, and this
- * cap keeps even a calm from `extendFaultFreePeriod` within that limit.
+ * The maximum value of a calm's `timeout`. A calm lasts a multiple of its `timeout`, and the page
+ * can play at most ten minutes of a run. With this cap, a calm fits even after
+ * `extendFaultFreePeriod` has lengthened it.
  */
 export const MAX_FAULT_FREE_TIMEOUT = 4 * SECOND;
 
 /**
- * Returns a calm that is at least five times as long. Split votes can repeat by chance any number
- * of times, so a stall counts as a failure only if it also lasts through the longer calm.
+ * Returns a calm that is at least five times as long. It is used to confirm a stall. Even a correct
+ * protocol can stall for a while, because split votes can repeat by chance. So a stall counts as a
+ * failure only if it also lasts through the longer calm.
  */
 export const extendFaultFreePeriod = (calm: FaultFreePeriod): FaultFreePeriod => ({
   ...calm,
@@ -96,9 +98,9 @@ function repairsOf(simulation: Simulation, { members }: FaultFreePeriod): Interv
 }
 
 /**
- * Sends a write to each member, from the first of its clients that is idle. Each member has a
- * client with a long deadline, which the scenario lists first, and an ordinary client. The ordinary
- * client is therefore used only while the other one is waiting for a reply.
+ * Sends a write to each member. A member has two clients: one with a long deadline, and an ordinary
+ * one. The write comes from the first of them that is idle. The scenario lists the client with the
+ * long deadline first, so the ordinary client is used only while the other is waiting for a reply.
  */
 function askMembers(simulation: Simulation, { members, change }: FaultFreePeriod): void {
   const { scenario, history, now } = simulation;

@@ -66,10 +66,13 @@ function observerOf(
 /**
  * Returns the run's first violation of Raft's safety, if the challenge counts it as a failure.
  *
- * In the early stages of the Raft course, the user has not yet written the rules that keep a
- * committed entry in every later leader's log. So a violation of a property that is not in
- * `properties` is excused. There are two exceptions: the committed entry was never stored on a
- * majority, or a replica dropped entries that conflicted with nothing.
+ * In the early stages of the Raft course, even a correct solution can lose committed entries. The
+ * user has not yet written the rules that keep such an entry in every later leader's log. These
+ * stages therefore leave some properties out of `properties`, and a violation of those is excused.
+ *
+ * Two cases are not excused, because the missing rules do not explain them:
+ * - The committed entry was never stored on a majority.
+ * - A replica dropped entries that conflicted with nothing.
  */
 export function raftFailureOf(safety: RaftSafetyChecker, properties: readonly RaftProperty[]) {
   const { violations, hasLostReplication } = safety;

@@ -64,8 +64,8 @@ export interface SearchOptions {
 export interface ChallengeInput {
   readonly challenge: ChallengeId;
   /**
-   * The user's code. It is wrapped in `custom`, as in a service's settings, because a worker looks
-   * for that field to decide whether to load the sandbox.
+   * The user's code. A worker loads the code sandbox only if its input has a field named `custom`,
+   * as a service's settings do. That is why the source is wrapped in such a field.
    */
   readonly custom: { readonly source: string };
   /**
@@ -173,8 +173,8 @@ function resultOf(played: TrialResult, runCount: number, isOfLiveness = false): 
 }
 
 /**
- * Returns false for errors that are slow to reproduce, such as exceeding a limit of the sandbox,
- * because every attempt at shrinking would be just as slow.
+ * Returns whether to shrink the failing run. Shrinking replays the run many times. So it is skipped
+ * for errors that are slow to reproduce, such as exceeding a limit of the sandbox.
  */
 const isWorthShrinking = ({ problem }: TrialResult): boolean =>
   !problem || ['exception', 'bad-argument', 'bad-declaration'].includes(problem.cause);
@@ -188,7 +188,8 @@ function missingFields(source: string): DeclaredRaftState['missing'] {
 
 /**
  * Returns true if `raftState` must report the log and the commit index. That is the case in the
- * Raft stages with clients, where the test uses both to decide whether to tolerate a lost entry.
+ * Raft stages that have clients. Those stages may tolerate a lost entry, and the test needs the log
+ * and the commit index to decide whether to do so.
  */
 const needsCommits = ({ needsDeclaration, faults }: ChallengeRules): boolean =>
   needsDeclaration === true && faults.change !== null;
@@ -202,8 +203,9 @@ function declarationError(source: string, cause: ProtocolProblem['cause'], detai
 }
 
 /**
- * Checks that `raftState` reports enough for the test to work. Throws if a write was confirmed to a
- * client, but `raftState` has never reported both a leader and a committed entry.
+ * Checks that `raftState` reports enough for the test to work. A write can be confirmed to a client
+ * only after a leader has committed it. So if a write was confirmed, `raftState` must have reported
+ * both a leader and a committed entry. Throws if it has not.
  */
 function checkCommitsShow(source: string, played: TrialResult, evidence: PropertyCoverage): void {
   if (hasConfirmedWrite(played) && !evidence.isTested('leader-completeness'))
@@ -243,9 +245,9 @@ function playFixed(fixed: ChallengeTrial, mayBeSlow: boolean) {
 }
 
 /**
- * Returns the rules of the earlier Raft stages that have different fixed runs than the current
- * stage, `rules`. Code that is correct for the current stage also passes those runs, because they
- * use a subset of its faults and properties.
+ * Returns the rules of the Raft stages before the current stage, `rules`. A stage is left out if it
+ * has the same fixed runs as the current one. Correct code for the current stage also passes the
+ * earlier stages' runs, because those use only a subset of its faults and properties.
  */
 function earlierStages(rules: ChallengeRules): ChallengeRules[] {
   const stages = Object.values(RULES_BY_CHALLENGE).filter(

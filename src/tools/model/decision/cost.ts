@@ -25,8 +25,9 @@ import type { BreakEvenPoint } from './year.ts';
 
 /**
  * The minimum design effect for the `storm` failure, in which links keep going down and up. The
- * design effect is the number of requests that count as one independent sample. A link that goes
- * down fails several requests at once, even if the few simulated runs do not show that correlation.
+ * design effect is the number of requests that count as one independent sample. It is normally
+ * measured from the simulated runs, but a few runs may show no correlation by chance. In a storm
+ * the correlation is certain, because a link that goes down fails several requests at once.
  */
 const STORM_DESIGN_EFFECT = 4;
 
@@ -43,10 +44,10 @@ export interface OutcomeCosts {
 /**
  * Returns the money lost during one hour of a failure.
  *
- * A conflict between requests causes a lost write at some consistency levels, and a missed deadline
- * at others. To compare the levels fairly, both effects are charged only for the share of the
- * traffic that goes to busy keys. The rest of the traffic is priced like the simulated requests
- * that had no conflict.
+ * Two requests for the same key can conflict. That causes a lost write at some consistency levels,
+ * and a missed deadline at others. To compare the levels fairly, both effects are charged for the
+ * same share of the traffic: the share that goes to busy keys. The rest of the traffic is priced
+ * like the simulated requests that had no conflict.
  */
 export function hourlyFailureCost(
   { decision, keyRateRatio }: GridPlan,
@@ -130,8 +131,8 @@ export interface YearlyLevelCost extends OutcomeCosts {
   readonly ranking: 'cheaper' | 'dearer' | null;
   /**
    * How many hours a year a data centre must be cut off for this level to cost the same as the
-   * baseline level. It is null if the cheaper of the two never changes by more than the sampling
-   * error.
+   * baseline level. It is null if there is no clear break-even point. For a clear one, each level
+   * must be cheaper at one end of the range of hours, by more than the sampling error.
    */
   readonly breakEven: (BreakEvenPoint & { readonly range: readonly [number, number] }) | null;
 }

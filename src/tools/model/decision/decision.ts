@@ -132,9 +132,10 @@ export interface DecisionInput {
   readonly survive?: FailureFamily;
   readonly hours: Readonly<Record<ActualFailureKind, number>>;
   /**
-   * The size of the layout at the time when the user entered `hours`. It is present only if the
-   * layout has changed since. A saved file has the hours as the user entered them, whereas a
-   * `DecisionInput` has them scaled to its current layout.
+   * The size of the layout for which the user entered `hours`. It is present only if the layout has
+   * changed since then. A larger layout fails more often, so the hours must be scaled. A saved file
+   * keeps the hours as the user entered them. In a `DecisionInput`, they are already scaled to the
+   * current layout.
    */
   readonly hoursFor?: LayoutSize;
   readonly prices: Prices;
@@ -192,9 +193,10 @@ export const FINAL_RUN_COUNT = 20;
 export const totalRateOf = ({ sites }: DecisionInput): number => sum(sites, ({ rate }) => rate);
 
 /**
- * Returns true if the user supplied this part of the input. Its presence proves nothing, because a
- * saved file lists the defaults too. So a part counts as supplied if it differs from its default.
- * The machine also counts as supplied if `ownMachine` is set.
+ * Returns true if the user supplied this part of the input. A saved file lists every part,
+ * including the defaults, so a part's presence proves nothing. Instead, a part counts as supplied
+ * if it differs from its default. The part `machine` also counts as supplied if `ownMachine` is
+ * set.
  */
 export const isUserSupplied = (
   decision: Omit<DecisionInput, 'roundTripsMs'>,

@@ -11,9 +11,9 @@ export interface Estimate {
 export const exactEstimate = (value: number): Estimate => ({ low: value, value, high: value });
 
 /**
- * Returns the weighted sum of estimates. The weights must not be negative. The bounds are summed
- * directly, because all measurements use the same seeds, so their errors cannot be assumed to
- * cancel.
+ * Returns the weighted sum of estimates. The weights must not be negative. Independent errors would
+ * partly cancel, and give a narrower range. But all measurements use the same seeds, so their
+ * errors are not independent, and the bounds are simply added up.
  */
 export function weightedSum(parts: readonly Estimate[], weights?: readonly number[]): Estimate {
   const total = (bound: keyof Estimate) =>

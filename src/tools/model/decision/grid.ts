@@ -113,9 +113,10 @@ export interface SiteSummary extends Counts {
   readonly readAvailability: number | null;
   readonly writeAvailability: number | null;
   /**
-   * The availability figure by which the data centre is judged. It normally equals `availability`.
-   * If most reads fail, or most writes do, it is the lower of the read availability and the write
-   * availability.
+   * The availability figure by which the data centre is judged. It normally equals `availability`,
+   * which covers reads and writes together. But working reads should not hide failing writes, or
+   * the reverse. So if most reads or most writes fail, this is the lower of the read availability
+   * and the write availability.
    */
   readonly uptime: number | null;
   readonly designEffect: number;

@@ -43,9 +43,9 @@ import { hoursLeftFor, scaleHoursToLayout, layoutSizeOf } from './year.ts';
 export const LAYOUT_CHANGE_RUNS = 4;
 
 /**
- * Appends a new site without replicas or clients. Its distances are unknown, so they are estimated.
- * For each existing site, the estimate is the median of that site's distances to the other sites
- * with replicas.
+ * Appends a new site without replicas or clients. The new site is hypothetical, so its distance
+ * from each existing site has to be estimated. For a site A, the estimate is the median distance
+ * from A to the other sites that have replicas.
  */
 function withWitness(decision: DecisionInput): DecisionInput {
   const { sites, roundTripsMs } = decision;

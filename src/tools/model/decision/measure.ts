@@ -82,8 +82,9 @@ export interface GridTask {
 function lostWritesIn(simulation: Simulation, { parentVersions }: MessageTally): OperationRecord[] {
   const surviving = new Set<VersionId>([INITIAL_VERSION_ID]);
   /**
-   * For each key, the earliest time to which the ancestry of its final version can be traced.
-   * Whether a write before that time is an ancestor is unknown, so such a write does not count as
+   * A write is lost if it is not an ancestor of its key's final version. But the chain of ancestors
+   * cannot always be followed back to the start. For each key, this is the earliest time that the
+   * chain reaches. A write before that time may or may not be an ancestor, so it does not count as
    * lost.
    */
   const unknownBefore = new Map<string, Micros>();
@@ -141,9 +142,11 @@ const hasMergingKeys = ({ services }: Scenario): boolean =>
   Object.values(services['main']!.keys ?? {}).some(({ join }) => join);
 
 /**
- * Returns true if two writes can be based on the same version, so that one of them is lost. A read
- * that misses a lost write is not stale, and only the `Measurer` can tell the two cases apart. Raft
+ * Returns true if two writes can be based on the same version, so that one of them is lost. Raft
  * and `SERIAL` put all writes in one order, so they never fork.
+ *
+ * Forks make stale reads harder to count. A read that misses a confirmed write is normally stale,
+ * but not if that write was lost. Only the `Measurer` can tell these two cases apart.
  */
 function canFork(scenario: Scenario): boolean {
   const { dynamo, write } = scenario.services['main']!;
@@ -196,9 +199,10 @@ function workOf(
 }
 
 /**
- * Returns the time from which latency and availability are measured. It leaves time for two
- * elections after the failure starts, as long as enough of the failure remains to be measured. The
- * time that an election takes is reported separately, as the recovery time (RTO).
+ * Returns the time from which latency and availability are measured. The measurement should show
+ * the state after a failover, so it starts two election timeouts after the failure does. It starts
+ * sooner if too little of the failure would otherwise remain. The time that an election takes is
+ * reported separately, as the recovery time (RTO).
  */
 function settledAtOf({ services, clients }: Scenario): Micros {
   const elected = FAILURE_PERIOD.from + 2 * (services['main']!.raft?.electionTimeoutMax ?? 0);

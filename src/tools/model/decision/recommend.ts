@@ -34,14 +34,14 @@ export interface Recommendation {
   /** The other levels that did equally well on every preference, and lost only on latency. */
   readonly tied: readonly LevelAssessment[];
   /**
-   * Shows how sensitive the choice is to the assumed hours of failure. It holds the smallest change
-   * to the hours of one kind of failure that makes another level win, and that level. It is null if
-   * no such change exists.
+   * Shows how sensitive the recommendation is to the assumed hours of failure. Changing the hours
+   * of one kind of failure may make another level win. This field holds the smallest such change,
+   * and the level that would then win. It is null if no such change exists.
    */
   readonly closestRival: (BreakEvenPoint & { readonly level: DecisionLevel }) | null;
   /**
-   * Among the levels that were ruled out only because they can lose writes, the one with the
-   * highest availability. It is null unless that level is more available than the chosen one.
+   * The most available level that was ruled out only because it can lose writes. It is null unless
+   * that level is more available than the chosen one.
    */
   readonly mostAvailableUnsafe: LevelAssessment | null;
   /**

@@ -24,8 +24,9 @@ export interface Remedy {
 }
 
 /**
- * The remedy "more keys" lowers each key's request rate by this factor. The rate must be that much
- * lower than both the rate of the user's keys and the rate in the default runs.
+ * The remedy "more keys" spreads the traffic over more keys, which lowers each key's request rate
+ * by this factor. The factor applies to whichever rate is lower: that of the user's keys, or that
+ * of a key in the default runs.
  */
 const MORE_KEYS_FACTOR = 20;
 

@@ -22,8 +22,9 @@ import type { SiteTraffic } from './traffic.ts';
 
 const KEY_PREFIX = { money: 'wallet-', stock: 'item-', merges: 'count-' };
 /**
- * Returns map coordinates for the `nth` site, on an arc outside the land area. Sites are placed
- * this way if their names do not all identify different cities that the map knows.
+ * Returns map coordinates for the `nth` site, on an arc outside the land area. Sites are normally
+ * drawn at their real cities. That works only if each site's name identifies a different city that
+ * the map knows. Otherwise the sites are placed on this arc.
  */
 function inDiagram(nth: number, of: number) {
   const x = (2 * nth) / (of - 1) - 1;

@@ -18,8 +18,9 @@ const MEAN_RATE_MAX = 10;
 /** Minimum simulated requests per second per data centre, so that a quiet one yields enough samples. */
 const RATE_MIN = 3;
 /**
- * If the real keys are very busy, even a single simulated key may get too few requests. The
- * simulated traffic may then be increased by at most this factor.
+ * To simulate busy keys, the traffic is concentrated on fewer keys. But the real keys may be so
+ * busy that even one key with all the simulated traffic is too quiet. The simulated traffic is then
+ * increased, by at most this factor.
  */
 const GROWTH_MAX = 4;
 const KEYS_MAX = 1000;

@@ -48,8 +48,9 @@ export const layoutSizeOf = (sites: DecisionInput['sites']): LayoutSize => ({
  * The hours per site, and per pair of sites, stay the same, so the total grows with the layout. If
  * the total stayed the same, adding a site would wrongly look like a saving.
  *
- * Default hours are not scaled. Hours that differ from the defaults are taken to come from the
- * user, and would affect the ranking.
+ * Default hours are not scaled. Scaling would make them differ from the defaults, so they would be
+ * mistaken for the user's own hours. The user's own hours affect the ranking of the levels, whereas
+ * the defaults do not.
  */
 export function scaleHoursToLayout(
   decision: Omit<DecisionInput, 'roundTripsMs'>,

@@ -82,9 +82,11 @@ export function estimateRows(
 export type ExperimentFit = 'fits' | 'differs' | 'open';
 
 /**
- * Compares an estimate with the published value ± its relative tolerance. The result is `fits` if
- * the estimate is in that range and its confidence interval is no wider than the range. It is
- * `differs` if the whole interval is outside the range.
+ * Compares an estimate with the accepted range, which is the published value ± its relative
+ * tolerance. The result is:
+ * - `fits` if the estimate is in the range, and its confidence interval is no wider than the range.
+ * - `differs` if the whole confidence interval is outside the range.
+ * - `open` otherwise.
  */
 export function compareWithPublished(
   { value, tolerance }: PublishedResult,

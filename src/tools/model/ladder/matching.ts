@@ -43,9 +43,10 @@ function transactionsOf(
 }
 
 /**
- * Checks the model on a subset of the operations, `members`. A read is left out unless every write
- * that it may have read is also in the subset. This ensures that a violation in the subset is also
- * a violation in the whole history.
+ * Checks the model on a subset of the operations, `members`. A violation in the subset must also be
+ * a violation in the whole history. But a read could look wrong merely because the write that it
+ * read is outside the subset. So a read is left out unless the subset has every write that it may
+ * have read.
  */
 export function findOrdersForSubset(
   model: LadderModel,

@@ -99,8 +99,8 @@ const PER_HARM = 2;
 
 /**
  * Returns the alternatives that had fewer unanswered or inconsistent requests and violated no
- * guarantee, best first. The best alternative that needs no trade-off, such as fixing a setting or
- * a bug, comes before the others.
+ * guarantee, best first. There is one exception to that order. Some alternatives need no trade-off,
+ * such as fixing a setting or a bug, and the best of those is moved to the front.
  *
  * `results` holds each alternative's incident report, or null if that alternative is invalid.
  */

@@ -26,8 +26,8 @@ type Span = readonly [since: Micros, until: Micros | null];
 interface Signal {
   readonly valueAt: (tick: number) => number;
   /**
-   * Returns true if, at this tick, there has been no sign of recovery yet. An alert that is already
-   * raised then stays raised, even if the signal is below its threshold.
+   * Returns true if there has been no sign of recovery up to this tick. While that is so, a raised
+   * alert stays raised, even if the signal has fallen below its threshold.
    */
   readonly isHeldAt?: (tick: number) => boolean;
 }
@@ -76,8 +76,8 @@ function failingSpans(
 
 /**
  * Returns one alert for each period in which `signal` was at or above `threshold`.
- * `correctSuspicionsAt` counts the suspected replicas that really had a fault, which identifies
- * false alarms.
+ * `correctSuspicionsAt` is used to identify false alarms. Of the replicas that are suspected at a
+ * tick, it counts those that really had a fault.
  */
 function alertsOfSignal(
   name: AlertName,

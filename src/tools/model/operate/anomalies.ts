@@ -39,8 +39,10 @@ function declares({ scenario, run }: Simulation, id: string, property: string): 
 }
 
 /**
- * Makes the anomalies agree with the run's statistics. Each anomaly is relabelled with the outcome
- * that the statistics give its request, and is dropped if the statistics do not count it.
+ * Makes the anomalies agree with the run's statistics, which classify each request too. Each
+ * anomaly takes the label that the statistics give its request. If the statistics do not count the
+ * request as an anomaly, it is dropped.
+ *
  * Overdrafts and money errors are always kept. They come from audits, which also cover replies that
  * no consistency checker sees.
  */

@@ -1,6 +1,7 @@
 /**
- * Finds when each fault was detected. That is the first time at which an alert fired, or a replica
- * was suspected to be down, in a way that the fault could explain.
+ * Finds when each fault was detected. A fault is detected when an alert fires, or when a replica is
+ * suspected to be down. Only alerts and suspicions that the fault could explain are considered, and
+ * the earliest of them counts.
  */
 import type { Measures } from '../../../engine/measure/measures.ts';
 import { isSent } from '../../../engine/measure/outcomes/judge.ts';

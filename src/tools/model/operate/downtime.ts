@@ -28,9 +28,9 @@ export const NO_QUORUM_REASONS: Reasons = [
 ];
 
 /**
- * Returns the time from which a request's wait counts as downtime. Waiting for an `excluded` reason
- * does not count, so this is the time at which the last such reason stopped applying. Returns null
- * if one applied until the end of the wait.
+ * Returns the time from which a request's wait counts as downtime. The wait does not count while it
+ * is due to one of the `excluded` reasons. So the result is the time at which the last such reason
+ * stopped applying. Returns null if an excluded reason applied until the end of the wait.
  */
 function countedSince(
   watch: MonitoredSimulation,

@@ -12,8 +12,9 @@ import { SWARM_PROPERTIES } from '../swarm/properties.ts';
 
 /**
  * The names of the guarantees that hold, keyed by scope. Each service has three scopes: the start
- * of the run, its end, and the whole run. The scenario's invariants form one more scope. The keys
- * are the same when a run is repeated with other settings, so the results can be compared.
+ * of the run, its end, and the whole run. The scenario's invariants form one more scope. A run has
+ * the same scopes when it is repeated with other settings, so two runs can be compared scope by
+ * scope.
  */
 export type Guarantees = Readonly<Record<string, readonly string[]>>;
 

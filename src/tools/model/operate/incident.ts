@@ -175,9 +175,10 @@ function suspicionsOf({
 }
 
 /**
- * Returns the forced promotions that caused harm. A split brain is blamed on the last promotion
- * before it. For a rolled-back write, an earlier promotion that caused a split brain gets the
- * blame. If there is none, the first promotion after the write's confirmation does.
+ * Returns the forced promotions that caused harm. There are two kinds of harm:
+ * - A split brain is blamed on the last promotion before it.
+ * - A rolled-back write is blamed on an earlier promotion that caused a split brain. If there is
+ *   none, it is blamed on the first promotion after the write was confirmed.
  */
 function harmfulPromotionsOf(
   { simulation, rules, primaries, elections, connectivity }: MonitoredSimulation,

@@ -1,7 +1,7 @@
 /**
  * Finds stalls: periods in which a site had requests due for a service, and got no answer at all.
- * The gap between two consecutive answers is a stall if requests were waiting during that gap for
- * longer than the site's threshold.
+ * Each gap between two consecutive answers is a candidate. It is a stall if requests waited in it
+ * for longer than the site's threshold.
  */
 import { group } from 'd3-array';
 import type { Micros } from '../../../engine/model.ts';

@@ -12,9 +12,9 @@ export interface SiteWriteOutage {
 }
 
 /**
- * Returns the failures under which `site` cannot write in time. This includes failures that leave
- * the site in an isolated minority, although the table counts those as survived. It excludes
- * failures of the whole of `site` itself.
+ * Returns the failures under which `site` cannot write in time. A failure that leaves the site in
+ * an isolated minority is included, although the table counts it as survived. A failure of the
+ * whole of `site` itself is not included.
  */
 export const failuresThatStopSite = (table: SurvivalTable, site: string): SiteWriteOutage[] =>
   table.flatMap(({ family, outcomes }) =>

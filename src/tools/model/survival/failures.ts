@@ -14,9 +14,10 @@ import type { Intervention, Scenario } from '../../../engine/scenario/types.ts';
 import type { LayoutFailure, FailureFamily } from './table.ts';
 
 /**
- * Returns a failure for each cable between sites. Returns none if every site has machines and a
- * direct cable to every other site. In that case, two sites losing contact is worse than a cut
- * cable, and is tested anyway.
+ * Returns a failure for each cable between sites. Returns none for a full mesh, in which every site
+ * has machines and a direct cable to every other site. In a mesh, a cut cable affects only the two
+ * sites at its ends. A worse failure, in which those two sites lose contact altogether, is tested
+ * anyway.
  */
 function cablesOf(scenario: Scenario): LayoutFailure[] {
   const domains = failureDomainsOf(scenario);
@@ -78,8 +79,10 @@ const SAMPLE_MAX = 40;
 
 /**
  * Returns the failures to simulate: all of them, or a sample if there are too many. Failures of
- * single machines and sites are never sampled. The sample is spread over the list by the golden
- * ratio, so that it cannot line up with a repeating pattern in the list.
+ * single machines and sites are never sampled.
+ *
+ * Taking every nth failure could line up with a repeating pattern in the list. So the sample is
+ * spread over the list by the golden ratio instead.
  */
 export function sampleFailures(
   { services }: Scenario,

@@ -83,9 +83,9 @@ export function writesHeldOnlyBy(simulation: Simulation, doomed: readonly string
 }
 
 /**
- * Returns how long a confirmed write can exist only on the machines in `doomed`. To find out, it
- * clones the simulation and runs the clone, with no failure, until the writes are replicated. Just
- * before that is the worst moment to lose those machines.
+ * Returns how long a confirmed write can exist only on the machines in `doomed`. The worst moment
+ * to lose those machines is just before their writes are replicated elsewhere. To find that moment,
+ * a clone of the simulation is run without any failure until the replication happens.
  */
 export function lossWindowOf(simulation: Simulation, doomed: readonly string[]): Micros {
   const shipping = Object.values(simulation.scenario.services).map(
@@ -104,8 +104,9 @@ export function lossWindowOf(simulation: Simulation, doomed: readonly string[]):
 }
 
 /**
- * Returns the confirmed writes that disappeared from a replicated log. Such a write is recognised
- * because a later write of the same probe was not based on it.
+ * Returns the confirmed writes that disappeared from a replicated log. Each write of a probe is
+ * normally based on the probe's previous write. If it is based on an older version instead, the
+ * writes in between must have been lost.
  */
 function skippedIn(simulation: Simulation): OperationRecord[] {
   const { services, clients } = simulation.scenario;

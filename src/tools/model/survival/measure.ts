@@ -110,11 +110,11 @@ function mostExposedIn(calm: ProbeDriver, site?: FailureDomain): WriteProbe {
 }
 
 /**
- * Chooses stand-ins for the failed site `away`. If all clients of some kind of data are in that
- * site, a probe in another site must write the data instead.
+ * Chooses stand-ins for the failed site `away`. Some kind of data may have all its clients in that
+ * site. To test that data during the failure, a probe in another site must write it instead.
  *
- * The stand-in is the probe that reaches the most machines. In a tie, the smaller site wins if the
- * level is a local quorum, and the more central site wins otherwise.
+ * The stand-in is the probe that reaches the most machines. A tie normally goes to the more central
+ * site. If the consistency level is a local quorum, it goes to the site with fewer machines.
  */
 function standInsFor(
   { probes, reach }: ProbeDriver,
@@ -291,8 +291,8 @@ function worstFirst(a: FailureOutcome, b: FailureOutcome): number {
 
 /**
  * Returns the worst outcome of one failure, given its outcomes under different leaders. The
- * result's `leader` is set only if the leader matters, because writes continue under some other
- * leader.
+ * result's `leader` is set only if the choice of leader matters, which means that writes continue
+ * under some other leader.
  */
 function worstOf(outcomes: readonly FailureOutcome[]): FailureOutcome {
   const stopped = new Set(outcomes.flatMap(({ stoppedSites }) => stoppedSites));
@@ -345,9 +345,11 @@ function levelsIn(scenario: Scenario): string[] {
 }
 
 /**
- * Measures one row of the table. `late` lists failures under which writes missed their deadline in
- * an earlier measurement. If it is given, only those failures are tried, under every leader. The
- * probes then get deadlines long enough for the round trips of any protocol.
+ * Measures one row of the table.
+ *
+ * `late` is given only for a second measurement. It lists the failures under which writes missed
+ * their deadline in the first. Only those failures are then tried, under every leader, and with
+ * deadlines that are long enough for any protocol's round trips.
  */
 function measureRow(task: FamilyTask, late?: readonly LayoutFailure[]): SurvivalRow {
   const { run, probes, coversAllData } = runWithWriteProbes(task.run);

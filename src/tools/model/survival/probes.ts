@@ -39,8 +39,8 @@ export interface WriteProbe {
   readonly isRemote: boolean;
   readonly callsServices: boolean;
   /**
-   * True if no real client writes this data from this site. Such a probe is a substitute: it starts
-   * to write only if all real clients are in one site and that site fails.
+   * True if no real client writes this data from this site. Such a probe is a substitute, and is
+   * normally idle. It starts to write only if a site fails that holds all the real clients.
    */
   readonly isStandIn: boolean;
 }
@@ -52,8 +52,9 @@ const KEY_SEARCH_MAX = 2000;
 const NO_DELAY = { kind: 'constant', micros: 1 } as const;
 
 /**
- * Returns the deadline for a probe that replaces this client. A probe has no access link, so the
- * round trip on the client's access link is subtracted from the client's deadline.
+ * Returns the deadline for a probe that replaces this client. A real client spends part of its
+ * deadline on the round trip over its access link. A probe has no access link, so its deadline is
+ * shorter by that round trip.
  */
 const timeLeftOf = ({ deadline, access }: ClientSettings): number =>
   Math.max(LIMITS.timerMin, deadline - Math.round(2 * expectedDelay(access)));

@@ -31,9 +31,9 @@ export function withoutTakeovers(
 }
 
 /**
- * For each protocol, further settings that can be applied without giving up a guarantee. The
- * safeguards (see `safeguardSettingsOf`) are not listed here. Each value is the setting's default,
- * so it is tried only if the scenario has changed the setting.
+ * For each protocol, further settings to try that give up no guarantee. The safeguards (see
+ * `safeguardSettingsOf`) are not listed here. Every value here is the setting's default. So it
+ * makes a difference, and is tried, only if the scenario has changed that setting.
  */
 const SAFER: Readonly<Record<string, readonly Readonly<Record<string, Setting['value']>>[]>> = {
   raft: [{ reads: 'read-index' }, { diskStallsLeader: false }, raftTiming({})],

@@ -211,9 +211,11 @@ export const goalStatusOf = (
   );
 
 /**
- * Returns the most important row whose failures the system does not survive. The rows that the goal
- * requires come first, and among them the rows that fail under every leader. After those, the order
- * is `restart`, `site`, `link`.
+ * Returns the most important row whose failures the system does not survive. The rows are
+ * considered in this order:
+ * - The rows that the goal requires, if they fail under every leader.
+ * - The other rows that the goal requires.
+ * - The rows `restart`, `site` and `link`.
  */
 export const mostImportantUnsurvivedRow = (
   table: SurvivalTable,

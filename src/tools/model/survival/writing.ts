@@ -63,8 +63,11 @@ function quorumViewOf(driver: ProbeDriver, probe: WriteProbe) {
 
 /**
  * Returns the traffic of the `stopped` sites, as a share of all traffic outside the failed site
- * `away`. If the failed site had all the traffic, a substitute probe wrote from another site. The
- * share is then 1 if that probe stopped, and 0 if it did not.
+ * `away`.
+ *
+ * If the failed site had all the traffic, there is nothing to divide by. A substitute probe then
+ * wrote from another site, and `isMissed` says whether that probe stopped. The share is 1 if it
+ * did, and 0 otherwise.
  */
 function shareOf(
   stopped: readonly string[],

@@ -58,7 +58,7 @@ export function trySeedWithAssertions(
 
 /**
  * Minimises a run that violates one of the engine's invariants. A fault is removed if the run still
- * violates the same invariant without it, and no later than before.
+ * violates the same invariant without it. The violation must not move to a later time.
  */
 export function shrinkBrokenInvariant(
   run: SwarmRun,

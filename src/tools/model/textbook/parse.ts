@@ -128,13 +128,14 @@ const skip = (pattern: RegExp, text: string, index: number): number =>
   index + (matchAt(pattern, text, index)?.[0].length ?? 0);
 
 /**
- * Returns the name of the process whose operation starts at `start`.
+ * Returns the name of the process whose operation starts at `start`. Normally that is the label of
+ * the operation's line.
  *
- * An operation can include its process's number, as in `w1(x, a)`. If the line's label has a number
- * too, the two must agree; otherwise the operation's number names the process.
+ * An operation can include its process's number, as in `w1(x, a)`. If the label has a number too,
+ * the two must agree. If it does not, the operation's number names the process.
  *
  * An operation can also be drawn as a bar, such as `|--Wx1--|`. If its line has no label, the
- * process is named after the line.
+ * process is named after the line's number.
  */
 function processAt(
   line: Line,

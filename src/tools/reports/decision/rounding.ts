@@ -22,8 +22,9 @@ export function formatRupeeEstimate(text: DecideMessages, { low, value, high }: 
 }
 
 /**
- * Formats an estimate of hours with its range. The range has fewer digits than the value, so it is
- * rounded outwards to be sure to contain the value.
+ * Formats an estimate of hours with its range. The range is printed with fewer digits than the
+ * value, so ordinary rounding could leave the value outside it. To prevent that, the low end is
+ * rounded down and the high end up.
  */
 export function formatHoursEstimate(text: DecideMessages, { low, value, high }: Estimate): string {
   if (high - low < 0.01) return hoursText(text, value);

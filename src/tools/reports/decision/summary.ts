@@ -30,10 +30,11 @@ import type { MeasuredGrid, DecisionNote } from './text.ts';
 import { cellsOfLevel } from './verdict.ts';
 
 /**
- * Returns the wording for the table of survived failures, including a function that turns site and
- * machine ids into display names. That function relies on how the scenario was generated. The
- * scenario's first sites are the user's data centres, under shortened ids, and each machine's id
- * begins with its site's id.
+ * Returns the wording for the table of survived failures. It includes a function that turns the ids
+ * of sites and machines into display names. The function relies on two facts about the generated
+ * scenario:
+ * - Its first sites are the user's data centres, in the same order but under shortened ids.
+ * - Each machine's id begins with its site's id.
  */
 export function survivalWordingOf(
   text: DecideMessages,

@@ -96,9 +96,9 @@ function unreadTimes(
 }
 
 /**
- * `NA`, `NaN` and `X` normally mean "not measured", but a site can also have such a name. This
- * marks them as site names wherever only a name can appear: in a matrix's headings, and at the
- * start of a line that gives a pair of sites.
+ * Marks cells such as `NA`, `NaN` and `X` as site names where necessary. They normally mean "not
+ * measured", but a site can also have such a name. A cell is marked if it stands where only a name
+ * can appear: in a matrix's headings, or at the start of a line that gives a pair of sites.
  */
 function withNamesMarked(rows: readonly LatencyTableRow[]): LatencyTableRow[] {
   const wide = rows.filter(({ cells }) => cells.length > 1);
@@ -124,10 +124,10 @@ function withNamesMarked(rows: readonly LatencyTableRow[]): LatencyTableRow[] {
 }
 
 /**
- * Marks the site names that look like labels, such as "Inter-City", so that they are not skipped.
- * Such a name counts as a site in two cases:
- * - It is the first cell of one row, and a later cell of another row.
- * - It is one of a pair of names whose time is too long for a round trip within one site.
+ * A row with a label such as "Inter-City" is normally skipped, but the label could also be a site's
+ * name. This function marks the label as a site in two cases:
+ * - It is the first cell of one row and a later cell of another, like a site in a matrix.
+ * - It is one of a pair of names, and the pair's time is too long for a round trip within one site.
  */
 function withLabelledSitesMarked(rows: readonly LatencyTableRow[]): LatencyTableRow[] {
   const wide = rows.filter(({ cells }) => cells.length > 1).map(({ cells }) => cells);

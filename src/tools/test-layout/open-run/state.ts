@@ -38,8 +38,8 @@ export interface OperateState {
   } | null;
   readonly goal: FailureFamily;
   /**
-   * `tested` is the run that is being tested. The tests derive a run for each test case from it,
-   * and `watched` is the one that the user last opened on the map.
+   * `tested` is the user's run, on which the fault tests are based. Each test case has its own
+   * variant of that run. `watched` is the variant that the user last opened on the map.
    */
   readonly tested: Run | null;
   readonly watched: Run | null;

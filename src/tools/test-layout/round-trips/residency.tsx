@@ -6,8 +6,9 @@ import { Checkbox } from '../../../ui/kit/inputs.tsx';
 import { decisionDraft } from './state/draft.ts';
 
 /**
- * The checkboxes for data residency: they mark which sites are in India, and one keeps all replicas
- * in India. They are hidden if the names of all sites already show that they are in India.
+ * The checkboxes for data residency. Each site has one that says whether it is in India. One more
+ * checkbox keeps all replicas in India. They are all hidden if every site's name already shows that
+ * it is in India.
  */
 export function DataResidencyFields(props: {
   readonly text: DecideMessages;

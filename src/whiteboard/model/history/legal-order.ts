@@ -18,8 +18,9 @@ import type { TargetHistory } from './target.ts';
  * indexes: `[0, 1, 0]` means client 0's first operation, then client 1's first, then client 0's
  * second.
  *
- * A write that never completed is always included. Nothing has to wait for such a write, so it can
- * come last.
+ * A write that never completed need not take effect, but the order always includes it. That rules
+ * out no history: no operation has to follow such a write, so it can come last, where no read sees
+ * it.
  */
 export function findLegalOrder(target: TargetHistory): number[] | null {
   const deadEnds = new Set<string>();

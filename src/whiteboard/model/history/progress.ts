@@ -2,10 +2,10 @@
  * Tracks how much of a target history a run has reproduced so far. The target is the history that
  * the user typed.
  *
- * The tracker does not store the run's full history. It only counts the operations that each client
- * has begun and ended. The counts are enough for two reasons. A run is rejected as soon as one of
- * its results differs from the target. And an operation starts only when the target's real-time
- * order allows it.
+ * The tracker only counts the operations that each client has begun and ended. It need not store
+ * their results or their order, because both always match the target. A run is rejected as soon as
+ * one of its results differs, and an operation starts only when the target's real-time order allows
+ * it.
  */
 import type { ClientEvent, HistoryTracker, SearchHistory } from '../search/histories.ts';
 import type { TargetHistory } from './target.ts';

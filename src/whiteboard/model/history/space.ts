@@ -8,12 +8,13 @@
  *
  * First, a reply is always delivered in the same step as the message that caused it. Delaying the
  * reply would only make an operation end later. That never helps, because the target only requires
- * certain operations to end before others begin. Some runs need a reply to arrive too late to
- * count. The search finds those by delaying the original message until its operation has ended.
+ * certain operations to end before others begin. A run may also need a reply to miss its operation
+ * altogether. The search still finds such a run, by delaying the original message until the
+ * operation has ended.
  *
- * Second, the messages of a finished read are discarded. At most they would repair a replica by
- * giving it a write. The write's own replication message does the same, and that message has either
- * arrived already or can still be delivered.
+ * Second, the remaining messages of a finished read are discarded. Their only possible effect is
+ * read repair, which gives a replica a write that it lacks. The search can get the same effect from
+ * the write's own replication message, which has either arrived already or can still be delivered.
  */
 import { mixHash } from '../../../engine/kernel/random.ts';
 import type { Board } from '../board.ts';

@@ -52,9 +52,11 @@ export function toRequestAction(
 }
 
 /**
- * Returns the clients whose last write is worth leaving unanswered. The write must be the client's
- * last operation, must have completed, and must precede some other operation. Leaving any other
- * write unanswered would either change nothing or block the client's later operations.
+ * Returns the clients whose last write is worth leaving unanswered. No operation has to wait for an
+ * unanswered write, so this relaxes the target's real-time order. The write must meet two
+ * conditions:
+ * - It is the client's last operation. Otherwise it would block the client's later operations.
+ * - It completed before some other operation began. Otherwise the order would stay the same.
  */
 export const clientsWithAwaitedWrite = (target: TargetHistory): number[] =>
   [...target.keys()].filter((client) => {

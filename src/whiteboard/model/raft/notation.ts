@@ -134,8 +134,9 @@ export const detectEntryBracket = (text: string): string | undefined =>
 export function parseServerLine(line: string, entryBracket?: string): ParsedServerLine | string {
   let rest = line;
   /**
-   * Removes a field from the rest of the line and returns its value. A field that occurs several
-   * times is left alone, because it belongs to the entries, as in `(term 1) (term 2)`.
+   * Removes a field of the server, such as `term=3`, from the rest of the line and returns its
+   * value. If the field occurs several times, as in `(term 1) (term 2)`, it describes the log's
+   * entries and not the server. It is then left in place.
    */
   const take = (field: RegExp): string | undefined => {
     const [match, second] = rest.matchAll(field);

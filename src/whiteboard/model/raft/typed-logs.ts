@@ -3,11 +3,11 @@
  * reports why Raft could not have produced those logs.
  *
  * An exercise rarely gives a server's full state, so two things are filled in:
- * - The current term defaults to the highest term in the text, so that the logs alone decide
+ * - A server's current term defaults to the highest term in the text. The logs alone then decide
  *   elections.
- * - If a server's current term already has log entries, that term had a leader. The server's vote
- *   then defaults to the server that holds the most of those entries. With no vote recorded, the
- *   term could elect a second leader.
+ * - A server's vote is filled in if some log has entries from the server's current term. That term
+ *   already had a leader, and with no votes recorded it could elect a second one. So the vote
+ *   defaults to the server that holds the most of those entries.
  */
 import { LOG_COMMANDS_LABEL_KEY, LABEL_LENGTHS, logEntryId } from '../labels.ts';
 import type { BoardLabels } from '../labels.ts';
@@ -69,8 +69,9 @@ const indexPosition = (lines: readonly ParsedServerLine[]): number | undefined =
   );
 
 /**
- * Returns whether the line has no server name and holds only consecutive numbers. If the lines
- * below it do have names, it is more likely a table header of indexes than a log.
+ * Returns whether the line has no server name and holds only consecutive numbers, such as `1 2 3
+ * 4`. Such a line could be a log. But if the lines below it have names, it is more likely a table's
+ * header that numbers the entries.
  */
 const isRowOfIndexes = ({ name, entries }: ParsedServerLine): boolean =>
   name === undefined &&

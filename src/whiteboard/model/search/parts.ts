@@ -73,18 +73,22 @@ export interface MessagePart extends Part {
   /** The index of that request among the requests of its client. */
   readonly ordinal: number;
   /**
-   * The id of the reply that this message carries or asks for. `awaitedBy` is the replica that
-   * needs the reply. Once that replica stops waiting for it, the message has no effect. Both fields
-   * are -1 for a message whose effect does not depend on such a wait.
+   * Some messages matter only while a replica is waiting for a certain reply. They are the reply
+   * itself, and the request that asks for it. For such a message, `reply` is the reply's id, and
+   * `awaitedBy` is the waiting replica. The search discards the message once that replica stops
+   * waiting. For all other messages, both fields are -1.
    */
   readonly reply: number;
   readonly awaitedBy: number;
 }
 
 /**
- * The timestamps that occur in a state, in milliseconds and in order. A state stores a timestamp's
- * index in this list, and not the time itself. Two paths that do the same things at different times
- * therefore lead to the same state. A time is appended to the list when it is first used.
+ * The timestamps that occur in a state, in milliseconds and in order. A time is appended to this
+ * list when it is first used.
+ *
+ * A state stores a timestamp's index in the list, and not the time itself. Suppose that two paths
+ * make the same two writes, one path at 10 and 20 ms and the other at 30 and 50 ms. Both store the
+ * indexes 0 and 1, so the search treats them as the same state.
  */
 export type RankedTimes = number[];
 

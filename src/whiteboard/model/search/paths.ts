@@ -63,8 +63,8 @@ export function playEvent(stage: BoardSimulation, event: SearchEvent): boolean {
 }
 
 /**
- * Converts a path to whiteboard actions. This plays the path on `stage`, except for the last event,
- * which might throw an error from the user's code.
+ * Converts a path to whiteboard actions. To do so, it plays the path's events on `stage`. The last
+ * event is converted but not played, because it might throw an error from the user's code.
  */
 export function pathToActions(stage: BoardSimulation, path: SearchPath): BoardAction[] {
   const events = pathEvents(path);

@@ -62,8 +62,9 @@ interface Scope extends SearchCoverage {
 
 export type BoardSearchResult = Scope &
   /**
-   * In a `found` result, `actions` meet the goal and `run` plays them. If `isShortest` is false,
-   * the search found nothing shorter than the board's own actions, and returns those.
+   * In a `found` result, `actions` meet the goal and `run` plays them. Normally they are a shortest
+   * such run. But the board itself may already meet the goal, and the search may find nothing
+   * shorter. If `isShortest` is false, the result just repeats the board's own actions.
    */
   (
     | {

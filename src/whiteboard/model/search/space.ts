@@ -199,8 +199,10 @@ export class StateSpace {
   /**
    * Returns the states that can be reached in one step. Each event gives two entries. In the first,
    * the event's replies are delivered, and in the second they are held back. An entry is null if
-   * there is no such step. This order makes the search prefer, among equally short runs, those that
-   * hold back no reply.
+   * there is no such step.
+   *
+   * The search tries the entries in order. So among equally short runs, it prefers those that hold
+   * back no reply.
    */
   successors(state: SearchState): (SearchState | null)[] {
     const next = [];
@@ -258,8 +260,9 @@ export class StateSpace {
   }
 
   /**
-   * Returns the `SearchMove` for an action, creating it if necessary. Two requests of one client can be
-   * identical and still get different operation ids, so `ordinal` distinguishes them.
+   * Returns the `SearchMove` for an action, creating it if necessary. A client can make two
+   * identical requests, which must still be different moves because they get different operation
+   * ids. `ordinal` says which of the client's requests is meant.
    */
   moveOf(action: BoardAction, ordinal?: number): SearchMove {
     let move = this.moves.get(action);

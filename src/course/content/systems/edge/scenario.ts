@@ -26,9 +26,9 @@ const REGIONS = [
   { id: 'bengaluru', lon: 77.5946, lat: 12.9716, toCloud: 12 },
 ];
 /**
- * The edge sites. A site's clients read the wallets that belong to two edge sites, `near` and
- * `far`. `near` is in the clients' own region, and may be their own site. `far` is in another
- * region.
+ * The edge sites. Each wallet belongs to one of them. The clients at a site read the wallets of the
+ * two sites named by `near` and `far`. `near` is in the clients' own region, and may be their own
+ * site. `far` is in another region.
  */
 const EDGES = [
   { id: 'ahmedabad', lon: 72.5714, lat: 23.0225, home: 'mumbai', near: 'goa', far: 'lucknow' },
@@ -149,8 +149,9 @@ const CLOUD_OFF = {
 };
 
 /**
- * Runs the clock of the host Ahmedabad at half speed. The host then underestimates the age of its
- * data, and can exceed a staleness bound. A constant clock offset would not have this effect.
+ * Runs the clock of the host Ahmedabad at half speed. The host measures the age of its data with
+ * this clock, so it underestimates the age and can exceed a staleness bound. A constant clock
+ * offset would not have this effect, because it cancels out when two times are subtracted.
  */
 export const SLOW_CLOCK_SETTING: Setting = { path: 'hosts.ahmedabad.clockDrift', value: -500_000 };
 

@@ -24,8 +24,9 @@ export const PARTITION_PERIOD = { from: 12 * SECOND, to: 50 * SECOND };
 export const PHONE_PRICE = 15_000;
 
 /**
- * The service and key that hold the number of phones in stock. The checkout keys below share the
- * prefix `stock:`, because the UI groups keys by prefix.
+ * The service and key that hold the number of phones in stock. The UI shows keys with the same
+ * prefix together. The checkout keys below also start with `stock:`, so that they are grouped with
+ * this key.
  */
 export const STOCK_LOCATION = { service: 'stock', key: 'stock:phones' };
 /** A setting that raises the stock above the number of buyers. */

@@ -18,9 +18,10 @@ const ALL_ANSWERED: ReadingCondition = ['answered', 'is', 240];
 const SOLD_OUT: ReadingCondition = ['sold-out', '>=', 1];
 const FULL: ReadingCondition = ['confirmed', '>=', BERTH_COUNT];
 /**
- * A step that waits until nearly all requests are answered. It makes the next step fire right at
- * the last answer. This works because the next step then has only a short wait, and a step's
- * condition is polled more often during a short wait.
+ * A step that waits until nearly all requests are answered. It exists only to time the next step,
+ * which should fire right at the last answer. The longer a step has been waiting, the less often
+ * its condition is polled, so a long wait would end late. This step takes over the long wait, and
+ * leaves the next step a short and precise one.
  */
 const NEARLY_DONE: DemoStep = { when: [['answered', '>=', 237]] };
 

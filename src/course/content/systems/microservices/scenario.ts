@@ -19,8 +19,8 @@ import type {
 export const LUNCH_PRICE = 200;
 export const INITIAL_BALANCE = 5000;
 /**
- * The prefix of the keys of all services. The UI groups keys by prefix, so a common prefix makes it
- * show every service's keys together with the payment accounts.
+ * The prefix of every service's keys. The UI shows keys with the same prefix together. With one
+ * common prefix, the keys of all services appear beside the payment accounts.
  */
 export const KEY_PREFIX = 'pay:';
 export const dinerKey = (diner: string): string => KEY_PREFIX + diner;

@@ -19,8 +19,10 @@ export const PHASE_DURATION = 5 * SECOND;
 
 /**
  * The clients that only read. They are half of the customers, and they read the wallets of the
- * other half. Reads need clients of their own because each client uses a single host. Otherwise
- * reads could not be moved to the new database separately from writes.
+ * other half.
+ *
+ * The migration moves reads to the new database separately from writes. A client sends all its
+ * requests to a single host, so the reads need clients of their own.
  */
 const READERS = Array.from({ length: 60 }, (_, i) => ({
   id: `customer-${61 + i}`,

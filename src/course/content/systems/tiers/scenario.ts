@@ -67,8 +67,9 @@ export const MONSOON_SETTINGS: Setting[] = [
 ];
 
 /**
- * The timeout of requests. It is long enough that only a partition leaves a request unanswered. The
- * slowest request that must fit is a read with read repair, made from the village in the monsoon.
+ * The timeout of requests. It is long enough that only a partition leaves a request unanswered. In
+ * particular, it allows for the slowest request: a read with read repair, sent from the village
+ * during the monsoon.
  */
 const DEADLINE = 4 * SECOND;
 

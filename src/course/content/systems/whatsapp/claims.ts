@@ -31,8 +31,9 @@ const cutOf = (
 export const SCENARIO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   calm: {},
   /**
-   * A variant in which about half of the reads are stale. Each read follows its write by half a
-   * replication interval, plus the network delay.
+   * A variant in which about half of the reads are stale. Writes are replicated in batches, at a
+   * fixed interval. Each read follows its write by half that interval, plus the network delay. So
+   * there is an even chance that the write's batch has arrived.
    */
   'half-batch': {
     settings: [

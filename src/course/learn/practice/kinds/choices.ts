@@ -115,9 +115,9 @@ const PRODUCTS: readonly Product[] = [
 ];
 
 /**
- * For each product, the question to ask after a wrong answer, given as its kind and its consistency
- * mode. Repeating the original question would be pointless once its answer is known. So the learner
- * instead predicts how the right mode behaves.
+ * The follow-up questions for a learner who chose the wrong consistency mode for a product. Asking
+ * again would be pointless, because the right mode has just been revealed. So the learner instead
+ * predicts how that mode behaves. Each value is the follow-up's kind of question and the mode.
  */
 const SECOND_TRIES = {
   wallet: ['repair', 'cp'],

@@ -7,8 +7,8 @@ import { CP_SETTING, randomWalletSetup, paymentBy } from './parts.ts';
 
 const LEADER = 'bkc';
 /**
- * This long after a payment is requested, in µs, it is still on its way to the leader. Every
- * follower is one cable away from the leader, and a cable takes about 20 ms.
+ * A delay, in µs, after which a payment is still on its way to the leader. A follower forwards the
+ * payment over one cable, which takes about 20 ms.
  */
 const ON_THE_CABLE = 10_000;
 /** This long after a payment is requested, in µs, it has already reached the leader. */

@@ -14,8 +14,9 @@ import './tries.css';
 type Run = DrawingProps<'tries'>['rows'][number];
 
 /**
- * Formats an operation id as three scrambled hex digits. Ids are sequential, so a plain id could be
- * mistaken for the attempt's number, and scrambled ids are easier to tell apart.
+ * Formats an operation id as three scrambled hex digits. The real ids are consecutive numbers, so a
+ * reader could mistake an id for the number of the attempt. Scrambled ids are also easier to tell
+ * apart.
  */
 const idText = (id: number): string =>
   (Math.imul(id, 0x9e_37_79_b1) >>> 20).toString(16).toUpperCase().padStart(3, '0');

@@ -2,10 +2,10 @@
  * Computes the lesson figure which shows that a follower cannot tell a crashed leader from a
  * partitioned one.
  *
- * The given run has one of these two faults. It is replayed to record the leader's heartbeats to a
- * follower. Then a "twin" run is simulated with the other fault. That fault is timed with the aim
- * that the follower receives exactly the same heartbeats. `isAlike` reports whether the heartbeats
- * really were the same.
+ * In the given run, the leader is either crashed or partitioned. The run is replayed to record the
+ * leader's heartbeats to a follower. Then a "twin" run is simulated with the other of the two
+ * faults. The twin's fault is timed so that the follower should receive exactly the same
+ * heartbeats. `isAlike` reports whether it really did.
  */
 import type { Flight } from '../../../../engine/kernel/ports.ts';
 import { contactedHostOf, replicasByHost } from '../../../../engine/mechanism/source.ts';

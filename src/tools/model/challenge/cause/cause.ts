@@ -3,11 +3,13 @@
  * an event handler on one replica.
  *
  * The run is replayed with a `StepRecorder`. A shortest-path search then walks backwards through
- * the steps, and keeps the nearest ones. It starts from the steps at which the failure appears, and
- * from the step after which the run began to look unsafe. From a step, it can move to the step that
- * sent the received message, or to the same replica's previous relevant change of state.
+ * the steps, and keeps the nearest ones. It starts at the steps in which the failure appears, and
+ * at the step that first made the run look unsafe. From each step, the search can move to two
+ * earlier steps:
+ * - The step that sent the message which this step received.
+ * - The same replica's previous relevant change of state.
  *
- * Two more groups of steps are added:
+ * Two more groups of steps are added to the result:
  * - The steps that last wrote the state that the failing steps saw.
  * - The latest steps that truncated a log or committed too early.
  */
@@ -149,8 +151,9 @@ function hazardsIn({ steps, summaries }: StepRecorder): number[] {
 }
 
 /**
- * Returns, for each step, the cost for the backward search to reach it from a later step of the
- * same replica. The cost is undefined if the step changed nothing that is worth showing.
+ * The backward search can move from a step to an earlier step of the same replica. Returns, for
+ * each step, the cost of such a move to it. The cost is undefined if the step changed nothing that
+ * is worth showing.
  */
 function weightsOf({ steps, summaries }: StepRecorder): (number | undefined)[] {
   const latest: ReplicaSummary[] = [];

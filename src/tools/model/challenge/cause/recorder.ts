@@ -40,9 +40,9 @@ const EFFECTS = new Set([
 ]);
 
 /**
- * Picks the most informative line from a call stack. That is the line in the second outermost
- * function, which the event handler called. The handler itself usually only dispatches, and the
- * innermost function is often a helper that many events share.
+ * Picks the most informative line from a call stack. The outermost function is the event handler,
+ * which usually only dispatches. The innermost is often a helper that many events share. So the
+ * line is taken from the function that the handler called.
  */
 const handlingLine = (stack: TracedCall['lines']): number | undefined => stack.at(-2) ?? stack[0];
 

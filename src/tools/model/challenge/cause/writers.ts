@@ -31,8 +31,8 @@ export class LastWriterTracker {
   private timers: string[] = [];
 
   /**
-   * Returns the ids of the steps that wrote the current state. Whatever part of the state the next
-   * step reads, the last step that wrote that part is among them.
+   * Returns the ids of the steps that wrote the current state. Each part of the state contributes
+   * the last step that wrote it. So whichever part the next step reads, its writer is in the list.
    */
   get steps(): number[] {
     const lapsed = [...this.lapsed.values()].slice(-MEMBERS_MAX);

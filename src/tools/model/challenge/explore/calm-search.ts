@@ -25,8 +25,9 @@ import { longestTimerDuration } from './moves.ts';
 import { majorityThreshold } from '../../../../engine/quorum.ts';
 
 /**
- * A calm's length is a multiple of the protocol's longest timeout, and this is the lowest timeout
- * that is assumed. Even a protocol without timers needs time for a few round trips.
+ * A calm's length is a multiple of the protocol's longest timeout. If that timeout is shorter than
+ * this value, this value is used instead. Even a protocol without timers needs time for a few round
+ * trips.
  */
 const TIMEOUT_MIN = ms(300);
 

@@ -45,8 +45,8 @@ const rankIn = (values: readonly number[], value: number): number =>
   new Set(values.filter((other) => other < value)).size;
 
 /**
- * The maximum number of distinct terms that are told apart in the parts where the logs diverge. All
- * logs with more terms count as the same behaviour.
+ * Once the logs diverge, their remaining entries can be from several terms. If there are more terms
+ * than this, the logs are not described in detail, and all such states count as the same behaviour.
  */
 const TERMS_MAX = 3;
 

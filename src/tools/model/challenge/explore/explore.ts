@@ -44,8 +44,9 @@ export interface SearchPlan {
   readonly model: FaultModel;
   readonly goals: readonly ChallengeGoal[];
   /**
-   * The Raft properties to check if the code exports `raftState`. A run that violates any other
-   * property is abandoned, and is not a failure.
+   * The Raft properties to check if the code exports `raftState`. Only a violation of a listed
+   * property is a failure. If a run violates an unlisted property, the search abandons that run and
+   * goes on.
    */
   readonly properties: readonly RaftProperty[];
   readonly cache: HandlerResultCache;

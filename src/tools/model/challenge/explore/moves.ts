@@ -266,9 +266,9 @@ export const settleNetwork: Move = (turn) => {
 };
 
 /**
- * Sends a request to every replica, to expose any inconsistent state. It prefers payments to reads
- * if the challenge allows them. A payment reveals as much as a read, because its reply includes the
- * version that it was applied to.
+ * Sends a request to every replica, to expose any inconsistent state. If the challenge allows
+ * payments, most of the requests are payments. They expose state as well as reads do, because a
+ * payment's reply includes the version that the payment was applied to.
  */
 export const probeAllReplicas: Move = (turn) =>
   allReplicaIds(turn).forEach((replica) =>

@@ -81,8 +81,9 @@ export const changeLeaders: MoveSequence = (turn) => {
 };
 
 /**
- * Makes a leader replicate entries to a minority only, lose them to its successor, and then win a
- * new election. This exposes state that the leader wrongly keeps from its earlier term.
+ * Makes the same replica leader twice. In its first term, it replicates some entries to only a
+ * minority. Its successor overwrites those entries, and then it wins a new election. This exposes
+ * any state that the leader wrongly keeps from its first term.
  */
 export const reelectFormerLeader: MoveSequence = (turn) => {
   const { execution, dice, runFor } = turn;

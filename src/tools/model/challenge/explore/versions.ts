@@ -1,6 +1,6 @@
 /**
- * Tracks the versions of the wallet (the single key under test) that replicas have created in one
- * execution of the search, and which of them were returned to clients.
+ * Tracks the versions of the wallet, the single key under test, during one execution of the search.
+ * It records which versions the replicas have created, and which of them were returned to clients.
  */
 import type { HeldVersion, OperationId, Reply, VersionId } from '../../../../engine/model.ts';
 
@@ -28,8 +28,9 @@ export class VersionTracker {
   }
 
   /**
-   * Records a new version, and checks whether it forks the history. Blind writes (overwrites that
-   * ignore the old value) may share a parent, so they never count as a fork.
+   * Records a new version, and checks whether it forks the history. A fork is normally two versions
+   * with the same parent. But a blind write ignores the old value, so it may share its parent and
+   * never counts as a fork.
    */
   onCreated(version: HeldVersion, isBlind: boolean): void {
     const { id } = version.value;

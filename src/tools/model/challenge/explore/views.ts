@@ -3,9 +3,10 @@
  * for the search for bugs.
  *
  * If the user's code exports `raftState`, the summary uses what that function reports. Otherwise
- * the meaning of each field is guessed from how its value changes during the search. A small number
- * that never decreases is either a term or a commit index. It is taken for a term if it ever
- * exceeds the log's length. The guesses only steer the search, and never decide a verdict.
+ * the meaning of each field is guessed from how its value changes during the search. For example, a
+ * small number that never decreases is either a term or a commit index. A commit index cannot
+ * exceed the log's length, so a number that does is taken for a term. The guesses only steer the
+ * search, and never decide a verdict.
  */
 import { toDeclaredEntry } from '../../../../engine/protocol/custom/declaration.ts';
 import type { DeclaredLogEntry } from '../../../../engine/protocol/custom/declaration.ts';

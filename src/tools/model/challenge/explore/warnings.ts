@@ -37,9 +37,10 @@ const lacksCommitted = (replica: ReplicaSummary, committer: ReplicaSummary): boo
   sharedPrefixLength(committer.log, replica.log) < committer.commitIndex;
 
 /**
- * Returns true if `replica` lacks an entry that `committer` has committed, and the test would
- * notice if that entry were lost. When the user's code does not export `raftState`, the test
- * notices only the loss of entries that were confirmed to a client.
+ * Returns true if `replica` lacks an entry that `committer` has committed, and the test could
+ * detect the loss of that entry. If the user's code exports `raftState`, the test can detect the
+ * loss of any entry. Otherwise it sees only the clients' replies, so the entry must have been
+ * confirmed to a client.
  */
 const mattersIfLost = (replica: ReplicaSummary, committer: ReplicaSummary, confirmed: Confirmed) =>
   committer.log

@@ -4,8 +4,8 @@
  *
  * The checks are incremental. The checker remembers each replica's state from the previous check,
  * and looks only at the entries that were appended, committed or applied since then. It compares
- * them with what it has seen on all replicas so far. For that, it records the leader of each term,
- * and the first entry that was seen, committed and applied at each index.
+ * those entries with a record of all replicas so far. The record holds the leader of each term. For
+ * each log index, it also holds the first entry that was seen, committed and applied there.
  */
 import type { CloneableObserver, ReplicaView } from '../../../../engine/kernel/ports.ts';
 import type { Micros, ReplicaId } from '../../../../engine/model.ts';

@@ -214,8 +214,8 @@ const AFTER_SUBJECT =
 const LATENCY = /^(?:latenc(?:y|ies)|rtts?|owd|trips?|delays?|pings?)$/;
 /**
  * Matches general words, such as "time" or "values", with which a footnote can refer to the table's
- * numbers. They do so only if no other word qualifies them: "time" refers to the table, but
- * "recovery time" does not.
+ * numbers. A footnote refers to the table only if it uses such a word without a more specific one.
+ * For example, "time" refers to the table, but "recovery time" does not.
  */
 const GENERAL =
   /^(?:all|the|these|this|they|each|every(?:thing)?|above|here|nb|one|way|round|table|data|entries|avg|mean|p|(?:note|time|timing|value|number|figure|cell|result|measurement|unit|median|average)s?)$/;

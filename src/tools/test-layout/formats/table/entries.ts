@@ -51,8 +51,9 @@ export const MAX_TABLE_SITES = 1000;
 const SUMMARY = /^(?:(?:grand|sub)?total|sum|average|avg|mean|median|min|max|notes?|comments?)$/;
 
 /**
- * Matches a label such as "within one region" or "in the DC". The word "in" directly before "DC",
- * "site" or a similar word does not match, because "IN-DC" is the name of a site in India.
+ * Matches a label such as "within one region" or "in the DC", which is not a site's name. It
+ * deliberately does not match "in" directly before a word such as "DC" or "site". For example,
+ * "IN-DC" is the name of a site in India.
  */
 const WITHIN =
   /^(?:(?:within|inside) .|(?:in(?= (?:the|an?|one|each|any|same) |[- ]?(?:region|zone|az))|intra|same|cross|inter|between)[- ]?(?:(?:the|an?|one|each|any|same|single) )*(?:region|(?:availability )?zone|az|dc|data ?cent(?:er|re)|site|city|rack)s?(?:$|[ :(]))/i;

@@ -138,9 +138,10 @@ function withoutSelfMarks(rows: readonly LatencyTableRow[]): LatencyTableRow[] {
 }
 
 /**
- * Returns the names of the rows and columns that hold remarks instead of times. A remark such as
- * `1-3` can look like a range of times. So in a table of plain numbers, a row or column counts as
- * remarks if it has no plain number and its name matches no site.
+ * Returns the names of the rows and columns that hold remarks instead of times. A cell alone does
+ * not show which it is, because a remark such as `1-3` looks like a range of times. So the rest of
+ * the table decides. If the table has plain numbers, a row or column without any counts as remarks,
+ * unless its name matches a site.
  */
 function remarksAmong(entries: readonly LatencyEntry[], headings: ReadonlySet<string>): string[] {
   const times = entries.filter(({ text }) => isTimeCell(text));

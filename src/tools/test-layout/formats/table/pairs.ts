@@ -124,8 +124,10 @@ function layoutOf(rows: readonly LatencyTableRow[]) {
         !hasTime(row) &&
         row.cells.some((cell, at) => anyTimes.has(at) && !columns.includes(at) && isSite(cell)),
     );
-  // Also rule out a triangular matrix with a single cell, such as a row `dc-a` below a heading
-  // `dc-b`. There, `dc-a` is one site's name, and not the pair of sites `dc` and `a`.
+  // The smallest triangular matrix has one row, labelled `dc-a` for example, below one heading,
+  // `dc-b`. That row looks like a pair too, because a hyphen can join two sites, as in
+  // `Mumbai-Delhi`. Detect this case, so that the site `dc-a` is not read as the two sites `dc` and
+  // `a`.
   const isHyphenated = (cell = ''): boolean => /^[^ ]+-\w+$/.test(cell);
   const isOneCell =
     pairs.length === 1 &&

@@ -91,8 +91,9 @@ export function buildTableSites({
 }
 
 /**
- * Finds the entries in `sites` that are just another name for an earlier entry, and maps each of
- * them to that earlier entry. A name that could mean two different sites is not merged with either.
+ * Finds the entries in `sites` that are just another name for an earlier entry. Returns a map from
+ * each such alias to the earlier entry. A name that could mean two different sites is not merged
+ * with either.
  */
 function aliasesAmong(sites: readonly TableSite[], isGrid: boolean): Map<TableSite, TableSite> {
   // A site with only a row and a similarly named site with only a column are normally the same

@@ -3,8 +3,8 @@
  * line.
  *
  * Each name that is followed by times starts a row. The names before the first row become the
- * column headings. Copying loses empty cells, and their positions are unknown, so all rows must
- * have the same length.
+ * column headings. All rows must have the same length. A shorter row has lost an empty cell in
+ * copying, and there is no way to tell from which column.
  */
 import { decisionErrorResult } from '../decision-notes.ts';
 import type { ResultWithNotes } from '../decision-notes.ts';

@@ -56,8 +56,8 @@ function withSite(
 }
 
 /**
- * Returns true if the whole form was replaced by opening a link or a file. That is recognised by
- * the prices and the sites changing together, which no ordinary edit does.
+ * Returns true if the whole form was replaced by opening a link or a file. An ordinary edit never
+ * changes both the prices and the sites, so a change to both means a replacement.
  */
 const isReplaced = (now: DecisionFile, before: DecisionFile): boolean =>
   now.prices !== before.prices && now.sites !== before.sites;
@@ -70,8 +70,9 @@ export const getDecisionStorage = perApp((app, draft: ReturnType<typeof createDe
   let lastTable: DecisionDraft['table'] = null;
   /**
    * True while the current saved item holds nothing but an imported table. Importing a table
-   * normally creates a new item, and every keystroke in the table's field imports it again. This
-   * flag prevents a new item for each keystroke.
+   * normally creates a new saved item. But every keystroke in the table's field imports the table
+   * again, which would create an item per keystroke. So while this flag is set, an import reuses
+   * the current item.
    */
   let holdsOnlyTable = false;
   const switchTo = (item?: WorkItem): void => {

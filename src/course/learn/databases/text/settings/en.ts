@@ -41,8 +41,9 @@ export const en = {
       'On our Paxos: both pay at once, and both payments count. Then Asha is cut off, and refused.',
   },
   /**
-   * Notes for the settings that behave differently in their recording (with the leader cut off)
-   * than in the simulated model. A test checks each note against the recording's file.
+   * Notes for the settings in which the real database behaved differently from the simulated model.
+   * The comparison uses the recording in which the leader is cut off. A test checks each note
+   * against that recording's file.
    */
   unlikeModel: {
     'mongodb-majority':
