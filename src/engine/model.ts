@@ -122,8 +122,9 @@ export interface Value extends Content {
    */
   readonly derived?: number | null;
   /**
-   * The amount after the first application of an update. It is set only if a user-written protocol
-   * wrongly applied the same update a second time, to its own result.
+   * Set only if a user-written protocol wrongly applied an update twice, the second time to the
+   * update's own result. It is the amount after the first application. For example, if paying 10
+   * twice took a balance from 100 to 80, this is 90.
    */
   readonly appliedOnce?: number | null;
 }
@@ -466,8 +467,8 @@ export interface LogEntry {
 
 /**
  * A replica's log, in which `entries[0]` has the log index `first`. The `entries` array is only
- * ever appended to. A shallow copy of this object is therefore a snapshot, and its `length` marks
- * where the log ended.
+ * ever appended to, so a shallow copy of this object is a snapshot of the log. The shared array may
+ * grow afterwards, but the copy's `length` still marks where the log ended.
  */
 export interface ReplicaLog {
   readonly entries: readonly LogEntry[];
@@ -500,8 +501,9 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   /** Returns the reply to send when a full queue rejects this message, or null to send no reply. */
   refusal?(message: T['Message']): T['Message'] | null;
   /**
-   * Returns true if the network must never duplicate this message. For example, one copy of a
-   * duplicated request could be refused while the other is applied.
+   * Returns true if the network must never duplicate this message. An example is a forwarded client
+   * request. One copy could be refused while the other is applied, and the client would be told
+   * that an applied request had failed.
    */
   once?(message: T['Message']): boolean;
   /**

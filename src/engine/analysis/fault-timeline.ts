@@ -75,9 +75,9 @@ const affectsReachability = (span: FaultSpan): boolean =>
 
 /**
  * Returns true if a fault window can start with this period. A window normally starts with a new
- * fault. It can also start with a partial repair that leaves some replicas cut off. That case
- * applies when every change of the partition's sides starts a new window
- * (`OutcomeScope.followsSides`).
+ * fault. But with `OutcomeScope.followsSides`, a new window starts whenever the sides of the
+ * partition change. A partial repair changes the sides too, so a period can also start a window if
+ * some hosts are still cut off.
  */
 const canBeginWindow = ({ begun, sidesKey }: FaultPeriod): boolean =>
   begun.length > 0 || sidesKey !== '';
@@ -234,11 +234,12 @@ export class FaultTimeline {
   }
 
   /**
-   * Returns the latest part of the fault window in which the same hosts could reach each other. A
-   * cut, a crash or a blocked pair of hosts can start a new part.
+   * Returns the latest part of the fault window in which the sides stayed the same, that is, the
+   * same hosts could reach each other. A cut, a crash or a blocked pair of hosts can change the
+   * sides, and so start a new part.
    *
-   * Once all hosts are connected again, the result stays the same until another fault begins. This
-   * holds even if some cable is still cut.
+   * A repair that reconnects all hosts does not start a new part, even if some cable is still cut.
+   * The part before that repair is returned until another fault begins.
    */
   latestSidesWindow(now: Micros): OutcomeWindow | null {
     const periods = this.latestFaultPeriods(now);

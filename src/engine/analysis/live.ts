@@ -29,9 +29,10 @@ import type { OutcomeCounter, OutcomeScope } from './outcomes.ts';
 /** The counts of the most recent requests, which the availability and consistency meters show. */
 export interface RecentOutcomes extends RecentCounts {
   /**
-   * The time window that these counts cover, or null if they describe the present. If a lesson step
-   * or a system specifies a window, that window is used. Otherwise it is the latest window that had
-   * any requests.
+   * The time window that these counts cover. A lesson step or a system may specify the window.
+   * Otherwise the counts cover the latest period that had any requests; a period lasts until a
+   * fault begins or ends. If that period is still going on, the counts describe the present, and
+   * this field is null.
    */
   readonly window: OutcomeWindow | null;
   readonly answers: AnswerCounts;

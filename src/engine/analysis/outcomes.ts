@@ -56,8 +56,9 @@ export interface RunOutcomes<S = HostSide> {
   readonly outcomes: Outcomes<S>;
   readonly wholeRun: Outcomes<S>;
   /**
-   * The outcomes during the whole of the latest fault. It is set only if `outcomes` covers just a
-   * part of that fault, because of `OutcomeScope.followsSides`.
+   * The outcomes during the whole of the latest fault. With `OutcomeScope.followsSides`, `outcomes`
+   * starts over whenever the sides of a partition change, so it may cover only a part of the fault.
+   * This field is set only in that case.
    */
   readonly wholeFault?: Omit<Outcomes, 'sides'>;
   readonly medians: Readonly<Record<'outcomes' | 'wholeRun', MedianLatencies>>;
@@ -203,9 +204,9 @@ export class OutcomeCounter {
   }
 
   /**
-   * Returns the cached tally for a window, or creates a tally. Windows with the same start but
-   * different ends normally get separate tallies. The exception is a window that was still open
-   * when its tally was last read, and has ended since: it keeps its tally.
+   * Returns the cached tally for a window, or creates a tally. A tally is normally reused only for
+   * a window with the same start and the same end. But an ongoing window has no end at first, and
+   * gets one later. It then keeps its tally, provided that the tally was last read before that end.
    */
   private tallyOf(window: OutcomeWindow): WindowTally {
     if (window.kind === 'run') return this.wholeRun;

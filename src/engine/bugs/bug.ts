@@ -23,8 +23,9 @@ export interface Bug {
 }
 
 /**
- * The constraints on random runs that a bug may override, so that the runs are more likely to
- * expose the bug. `modes` cannot be overridden, because the bug's protocol determines the modes.
+ * Changes to the settings for random runs, which make the runs more likely to expose a particular
+ * bug. A bug cannot change the consistency modes (`modes`). It belongs to one protocol, and the
+ * runs must use that protocol's modes.
  */
 export type BugProfileOverrides = Omit<Partial<RandomRunProfile>, 'modes'>;
 

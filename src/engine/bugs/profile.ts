@@ -10,8 +10,9 @@ import type { TendermintSettings } from '../protocol/tendermint/record.ts';
 import type { Mode, ServiceSettings } from '../scenario/types.ts';
 
 /**
- * The relative frequency of each kind of fault in a random run. When a kind is drawn, the run
- * repairs a fault about half of the time, and injects one otherwise.
+ * The relative frequency of each kind of fault in a random run. The run uses these weights to pick
+ * a kind. About half of the time it then repairs a fault of that kind, and otherwise it injects
+ * one.
  */
 export type FaultWeights = Readonly<Record<FaultKind, number>>;
 export type FaultKind =

@@ -56,8 +56,9 @@ function sourcesOf(transactions: Transactions, init: unknown): Sources {
 }
 
 /**
- * Converts the transactions in `part` to the input of the search for a serial order. Reads whose
- * writer is unknown or not in `part` are dropped, which can hide a violation but cannot create one.
+ * Converts the transactions in `part` to the input of the search for a serial order. A read is
+ * dropped if its writer is unknown or is not in `part`. Dropping a read only removes constraints on
+ * the order, so it can hide a violation but cannot create one.
  */
 function unitsWithin(part: Transactions, sources: Sources, init: unknown): readonly SerialUnit[] {
   const members = new Set<unknown>([...part, null]);

@@ -12,8 +12,9 @@ import type { ChainBlock, VersionCluster } from './zones.ts';
 
 export class VersionChains extends Map<VersionId, VersionCluster> {
   /**
-   * Returns edges that prove that `version` took effect. The edges lead through later updates to a
-   * version that some operation returned.
+   * Returns edges that prove that the write of `version` took effect. The simplest proof is that
+   * some operation returned `version`. If none did, the edges follow the updates that built on
+   * `version`, until they reach a version that an operation did return.
    */
   proofOfEffect(version: VersionId | null, retired: RetiredVersions): EvidenceEdge[] {
     const edges: EvidenceEdge[] = [];
@@ -61,8 +62,8 @@ export class VersionChains extends Map<VersionId, VersionCluster> {
   }
 
   /**
-   * Finds the last version in the chain `block` that was returned early enough. An operation must
-   * have returned the version before event index `horizon`.
+   * Returns the last version in the chain `block` that some operation had already returned before
+   * event index `horizon`.
    */
   lastCompletedBefore(block: ChainBlock, horizon: number): VersionCluster | undefined {
     let earliest = this.get(block.tail);

@@ -98,8 +98,8 @@ export function reindexCycle(order: readonly number[], { after, before }: OrderC
 
 /**
  * Converts a simulated operation to the format of imported histories. `ids` holds the operations
- * under consideration. If an update read a value from an operation outside `ids`, the update
- * becomes a plain write.
+ * that are being converted. An update may have read its value from an operation outside `ids`. The
+ * converted history would lack the write of that value, so such an update becomes a plain write.
  */
 function asRecorded(
   { id, process, op, outcome, seen, invokedIndex, finishedIndex }: OperationRecord,

@@ -74,10 +74,11 @@ export interface LanePair {
   readonly reads: Lane;
   readonly writes: Lane;
   /**
-   * How long writes were unavailable after the first fault started. Only writes that began after
-   * the fault's start count, and the outage ends when one of them is confirmed. The outage is 0 if
-   * the very first such write was confirmed. The field is absent if no such write was confirmed, or
-   * if the file's time unit is unknown.
+   * How long writes were unavailable after the first fault started. The outage runs from the start
+   * of the fault until a write is confirmed. Writes that began before the fault are ignored.
+   *
+   * If the first write during the fault was confirmed, there was no outage, and the value is 0. The
+   * field is absent if no write was confirmed, or if the file's time unit is unknown.
    */
   readonly outageMs?: number;
 }
@@ -195,9 +196,12 @@ function completionsOf(
 }
 
 /**
- * Returns the index of the operation at which the history first becomes invalid, or null if there
- * is no violation. It also returns null if a marked anomaly already explains the violation. Such an
- * anomaly must be on the same key, and must have ended by event `firstBad`.
+ * Returns the index of the operation at which the history first becomes invalid, which happens at
+ * event `firstBad`. Returns null if there is no violation.
+ *
+ * It also returns null if an operation that is marked as stale, dirty or lost already explains the
+ * violation. To do so, the marked operation must use the same key, and must have ended by event
+ * `firstBad`.
  */
 function unexplainedViolation(
   { operations, marked }: MarkedHistory,
@@ -329,8 +333,9 @@ function laneOf(
  * began in the cell. If there is no anomaly, the cell shows whether most of those requests were
  * answered.
  *
- * A cell in which no request began repeats the state before it. This continues while a request is
- * still open, or for three times the lane's median gap between requests.
+ * A cell in which no request began repeats the state of the previous cell, so that a short pause
+ * leaves no hole in the lane. The lane turns idle only when the latest requests have ended and the
+ * pause is unusually long: three times the lane's median gap between requests.
  */
 function cellsOf(requests: readonly Request[], cellAt: (time: number) => number): LaneState[] {
   const gaps = requests.slice(1).map(({ from }, at) => cellAt(from) - cellAt(requests[at]!.from));

@@ -1,8 +1,10 @@
 /**
  * Tracks which version descends from which. An update or a compare-and-set reads one version (the
- * parent) and writes another (the child). The link becomes known only when the operation is
- * acknowledged. A version may get children before its own parent is known, and is then the root of
- * a separate tree.
+ * parent) and writes another (the child). The link between them becomes known only when the
+ * operation is acknowledged.
+ *
+ * Acknowledgements can arrive out of order, so a version may get children before its own parent is
+ * known. Such a version is the root of a separate tree.
  *
  * Ancestor queries take logarithmic time, by using jump pointers (Myers 1983, "An applicative
  * random-access stack").
@@ -24,9 +26,9 @@ class VersionTreeNode {
   readonly skipAncestor: VersionTreeNode;
   readonly root: VersionTreeNode;
   /**
-   * The top node of this node's line, which is a path down the tree. A first child continues its
-   * parent's line, and every other child starts a new line. `isAncestorOf` uses this to skip a
-   * whole line in one step.
+   * The tree is divided into downward paths, called lines. A node's first child continues the
+   * node's line, and every other child starts a new line. This field is the top node of the line
+   * that contains this node. `isAncestorOf` uses it to skip a whole line in one step.
    */
   readonly line: VersionTreeNode;
   // oxlint-disable-next-line no-unused-private-class-members -- Each child reads its parent's.

@@ -4,8 +4,11 @@
  * many anomalies there were, and when.
  *
  * Each key is handled on its own, by a function for its data type. Only sets and registers are
- * supported. An operation is marked only if the anomaly is certain. The total for a kind of anomaly
- * is reported only if the history reveals all of its occurrences.
+ * supported.
+ *
+ * An operation is marked only if the anomaly is certain, so some anomalies may go unmarked. A total
+ * would then be too low. The total for a kind of anomaly is therefore reported only if the history
+ * reveals every occurrence.
  */
 import { bisectLeft } from 'd3-array';
 import { groupByKey, initialValueFor, operationsOf } from '../history/recorded.ts';
@@ -48,7 +51,7 @@ export interface MarkedHistory {
 type Marked = Record<AnomalyMark, Set<number>>;
 /**
  * A function that marks the anomalies among the operations of one key. It returns the kinds of
- * anomaly for which its marks are complete, so that they can be counted.
+ * anomaly of which it can find every occurrence. Only these kinds get a total in `AnomalyCounts`.
  */
 type Marker = (
   operations: readonly RecordedOperation[],
@@ -152,8 +155,9 @@ const markSet: Marker = (operations, history, marked, finalIndices) => {
  * Returns the reads that miss a required member of the set. A member is required if it was
  * confirmed before the read began, and is known to have survived until then.
  *
- * To find these reads, the function compares two counts: how many members a read requires, and how
- * many of them it shows. The cost is therefore proportional to the total size of the reads.
+ * Checking every member against every read would be slow. Instead, the function compares two counts
+ * for each read: how many members are required, and how many of those the read shows. The cost is
+ * therefore proportional to the total size of the reads.
  */
 function readsLacking(
   reads: readonly RecordedOperation[],
@@ -180,9 +184,11 @@ function readsLacking(
 }
 
 /**
- * Marks the stale reads of a register. A read is stale if it missed a newer write that was
- * confirmed before the read began. A write is newer if it began after the returned value had been
- * written. Nothing is marked as lost or dirty, because a lost write looks the same as an
+ * Marks the stale reads of a register. Suppose that a read returned the value of write A. The read
+ * is stale if another write began after A had taken effect, and was confirmed before the read
+ * began.
+ *
+ * Nothing is marked as lost or dirty, because in a register a lost write looks the same as an
  * overwritten write.
  */
 const markRegister: Marker = (operations, { model, init }, marked) => {

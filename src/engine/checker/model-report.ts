@@ -371,8 +371,9 @@ class HistoryReplay {
   }
 
   /**
-   * Compares two versions written by one client: negative if `a` is older. Returns undefined if different clients wrote
-   * them, or if the earlier write was not acknowledged.
+   * Compares two versions written by one client. The result is negative if `a` is older. Returns
+   * undefined if different clients wrote them. It also returns undefined if the earlier write was
+   * not acknowledged, because that write may have taken effect after the later one.
    */
   private readonly compareVersions = (a: VersionId, b: VersionId): number | undefined => {
     if (clientOf(a) !== clientOf(b)) return undefined;

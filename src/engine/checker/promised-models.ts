@@ -18,8 +18,9 @@ import type { IsolationJudgement } from './transactional.ts';
 import type { Verdict } from './verdict.ts';
 
 /**
- * Splits a model into an isolation level and an order: real time, session order or none. The
- * transactions' snapshots must respect that order.
+ * Splits a model into an isolation level and an order, which is real time, session order or none.
+ * If one transaction precedes another in this order, the second must see the writes of the first.
+ * For example, `strong-snapshot-isolation` is snapshot isolation plus real time.
  */
 function definitionOf(model: IsolationModel): readonly [level: IsolationLevel, order: OrderSuffix] {
   if (model === 'strong-snapshot-isolation') return ['snapshot-isolation', '-realtime'];

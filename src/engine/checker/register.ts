@@ -310,8 +310,11 @@ export class RegisterChecker implements RegisterVersions {
 
   /**
    * Looks up the version that an operation saw. Returns a violation if that version cannot have
-   * been current. Returns null if both the version and the operation predate the checker's last
-   * reset, because the information to judge them is gone.
+   * been current.
+   *
+   * Returns null if the operation cannot be judged. The checker resets after each violation, and
+   * forgets what it knew. So it cannot judge an operation if both the operation and the version
+   * date from before the last reset.
    */
   private findObservedVersion(
     event: HistoryEvent,

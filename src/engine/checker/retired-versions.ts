@@ -12,8 +12,9 @@ import type { VersionCluster } from './zones.ts';
 export interface RetiredVersion {
   readonly version: VersionId;
   /**
-   * The checker's epoch when it retired this version. Each violation starts a new epoch, which
-   * invalidates the proofs of earlier epochs.
+   * The checker's epoch when it retired this version. After each violation, the checker resets and
+   * starts a new epoch. The proof that this version was overwritten is valid only within the same
+   * epoch.
    */
   readonly epoch: number;
   readonly writeFailed: boolean;

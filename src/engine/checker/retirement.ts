@@ -19,9 +19,12 @@ export interface RegisterVersions {
 }
 
 /**
- * Returns an event index such that every operation that completes after event `index` was invoked
- * at or after it. Both maps are in order of invocation, so only the first open operation of each
- * matters.
+ * Returns the event index at which the oldest open operation was invoked, or `index + 1` if no
+ * operation is open. No operation that completes after event `index` can have been invoked earlier
+ * than this.
+ *
+ * The open reads are in `pendingReadIndexes`, and the open writes are in `clusters`. Both maps are
+ * in order of invocation, so only the first open operation of each matters.
  */
 export function retirementHorizonOf(
   pendingReadIndexes: ReadonlyMap<OperationId, number>,

@@ -10,8 +10,9 @@ import type { SessionGuarantee, SessionStatus, SessionViolation } from './verdic
 export interface VersionFloor {
   readonly version: VersionId;
   /**
-   * Set if this session depends on `version` only indirectly: it read `viaWrite`, another session's
-   * write that depends on `version`. It is null if the dependency is direct.
+   * Set if this session depends on `version` only indirectly. For example, another session reads
+   * `version` and then makes a write, which this session reads. `viaWrite` is that write. It is
+   * null if the dependency is direct.
    */
   readonly viaWrite: VersionId | null;
   /**

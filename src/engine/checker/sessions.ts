@@ -5,9 +5,11 @@
  * than a certain version of k:
  * - read your writes: a version that this session wrote, once the write is acknowledged
  * - monotonic reads: a version that this session has read
- * - monotonic writes: a version that another session wrote before a write w, where this session has
- *   read w
- * - writes follow reads: a version that another session read before such a write w
+ *
+ * For the other two guarantees, suppose that this session has also read a write w by another
+ * session:
+ * - monotonic writes: a version that the other session wrote before w
+ * - writes follow reads: a version that the other session read before w
  *
  * The last two checks need a version vector per session and cost O(readers x accesses). They are
  * therefore made only for the first 32 clients, which include the clients that the user controls.

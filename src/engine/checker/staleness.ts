@@ -1,7 +1,9 @@
 /**
  * Measures how stale each read is. It uses only the values that reads return, so the results are
- * comparable between protocols. A read is stale if it missed a write. The missed write must have
- * begun after the returned value was written, and ended before the read began.
+ * comparable between protocols.
+ *
+ * Suppose that a read returns the value of write A. The read is stale if it missed a write B,
+ * meaning that B began after A had ended, and B ended before the read began.
  */
 import { binarySearchFirst } from '../bisect.ts';
 import { ServiceKeyMap } from '../history/by-key.ts';

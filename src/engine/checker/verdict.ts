@@ -72,8 +72,8 @@ export interface SessionViolation {
   readonly returned: VersionId;
   /**
    * The newer version that the client should have seen. For monotonic writes and
-   * writes-follow-reads, the client should have seen it because of `via`. That is a write which the
-   * client has read, and which depends on `expected`.
+   * writes-follow-reads, `via` gives the reason. The client has read the write `via`, and the
+   * author of `via` had already written or read `expected`.
    */
   readonly expected: VersionId;
   readonly via: VersionId | null;

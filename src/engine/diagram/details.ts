@@ -136,8 +136,9 @@ function chainTo({ messages }: DiagramTrace, { causedBy }: LoggedMessage): Logge
 
 /**
  * Returns true if a call to another service is a retry. Like the event log, this function takes the
- * answer from the caller's `called` annotation. The annotation may be older than the message,
- * because the caller syncs its disk before it sends the call.
+ * answer from the `called` annotation that the caller records for each attempt. The caller syncs
+ * its disk before it sends the call, so the annotation may be older than the message. The function
+ * therefore uses the latest annotation up to the time of sending.
  */
 function isRepeatedCall(
   { notes }: DiagramTrace,

@@ -151,9 +151,10 @@ export class ReplicaMarks {
   }
 
   /**
-   * A follower applies a log entry when a message tells it to. Returns true if that message is not
-   * worth drawing. It is worth drawing only if a read reached the follower before the entry was
-   * applied.
+   * Returns true if the message that made a follower apply a write is routine, and so not worth
+   * drawing. A follower first stores a log entry, and applies it when a later message says that it
+   * is committed. That later message matters only if a read reached the follower while it was still
+   * waiting to apply the entry.
    */
   private isRoutine({ version, slot }: ValueMark, at: Micros): boolean {
     const { requests, simulation, judge } = this.trace;

@@ -51,9 +51,10 @@ const MAX_FOLLOWED: Micros = 2 * SECOND;
 const MAX_ELECTION: Micros = 3 * SECOND;
 
 /**
- * Finds the user's latest confirmed update that `read` should have seen. The checker alone would
- * name the newest write by any client, because a log-based service does not track which version
- * builds on which.
+ * Finds the user's latest confirmed update that `read` should have seen, so that the diagram can
+ * show it next to the stale read. The checker also names a missed write, but it picks the newest
+ * write by any client. It cannot do better for a log-based service, which does not track which
+ * version builds on which.
  */
 function ownWriteMissedBy(simulation: Simulation, read: OperationRecord) {
   return simulation.manualOperations.findLast(

@@ -35,8 +35,8 @@ export interface DiagramTrace extends DiagramSubject {
   readonly last: Simulation;
   readonly keys: WatchedKeys;
   /**
-   * Returns the number of the latest drawn write that a version is built on. The drawn writes are
-   * numbered from 1. See `createAncestorWriteLookup`.
+   * Returns the latest drawn write that a version is built on. The result is the write's position
+   * among the drawn writes, counted from 1. See `createAncestorWriteLookup`.
    */
   readonly writeOf: ReturnType<typeof createAncestorWriteLookup>;
   /** The recorded messages by id, in the order in which they were sent. */

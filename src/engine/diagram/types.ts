@@ -58,8 +58,9 @@ export interface LaneRole {
 }
 
 /**
- * The number of the latest drawn write that a value is built on. The drawn writes are numbered from
- * 1, and 0 means that the value is built on none of them.
+ * Identifies the latest drawn write that a value is built on. The drawn writes are numbered from 1.
+ * For example, 2 means that the value is the second write's result, or was derived from it. 0 means
+ * that the value is built on none of the drawn writes.
  */
 type WriteNumber = number;
 

@@ -97,8 +97,9 @@ export class EventLog implements CloneableObserver {
   private loggedLostWrites = 0;
   private reunitedAt: Micros | null = null;
   /**
-   * The "converged" line is held back until the entries of these replica logs have been committed
-   * or removed. This field is null if no line is being held back.
+   * The replica logs that still had uncommitted entries when the replicas seemed to converge. Such
+   * entries may yet be overwritten, so the "converged" line is held back until they have been
+   * committed or removed. This field is null if no line is being held back.
    */
   private undecidedLogs: readonly LogEnd[] | null = null;
   /**

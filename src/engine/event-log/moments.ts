@@ -34,8 +34,9 @@ export class ProtocolEventTimes implements CloneableObserver {
   /** The last leader that stepped down because it saw a higher term. */
   deposed: ProtocolEventTimes['lostMajority'] = null;
   /**
-   * The latest case of a replica voting for two candidates in one term. It is recorded here because
-   * the replica itself has forgotten its first vote by then.
+   * The latest case of a replica voting for two candidates in one term. A replica can vote twice
+   * only if it has forgotten its first vote. Its state therefore never shows both votes, so they
+   * are recorded here.
    */
   doubleVote: { readonly slot: Slot; readonly first: Vote; readonly second: Vote } | null = null;
   private votes: Readonly<Record<Slot, Vote>> = {};

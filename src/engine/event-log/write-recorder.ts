@@ -219,9 +219,12 @@ export class WriteRecorder implements CloneableObserver {
     const { entries, first, length } = log;
     replica.log = { entries, first, length };
     if (old.entries === entries && old.length < length) return;
-    // `isGone` normally compares the old and the new log by each entry's term. But a forced
-    // failover moves the log to another branch and replaces it with a snapshot, which lists only
-    // operation ids. So after a change of branch, compare by operation id (`retained`).
+    // Below, `isGone` decides whether the replica has dropped an entry of its old log. Normally it
+    // checks whether the new log has the same term at the same index. That check does not work
+    // after a forced failover, which starts a new history of the log (a "branch"). The replica's
+    // log is then replaced by a snapshot, which lists only operation ids. So if the branch has
+    // changed, collect the ids of the operations that the replica still has (`retained`). `isGone`
+    // then looks up an entry's operation in that set.
     const branch = branchRankOf(view);
     const retained =
       branch !== replica.branch && new Set(view.protocol.branches!.operations(view, 0));

@@ -1,7 +1,8 @@
 /**
- * Builds the messages for calls between services. A call's destination, delay and loss do not
- * depend on other traffic. They are therefore the same whichever consistency mode a service runs
- * in.
+ * Builds the messages for calls between services. A call's destination, delay and loss are derived
+ * from the call itself, and do not depend on other traffic. So they stay the same when a service
+ * runs in another consistency mode, even though that mode sends different messages between its
+ * replicas.
  */
 import { CALL_IDS_PER_OPERATION, ordinalOf, parentOperation } from '../model.ts';
 import type { Request } from '../model.ts';

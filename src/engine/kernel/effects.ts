@@ -148,8 +148,11 @@ export class EffectCollector implements StepEffects<ProtocolTypes> {
 
   /**
    * Records that the current step sends a message to the replica `slot`. Returns true if the step
-   * may already have sent one to the same replica. False positives are possible, because several
-   * replicas can share a bit of `recipientMask`.
+   * may already have sent one to the same replica. The caller must then count the earlier messages
+   * in order to number the new one.
+   *
+   * Several replicas can share a bit of `recipientMask`, so false positives are possible. They only
+   * cost a needless count.
    */
   private markRecipient(slot: number): boolean {
     const before = this.recipientMask;

@@ -267,8 +267,9 @@ export class MessageInterceptor {
   }
 
   /**
-   * Returns true if the user is stepping the run by hand and a link on the message's route is cut.
-   * A message that waits for manual delivery counts as still on its way, so a later cut blocks it.
+   * Returns true if a cut link blocks a message while the user is stepping the run by hand. In such
+   * a run, each message waits until the user delivers it, and counts as still on its way. So a link
+   * on its route blocks it even if that link was cut while the message was waiting.
    */
   private isBehindCut({ route }: TransitMessage): boolean {
     return this.isManual && crossesCut(route, this.port.mail.network.cuts);

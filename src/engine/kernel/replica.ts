@@ -163,8 +163,9 @@ export class Replica implements ReplicaView {
   }
 
   /**
-   * Removes the records that are now on disk from `syncsToReport`. Returns the newest of them,
-   * which the caller reports to the protocol.
+   * Returns the newest record in `syncsToReport` that is now on disk, and removes that record and
+   * all older ones from the list. The caller tells the protocol that the returned record has been
+   * synced.
    */
   takeAnnounced(): SyncToReport | undefined {
     if (this.syncsToReport.length === 0) return undefined;

@@ -13,8 +13,9 @@ export interface MessageLoss {
 }
 
 /**
- * The position of a message in its causal chain, or of a step (a replica's handling of one input).
- * Random numbers are derived from this position, so they do not depend on unrelated traffic.
+ * A position in a causal chain. Each message has one, and so does each step (a replica's handling
+ * of one input). Random numbers, such as a message's delay, are derived from this position, so they
+ * do not depend on unrelated traffic.
  */
 export interface CausalContext {
   /** The client attempt (`attemptCauseId`) or timer (`timerCauseId`) that started this chain of messages. */

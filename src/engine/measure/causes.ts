@@ -330,7 +330,8 @@ export class ViolationCauseTracker {
 
   /**
    * Finds why a read missed a write, in the case that the replica kept another version (`by`)
-   * instead of that write. If `by` was acknowledged before the missed write began, the cause is
+   * instead of that write. For example, `by` may have been acknowledged before the missed write
+   * even began. An earlier write can win only if its timestamp was too high, so the cause is then
    * clock skew.
    */
   private causeOfOverwrite(

@@ -46,8 +46,9 @@ function older(a: Stamp, b: Stamp): boolean {
 }
 
 /**
- * Returns true if two values are identical. Comparing their ids is not enough, because an update
- * that is retried on another replica keeps its id but can produce different data.
+ * Returns true if two values are identical. Comparing their ids is not enough. An update that is
+ * retried on another replica keeps its id, but may read a different version there, and so produce
+ * different data.
  */
 const isSameValue = (a: Value, b: Value): boolean =>
   a.id === b.id && a.data === b.data && a.mark === b.mark;
@@ -81,8 +82,9 @@ export class ConvergenceMeter {
   }
 
   /**
-   * The time after which lagging replicas count as stuck: their last progress plus an allowance for message delays.
-   * Null if no replica is known to lag.
+   * The time after which the lagging replicas count as stuck. It is the time of their last
+   * progress, plus enough time to exchange `SYNC_HOPS` messages. It is null if no replica is known
+   * to lag.
    */
   get stuckSince(): Micros | null {
     return this.missingByReplica && this.missingByReplica.size > 0

@@ -5,9 +5,10 @@ const termOf = ({ protocol, state }: ReplicaView): number => protocol.facts(stat
 
 /**
  * Returns the replicas that consider themselves leader, in the given service or in all services.
- * There can be several, because a deposed leader may not know that it was deposed. The most recent
- * leader comes first. Leaders are compared first by the forced failover that they belong to, and
- * then by term.
+ * There can be several, because a deposed leader may not know that it was deposed.
+ *
+ * The most recent leader comes first. A forced failover starts a new branch of the log, with a
+ * higher rank. So the leaders are sorted by the rank of their branch first, and then by term.
  */
 export const selfDeclaredLeaders = (
   replicas: readonly ReplicaView[],

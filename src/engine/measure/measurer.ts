@@ -70,8 +70,9 @@ export class Measurer implements CloneableObserver {
   /** The tracker of stale reads and lost writes. It is null if no service can have any. */
   private readonly missedWrites: MissedWriteTracker | null;
   /**
-   * The same object as `missedWrites`, but null until stale reads or lost writes become possible,
-   * for example through a switch away from Raft. This avoids the cost of tracking before then.
+   * The same object as `missedWrites`, or null while no read can be stale and no write can be lost.
+   * For example, it is null until a Raft service switches to Dynamo. Tracking is costly, and is
+   * skipped while this field is null.
    */
   private activeMissedWrites: MissedWriteTracker | null;
   private readonly crdtMeter: CrdtConsistencyMeter | null;
@@ -146,9 +147,12 @@ export class Measurer implements CloneableObserver {
   }
 
   /**
-   * Returns true if a read returned a value that is older than a confirmed write. Overlapping
-   * quorums prevent this kind of stale read. A read can also be stale because it lacks one of two
-   * concurrent payments, which overlapping quorums do not prevent.
+   * Returns true if a read returned a value that is older than a confirmed write. This is one of
+   * two kinds of stale read, and overlapping quorums prevent it.
+   *
+   * In the other kind, two concurrent payments were both confirmed, and the value read includes
+   * only one of them. Overlapping quorums do not prevent that kind, and this method returns false
+   * for it.
    */
   missedNewerWrite(read: OperationId): boolean {
     return this.staleReads.missedNewer.get(read) === true;

@@ -60,8 +60,8 @@ interface VersionCarriers {
 type Packed = readonly number[];
 /**
  * A flag bit in a packed message record, set if the record includes the message's id and send time.
- * Without the flag, both follow from the previous message: the id is one higher, and the send time
- * is the same.
+ * To save space, both are left out if the message directly follows the previous record's message.
+ * Its id is then one higher, and its send time is the same.
  */
 const HAS_ID_AND_TIME = 1;
 /**

@@ -3,8 +3,10 @@
  * request completed.
  *
  * A read is stale if a newer write was confirmed before the read began. A read is also stale if its
- * value lacks a confirmed update that is not lost. That second rule does not apply if a checker has
- * already reported the read as a violation, because a request has only one outcome.
+ * value lacks a confirmed update, unless that update is lost.
+ *
+ * A request has only one outcome. So the second rule is not applied to a read that a checker has
+ * already reported as a violation.
  */
 import { StalenessMeter } from '../checker/staleness.ts';
 import type { Staleness } from '../checker/staleness.ts';

@@ -41,8 +41,10 @@ export class VersionTimestamps {
   }
 
   /**
-   * Requests a call of `beforeChange` when `version` gets its first timestamp. Normally
-   * `beforeChange` is called only when an existing timestamp is overwritten.
+   * Makes sure that `beforeChange` is called before `version` gets its first timestamp. Normally it
+   * is called only before an existing timestamp is overwritten. The session checker needs this,
+   * because it processes operations in delayed batches. It must process a batch before the
+   * timestamps of the batch's versions change.
    */
   relyOn(version: VersionId): void {
     if (this.stamps.get(version) === undefined) this.stamps.set(version, null);

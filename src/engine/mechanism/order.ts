@@ -17,9 +17,12 @@ export interface WriteOrderSnapshot {
     readonly paid: number;
   })[];
   /**
-   * Which replicas put the two writes in order. With `nobody`, none do. With `together`, the same
-   * set of replicas orders both writes. With `apart`, each write has its own set, and the sets do
-   * not overlap. It is null until a replica has been contacted.
+   * Which replicas decide the order of the two writes:
+   * - `nobody`: no replica orders them.
+   * - `together`: the same set of replicas orders both writes.
+   * - `apart`: each write is ordered by its own set of replicas, and the two sets do not overlap.
+   *
+   * The field is null until a replica has been contacted.
    */
   readonly orderedBy: 'nobody' | 'together' | 'apart' | null;
   /**

@@ -120,8 +120,12 @@ const areEqual = (source: MechanismSource, values: Iterable<Value>): boolean =>
   new Set([...values].map((value) => JSON.stringify(show(source, value)))).size <= 1;
 
 /**
- * Returns true once the differences that the partition caused are gone. It does not test for
- * equality, because replicas are never quite equal under a steady stream of writes.
+ * Returns true once the differences that the partition caused are gone. `apart` holds the replicas'
+ * values during the partition, and `now` holds their current values.
+ *
+ * Testing whether the current values are equal would not work, because a steady stream of writes
+ * keeps them slightly different. Instead, every replica of a CRDT must include all the values in
+ * `apart`. For other data, the replicas that still have their old value must agree with each other.
  */
 function hasMerged(source: MechanismSource, apart: Held, now: Held): boolean {
   const { simulation, service, key } = source;

@@ -103,9 +103,10 @@ const READINGS = new Map([
 ]);
 
 /**
- * Matches the part of a measurement's name that may need renaming, such as `sees` in
- * `before.asha.sees`, or all of `contradictions`. The measurements of a client or host, like
- * `sees`, match only after a dot. Without the dot they could be ordinary text.
+ * Matches the part of a measurement's name that may need renaming. For a measurement of a client or
+ * host, that is the last part, such as `sees` in `before.asha.sees`. It matches only after a dot,
+ * because the word alone could be ordinary text. Four measurements of the whole run, such as
+ * `contradictions`, match as whole names.
  */
 const READING = /(?<=\.)\w+$|^(deciding|contradictions|dearerMs|faultless)$/;
 export const migrateReadingName = (name: string): string =>

@@ -94,9 +94,10 @@ const isUnmerged = (group: Fields): boolean =>
   group['kind'] === 'shares' && joinOf(group) === 'last-writer';
 
 /**
- * Appends settings to a run, so that the migration does not change how any key resolves conflicts
- * (its `join`). `was` describes the scenario's keys before the migration, and `is` describes them
- * afterwards.
+ * Appends settings to a run, so that each group of keys ends up with the right conflict resolution
+ * (its `join`). That is the `join` that the run used before the migration, except that `shares`
+ * keys get `merge` instead of last-write-wins. `was` describes the scenario's keys before the
+ * migration, and `is` describes them afterwards.
  */
 function withJoins(settings: unknown, was: Groups, is: Groups): unknown {
   if (!Array.isArray(settings)) return settings;

@@ -104,8 +104,10 @@ function furthestReplica(
 
 /**
  * Returns the service's leader. Returns undefined if there is no leader, or if another running
- * replica has applied more of the log. A follower is never returned instead, because it may lack
- * entries that a crashed replica had applied.
+ * replica has applied more of the log.
+ *
+ * The most advanced follower is no substitute for a leader. A replica that has since crashed may
+ * have applied entries that this follower lacks, so the follower's balances could be out of date.
  */
 function upToDateLeader(
   replicas: readonly ReplicaView[],

@@ -1,14 +1,15 @@
 /**
- * Tracks link conditions other than cuts: loss, extra delay and storms. A condition is always
- * looked up by the time at which a message enters the link. Replanning a route therefore gives the
- * same result, and a storm needs no end event.
+ * Tracks link conditions other than cuts: loss, extra delay and storms. A link's conditions are
+ * stored by time, and a message gets those of the moment at which it enters the link. So planning
+ * the same route again gives the same result. A storm needs no event to end it, because later
+ * lookups simply fall outside its time span.
  *
  * A storm is a temporary fault with these effects on a link:
  * - The delay is multiplied by `STORM_DELAY_FACTOR`, and the capacity by `STORM_BANDWIDTH`.
  * - The loss rate rises by `STORM_EXTRA_LOSS_RATE`.
- * - The link flaps. Time is divided into slots of length `UNSTABLE_LINK_SLOT_MICROS`, and in a random
- *   `FLAP_SHARE` of the slots the link drops everything. Flaps are too short for routing tables to
- *   notice.
+ * - The link flaps. Time is divided into slots of length `UNSTABLE_LINK_SLOT_MICROS`, and in a
+ *   random `FLAP_SHARE` of the slots the link drops everything. Flaps are too short for routing
+ *   tables to notice.
  */
 import { createRandomPurpose } from '../kernel/random.ts';
 import type { KeyedRandom } from '../kernel/random.ts';

@@ -34,9 +34,11 @@ export interface ConsistencySettings {
 export interface ModePreset extends ConsistencySettings, Pick<ProtocolInfo, 'agreesBy'> {
   readonly protocol: string;
   /**
-   * Where the mode's quorum sizes come from. With `none`, the mode has no quorum sizes. With
-   * `fixed`, they are preset. With `chosen`, the user sets them, and they are not carried over to
-   * other modes.
+   * Where the mode's read and write quorum sizes come from:
+   * - `none`: the mode has no quorum sizes.
+   * - `fixed`: they are preset.
+   * - `chosen`: the user sets them. If the service switches to a mode with preset sizes, the user's
+   *   sizes are dropped.
    */
   readonly numbers: 'none' | 'fixed' | 'chosen';
   /**
@@ -81,6 +83,11 @@ export interface BuiltProtocol {
   readonly syncInterval: Micros;
 }
 
+/**
+ * Whether a replica can serve reads and writes of a key, given which other replicas it can reach.
+ * For example, a replica that is cut off on its own may still read at level ONE, but cannot write
+ * at level QUORUM. That gives `{ read: true, write: false }`.
+ */
 export interface ReadWriteAbility {
   readonly read: boolean;
   readonly write: boolean;
@@ -104,8 +111,9 @@ export interface UpstreamDefault {
   /** The real system whose default setting this is, such as etcd or Cassandra. */
   readonly whose: string;
   /**
-   * Which modes perform better in the simulator because of this difference. `this` means the modes
-   * listed in `modes`, `others` means all other modes, and `nobody` means none.
+   * Which consistency modes look better in the simulator than they would with the real system's
+   * default. `this` means the modes listed in `modes`, `others` means all other modes, and `nobody`
+   * means none.
    */
   readonly flatters: 'this' | 'others' | 'nobody';
   /**
@@ -179,8 +187,9 @@ export interface BasicProtocolRecord {
 /** Builds the replicas of a service that switches to this protocol during a run. */
 interface Entering {
   /**
-   * The new setup for a replica that already runs this protocol. Such a replica keeps its state.
-   * This is null if its setup does not change either.
+   * The new setup for a replica that already runs this protocol, as in a switch between two modes
+   * of Dynamo. Such a replica keeps its state. This field is null if the switch does not change the
+   * replica's setup.
    */
   readonly again: ReplicaAfterSwitch | null;
   /** Builds the setup for a replica that switches from another protocol. `versions` is the replica's data. */

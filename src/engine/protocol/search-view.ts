@@ -39,12 +39,13 @@ export interface SearchView {
    */
   readonly fields: Readonly<Record<string, FieldView>>;
   /**
-   * Functions that tell the search whether any replica is waiting for a reply. This matters when
-   * there are no timeouts and retries, because a message can then have an effect only if its reply
-   * is awaited.
+   * Functions that let the search discard messages that can no longer have an effect. An example is
+   * a late reply to a request that has already finished. The search uses them only if timeouts and
+   * message loss are off. A request or a reply then matters only while some replica is waiting for
+   * that reply.
    * - `awaitedIn` lists the replies that a replica can still use.
-   * - `of` returns the reply that a message carries or asks for. It also says whether the message's
-   *   sender or receiver is the one that waits.
+   * - `of` returns the reply that a message carries or asks for. It also says which replica waits
+   *   for that reply: the message's sender or its receiver.
    */
   readonly replies?: {
     readonly awaitedIn: (state: never) => readonly string[];

@@ -11,8 +11,9 @@ import { matchesNamePattern } from './select.ts';
 import type { MeasureParameters, PolicyFilter } from './types.ts';
 
 /**
- * Decides whether a policy rule fired needlessly. The same run is simulated without the policy. If
- * no request there fails within this time after the firing, the rule was not needed.
+ * The time limit for deciding whether a policy rule fired needlessly. The same run is simulated
+ * again without the policy. The rule was needed only if a request in that second run fails within
+ * this time after the rule fired.
  */
 const NEEDED_WITHIN = 5 * SECOND;
 /** Unanswered requests at most this far apart belong to one outage. */

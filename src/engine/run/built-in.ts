@@ -16,7 +16,9 @@ const PLAYGROUND = [...FIRST_SCENARIOS, indiaFiveCities];
 
 /**
  * The position of the five-cities scenario in the list of built-in scenarios. Share links refer to
- * scenarios by position, so this scenario must stay after the systems that were released before it.
+ * scenarios by position, so a released scenario must never move. This scenario was released after
+ * some of the systems, and is therefore inserted after them instead of next to the other playground
+ * scenarios.
  */
 const FIVE_CITIES_POSITION = 24;
 

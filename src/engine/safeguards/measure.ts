@@ -64,9 +64,9 @@ function interventionsOf(run: Run): Intervention[] {
 }
 
 /**
- * Returns leadership transfers that make each fault meet the same leader as in this run. They are
- * needed for replays with other seeds. Another seed could elect another leader, and so turn
- * "isolate the leader" into "isolate a follower".
+ * Returns the leadership transfers to add when this run is replayed with another seed. Another seed
+ * could elect another leader, and so turn "isolate the leader" into "isolate a follower". To
+ * prevent that, each transfer restores this run's leader just before a fault.
  *
  * A fault needs no transfer if its target is "whichever host is the leader" (see `meant`). The
  * faults in a scenario's timeline always name a fixed target.

@@ -1,7 +1,7 @@
 /**
  * Handles the run setting `protocol`, which holds the source code of a user-written protocol. The
- * setting is applied before the run's `mode`, so choosing a mode replays the run under a built-in
- * protocol and still keeps the code.
+ * run's `mode` is applied after this setting, and overrides it. So if the user chooses a mode, the
+ * run is replayed under a built-in protocol, but the setting still keeps the user's code.
  */
 import type { Run, Scenario } from './types.ts';
 

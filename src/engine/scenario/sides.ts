@@ -32,9 +32,10 @@ export function connectedComponentsOf(
 }
 
 /**
- * Returns the name that the scenario gives to the connected component whose representative is
- * `root`. The name comes from a group in the scenario's `cuts` that lists exactly the component's
- * sites. Returns undefined if there is no such group.
+ * Returns the name that the scenario gives to one side of a partition, or undefined if it gives
+ * none. `component` maps each site to the representative site of its side, and `root` is the
+ * representative of the wanted side. The name comes from a group in the scenario's `cuts` that
+ * lists exactly the sites of that side.
  */
 const nameBySites = (
   { cuts }: Scenario,

@@ -289,8 +289,9 @@ export interface NamedCut {
   /** If true, no link is cut. Instead, messages from the first group to all other hosts are dropped. */
   oneWay?: boolean;
   /**
-   * The sides of the partition. If a group lists `sites`, its name applies only to a side with
-   * exactly those sites, and the group may have no hosts.
+   * The named sides of the partition. A group may also list the `sites` of its side. Its name is
+   * then used only for a side that consists of exactly those sites. The sites alone identify such a
+   * side, so its `hosts` may be empty.
    */
   groups: { name: string; hosts: string[]; sites?: string[] }[];
 }
@@ -395,7 +396,8 @@ export interface InterventionIntent {
   leaderOf?: string;
   /**
    * Makes a restart or a resume apply to whichever host an earlier fault hit. The value identifies
-   * that fault: it is a 0-based index that counts only the interventions with `leaderOf`.
+   * that fault among the interventions that have `leaderOf`. For example, 0 means the first of
+   * them.
    */
   follows?: number;
   /**
@@ -488,8 +490,8 @@ export type PlainIntervention =
   | { kind: 'give-up' | 'resend'; at: Micros; client: string }
   /**
    * Drops, duplicates, holds or releases one message. A dropped message is not retransmitted. If
-   * the message has not been sent yet, the fault waits for it, for as long as the client still
-   * awaits a reply.
+   * the message has not been sent yet, the fault is applied when it is sent. The fault expires once
+   * the client stops waiting for its reply.
    */
   | {
       kind: 'message';

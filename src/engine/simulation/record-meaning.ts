@@ -35,8 +35,8 @@ const FAULTS: ReadonlySet<Intervention['kind']> = new Set([
 
 /**
  * Returns the intervention with its intent recorded in `meant`. `scope` says what the user is
- * looking at, and is omitted in a lesson. Without it, the only intent recorded is the link from a
- * restart or a resume to the fault that it repairs.
+ * looking at, which determines most of the intent. Lessons pass no `scope`. Only one kind of intent
+ * is added then: a restart or a resume is linked to the fault that it repairs.
  */
 export function withRecordedIntent(
   simulation: Simulation,
@@ -81,8 +81,9 @@ function faultFollowed(simulation: Simulation, repair: Intervention): Interventi
 }
 
 /**
- * Records the current leader in a fault's meaning, if the leader's identity matters. It matters if
- * the fault hits the leader, or if the system has no other fault.
+ * Returns an intent (`ledBy`) that records which host leads at the time of a fault. A replay then
+ * makes the same host the leader before it applies the fault. The leader is recorded only if its
+ * identity matters: if the fault hits the leader, or if no other fault is active.
  */
 function leaderMet(
   simulation: Simulation,

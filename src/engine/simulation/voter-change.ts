@@ -53,7 +53,7 @@ const hasQuorum = (side: readonly ReplicaView[], groups: Groups): boolean =>
 /**
  * Returns the new voters that are unreachable, if the change of voters has left the service without
  * a quorum. Returns an empty list if the service still has a quorum. The list is also empty if the
- * previous voters would have had no quorum either.
+ * previous voters would have had no quorum either, because the change is then not to blame.
  */
 export function unreachableVotersAfterChange(
   { request, previousVoters }: VoterChange,

@@ -241,9 +241,9 @@ class ReferenceChecker {
   }
 
   /**
-   * The variants that the page can play. Variants with `crashLeader` are excluded. They crash the
-   * leader once a metric meets a condition, and only the tool that checks a system's claims
-   * (expected results) supports this.
+   * The variants that the page can play, which excludes those with `crashLeader`. Such a variant
+   * crashes the leader once a metric meets a condition. The page cannot do that; only the tool that
+   * checks a system's claims (expected results) can.
    */
   private get playableVariants(): string[] {
     return Object.entries(this.system.variants).flatMap(([id, { crashLeader }]) =>

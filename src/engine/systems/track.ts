@@ -1,6 +1,7 @@
 /**
- * A client that moves in a straight line at constant speed. It reports its position by writing the current time, from
- * which the position can be computed.
+ * A client that moves in a straight line at constant speed, and regularly reports its position. The
+ * value that it writes is just the current time. The route and the speed are known, so that time
+ * determines the position.
  */
 export interface TrackSettings {
   readonly client: string;

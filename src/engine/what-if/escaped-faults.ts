@@ -1,7 +1,7 @@
 /**
- * Finds the faults that have no effect in a layout (an arrangement of replicas), only because the
- * layout has different machines. For example, a crash of a machine does nothing in a layout without
- * that machine. In a comparison, such a layout would look better only by luck.
+ * Finds the faults that miss a layout (an arrangement of replicas) because that layout has
+ * different machines. For example, a crash of a machine does nothing in a layout without that
+ * machine. When layouts are compared on the same run, such a layout would look better only by luck.
  */
 import { faultSpansOf } from '../analysis/fault-timeline.ts';
 import type { Micros } from '../model.ts';

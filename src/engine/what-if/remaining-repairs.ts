@@ -10,9 +10,12 @@ const isOfLeader = ({ meant }: Intervention): boolean => meant?.leaderOf !== und
 
 /**
  * Returns the extra repairs that are needed after "repair everything". That action repairs only the
- * faults that are in effect. But a run can also list faults that have no effect, because the layout
- * lacks their machine or another fault hit the same machine. In a replay with other settings they
- * may take effect, so they need repairs too.
+ * faults that are in effect. But a run can also list faults that have no effect. For example, the
+ * run's layout may lack the machine that a crash names, or another fault may already have hit that
+ * machine.
+ *
+ * In a replay with other settings, such faults may take effect. Without repairs of their own, they
+ * would then never end.
  */
 export function remainingRepairs({
   scenario,

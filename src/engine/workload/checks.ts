@@ -89,7 +89,8 @@ const CHECKERS = 7 * FIRST_SERVICE_CLIENT_ID;
 const CALL_OFF = CALL_IDS_PER_OPERATION - 1;
 /**
  * The maximum number of pending writes that a client polls for at once. The newest writes have
- * priority. Older writes to the same key can still be resolved by the replies to those polls.
+ * priority. A poll reads the key's whole content, so its reply can also reveal the outcome of older
+ * writes to the same key.
  */
 const MAX_POLLED_WRITES = 4;
 

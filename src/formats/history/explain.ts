@@ -224,8 +224,9 @@ export function explainTransactions(
 }
 
 /**
- * Simplifies a dependency cycle that is caused by a single stale read. The result says that the read must come both
- * after and before the write that it missed.
+ * Simplifies a dependency cycle that is caused by a single stale read. In the simplified cycle, the
+ * read must come both after and before the write that it missed. It comes after that write because
+ * of the edges in `support`. It comes before that write because it returned an older value.
  */
 function asReaderCycle(
   cycle: readonly OrderingEdge[],

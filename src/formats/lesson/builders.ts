@@ -69,9 +69,9 @@ export const lastWriteUnanswered = (client: string): ReadingCondition => [
 ];
 
 /**
- * The view that shows the replicas' values. A view's titles are looked up by its id. This view has
- * its own id, so that a lesson which borrows a system's scenario does not show that system's
- * titles.
+ * The view that shows the replicas' values. A view's titles are looked up by the view's id. A
+ * lesson may borrow a system's scenario, and that system may have its own titles for its `values`
+ * view. The separate id `lesson` keeps those titles out of the lesson.
  */
 export const VALUES_VIEW = { view: 'values', id: 'lesson' } as const;
 export const LANES_VIEW = { view: 'lanes', manual: true } as const;

@@ -5,8 +5,9 @@ import { TextDecoder, getBOMEncoding, legacyHookDecode } from '@exodus/bytes/enc
  * The encodings that detection may choose from, as listed in the user manual. The Encoding Standard
  * treats "ASCII" as Windows-1252.
  *
- * The choice is restricted because of files that list students' share links. Links do not resemble
- * any language, so chardet would misdetect most such Windows-1252 files as Shift JIS.
+ * The detector, chardet, guesses an encoding by comparing the text with natural languages. But some
+ * files just list students' share links, which resemble no language. Given a free choice, chardet
+ * would misdetect most such Windows-1252 files as Shift JIS.
  */
 const ENCODINGS = ['UTF-8', 'UTF-16LE', 'UTF-16BE', 'ASCII'];
 

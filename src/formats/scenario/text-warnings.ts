@@ -99,8 +99,9 @@ function keysOfRecord(record: SystemRecord): string[] {
 }
 
 /**
- * Returns the text keys that would describe a stored value, for the values that are sums of money.
- * Texts under these keys are ignored, because the app has fixed wording for money.
+ * Returns the text keys that have no effect because they describe a sum of money. A system can
+ * supply its own wording for a stored value, under text keys such as `value.SERVICE.KEY`. But if
+ * the value is money, the app uses its fixed wording instead.
  */
 function moneyKeys(record: SystemRecord): string[] {
   const adjustable = adjustableFields(record);

@@ -70,9 +70,9 @@ export const duplicateFieldWarnings = ({
   }));
 
 /**
- * Returns whether the value at `path` was written as a number without a unit. The path may not
- * exist in the file, because an enclosing object was written in shorthand, such as "2 ms". In that
- * case the shorthand is tested.
+ * Returns true if the value at `path` was written as a number without a unit. The file may not
+ * contain the whole path, because an object can be written in shorthand. For example, a latency
+ * object may be written as just "2 ms". The shorthand value is then tested instead.
  */
 export function isBareNumber(written: unknown, path: string): boolean {
   const [step, ...rest] = path.split('.');

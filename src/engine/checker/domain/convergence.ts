@@ -5,9 +5,12 @@
  * A history can flag its final reads. If it flags none, a read counts as final if no other read
  * starts after it ends (as in Jepsen's set-full checker).
  *
- * The last read of a process may be stale without being a final read. The verdict is then unknown,
- * because the replica that answered may still catch up. The replicas count as converged only if all
- * final reads come after every acknowledged add, get an answer, and agree.
+ * A process may stop reading before the others do, so that its last read is not a final read. If
+ * that read is stale, the verdict is unknown, because the replica that answered may have caught up
+ * later.
+ *
+ * The replicas count as converged only if all final reads come after every acknowledged add, get an
+ * answer, and agree.
  */
 import { groupByKey, initialValueFor, operationsOf } from '../../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../../history/recorded.ts';

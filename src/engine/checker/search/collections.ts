@@ -40,9 +40,9 @@ const same = (a: unknown, b: unknown): boolean =>
 const isRead = ({ f }: RecordedOperation): boolean => f === 'read';
 
 /**
- * Returns the sequential specification of a string with get, put and append. A string can be
- * observed only if some read's result starts with it. All other strings are therefore represented
- * by a single state, null.
+ * Returns the sequential specification of a string with get, put and append. An append only extends
+ * the string. So a stored string can affect a later read only if that read's result starts with it.
+ * All other strings are equivalent for the search, and are represented by a single state, null.
  */
 export function appendableStringSpec(
   init: unknown,
@@ -108,9 +108,10 @@ export function unorderedQueueSpec(init: unknown): SequentialSpec<readonly strin
       return at < 0 ? undefined : left!.toSpliced(at, 1);
     }, state);
   /**
-   * Applies a dequeue that found the queue empty. Each `TAKEN` marker stands for an earlier dequeue
-   * that may have removed one item. If the markers cannot account for all the items, the result is
-   * undefined, meaning impossible.
+   * Applies a dequeue that found the queue empty. The state may still list some items, which
+   * earlier dequeues with an unknown outcome must then have removed. Each such dequeue left one
+   * `TAKEN` marker, and can account for one item. If there are fewer markers than items, the result
+   * is undefined, meaning impossible.
    */
   const emptied = (state: readonly string[]): readonly string[] | undefined => {
     const left = state.filter((item) => item !== TAKEN).length;

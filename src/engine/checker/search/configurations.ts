@@ -40,8 +40,9 @@ export class VisitedConfigurations {
    * redundant, so the search can prune the branch.
    *
    * The search groups identical operations that have an unknown outcome. `usedPerGroup` counts how
-   * many operations it has linearized from each group. A visit is redundant if an earlier visit had
-   * the same `key`, and the same or a lower count for every group.
+   * many operations it has linearized from each group. These operations are optional, so using
+   * fewer of them only leaves the search more choices. A visit is therefore redundant if an earlier
+   * visit had the same `key`, and the same or a lower count for every group.
    */
   add(key: readonly number[], usedPerGroup: readonly number[]): boolean {
     const hash = hashOf(key);

@@ -1,7 +1,11 @@
 /**
- * Checks the linearizability of a grow-only set in which each element is added only once. The check
- * sorts the reads by the number of elements that they saw, which also puts the adds in order. That
- * order must agree with real time. No search is needed, so the check is about as fast as the sort.
+ * Checks the linearizability of a grow-only set in which each element is added only once. The set
+ * only grows, so a read that saw fewer elements must come before a read that saw more. Sorting the
+ * reads by size therefore gives their order. Each add belongs just before the first read that shows
+ * its element.
+ *
+ * The resulting order must agree with real time. No search is needed, so the check is about as fast
+ * as the sort.
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
 import { SearchFreeCheck } from './incremental-search.ts';

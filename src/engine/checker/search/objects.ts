@@ -58,8 +58,9 @@ export function initialStateOf(
 }
 
 /**
- * Returns the object's history as it was known at event `until`. Operations that had not completed
- * by then get an unknown outcome, even if they fail later.
+ * Returns the object's history as it was known at event `until`. An operation that was still open
+ * at that event gets an unknown outcome. This applies even if the full history shows that the
+ * operation failed.
  */
 export function operationsUntil(object: ObjectHistory, until: number): ObjectHistory {
   const known: RecordedOperation[] = [];

@@ -11,8 +11,9 @@ import type { RecordedTransaction } from '../steps.ts';
 export interface SerialUnit {
   /**
    * The transaction took effect between the event indices `invokeIndex` and `completeIndex`.
-   * `completeIndex` is the earliest completion of this transaction or of any transaction that read
-   * its writes.
+   * Normally `completeIndex` is the transaction's own completion. But another transaction may have
+   * read its writes and completed sooner. The writes had taken effect by then, so the earliest such
+   * completion is used.
    */
   invokeIndex: number;
   completeIndex: number;
@@ -86,9 +87,12 @@ export function serialUnitsOf(
 
 /**
  * Reduces snapshot isolation to serializability (Biswas & Enea, OOPSLA 2019). Each transaction is
- * split into a read step (its snapshot) and a later write step (its commit). Between the two steps,
- * the transaction locks the keys that it will write. If `isOrdered` is set, the steps keep the
- * order of their session, and a snapshot may be taken at any time during its transaction.
+ * split into a read step (its snapshot) and a later write step (its commit). Snapshot isolation
+ * forbids concurrent transactions to write the same key. So between its two steps, a transaction
+ * locks the keys that it will write.
+ *
+ * If `isOrdered` is set, the steps must keep the order of their session. A snapshot may then be
+ * taken at any time during its transaction, instead of at the invocation.
  */
 export function splitIntoSnapshotsAndCommits(
   units: readonly SerialUnit[],

@@ -84,9 +84,10 @@ export class LinearizationSearch implements IncrementalSearch {
    */
   private readonly configurationKey: number[] = [];
   /**
-   * The state before the last linearized operation, if that operation has an unknown outcome.
-   * Otherwise this is `IMPOSSIBLE_STATE`. The search uses it to prune the orders in which the
-   * operation makes no difference.
+   * If the last linearized operation has an unknown outcome, this is the state before that
+   * operation. Otherwise it is `IMPOSSIBLE_STATE`. Such an operation is optional. If the next
+   * operation leads to the same state with or without it, the search prunes the branch (see
+   * `wasOptionalNeedless`).
    */
   private stateBeforeOptional = IMPOSSIBLE_STATE;
   private isNewConfiguration = true;

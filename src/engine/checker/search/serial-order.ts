@@ -127,9 +127,10 @@ export class SerialOrderSearch implements IncrementalSearch {
   }
 
   /**
-   * Finds a transaction that can come next in the serial order. Tries `start`, and then the
-   * transactions that must precede `start`. If all of them are blocked, returns a map from each
-   * transaction to the constraint that blocks it.
+   * Finds a transaction that can come next in the serial order. Tries `start` first. If `start` has
+   * to wait for other transactions, tries those, and so on. If every one of them has to wait, the
+   * search is at a dead end. The result is then a map from each transaction to the constraint that
+   * blocks it.
    */
   private findNextTransaction(
     start: number,

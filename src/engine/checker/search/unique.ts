@@ -123,8 +123,9 @@ function widen(span: Span, s: number, f: number): void {
 
 /**
  * Returns true if the chains of updates can be ordered without overlapping in time. Let f be a
- * chain's `earliestCompletion` and s its `latestInvocation`. If f < s, the chain occupies the whole
- * interval [f, s]. Otherwise it needs only one instant in [s, f].
+ * chain's `earliestCompletion` and s its `latestInvocation`. The chain must have begun by f, and
+ * cannot have ended before s. So if f < s, the chain occupies the whole interval [f, s]. Otherwise
+ * it needs only one instant in [s, f].
  */
 function areOrderable(chains: readonly Span[]): boolean {
   const lasting = chains

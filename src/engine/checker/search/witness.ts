@@ -12,9 +12,10 @@ import { hasUniqueValues } from './unique.ts';
 type Operations = readonly RecordedOperation[];
 
 /**
- * The models in which each operation depends on the previous operation. In a shrunk counterexample,
- * an operation whose predecessor was removed is treated as a blind write (a write that reads
- * nothing).
+ * The models in which each operation depends on the previous one, such as an update that reads the
+ * previous update's value. When shrinking removes the previous operation, the dependent one is
+ * treated as a blind write (a write that reads nothing). It can thus stay in the counterexample
+ * without causing a false violation.
  */
 const CHAINED: ReadonlySet<RecordedModel> = new Set(['update-register', 'mutex']);
 

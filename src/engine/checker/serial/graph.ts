@@ -1,8 +1,10 @@
 /**
  * A graph of typed dependencies between transactions (Adya 1999). Large histories have millions of
- * edges, so the edges are stored in typed arrays. To save edges, many-to-many dependencies pass
- * through auxiliary nodes, which are not transactions. For example, linking m transactions to n
- * others then takes m + n edges instead of m * n.
+ * edges, so the edges are stored in typed arrays.
+ *
+ * The graph also has auxiliary nodes, which are not transactions and only save edges. For example,
+ * linking each of m transactions to each of n others would take m * n edges. Through one auxiliary
+ * node in the middle, it takes m + n.
  */
 
 /**

@@ -243,8 +243,9 @@ export class ListAppendAnalysis {
   }
 
   /**
-   * Returns the transaction that appended the element at index `place`. Returns `NOBODY` if that
-   * transaction did not commit, or if the element already appears earlier in the list.
+   * Returns the transaction that appended the element `name`, which a read showed at index `place`
+   * of the list. Returns `NOBODY` if that transaction did not commit, or if the element is a
+   * duplicate of an earlier one in the list.
    */
   private writerOf({ elements }: List, name: unknown, place: number): number {
     const element = elements.get(valueKeyOf(name));

@@ -188,8 +188,9 @@ export class RwRegisterAnalysis {
   }
 
   /**
-   * Finds transactions that must have overwritten this version. It looks at each process that wrote
-   * or read the version, and takes that process's next write to the register.
+   * Finds transactions that must have overwritten this version. Once a process has written or read
+   * the version, its next write to the register must produce a later version. So the function
+   * returns that next write for each such process.
    */
   private overwritersOf(
     { writer, readers }: Version,

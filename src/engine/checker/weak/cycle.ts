@@ -21,9 +21,9 @@ export interface OrderEdge {
    */
   readonly replaced?: number;
   /**
-   * Set on an edge that was inferred from a path in the graph. A proof uses it to find that path
-   * again. The path runs from `rests.from` to `rests.to`, and uses only the first `rests.edges`
-   * edges of the graph.
+   * Set on an edge that was inferred from a path in the graph. A proof has to show that path, and
+   * this field says how to find it again. The path runs from `rests.from` to `rests.to`, and uses
+   * only the first `rests.edges` edges of the graph.
    */
   readonly rests?: { readonly from: number; readonly to: number; readonly edges: number };
 }

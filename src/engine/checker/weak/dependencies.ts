@@ -52,10 +52,11 @@ export class SessionDependencies implements SessionChains {
    */
   readonly sessions: number[][] = [];
   /**
-   * This array and the next two are indexed by transaction. `sessionOf` gives the index of the
-   * transaction's list in `sessions`, or -1 if the transaction had no effect. `positionInSession`
-   * gives its position in that list. The third array gives the previous transaction of the same
-   * session.
+   * This array and the next two are indexed by transaction:
+   * - `sessionOf` gives the index of the transaction's list in `sessions`, or -1 if the transaction
+   *   had no effect.
+   * - `positionInSession` gives the transaction's position in that list.
+   * - `sessionPredecessor` gives the previous transaction of the same session.
    */
   readonly sessionOf: Int32Array;
   readonly positionInSession: Int32Array;

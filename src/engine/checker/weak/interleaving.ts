@@ -4,10 +4,13 @@
  * problem is NP-complete (Gibbons & Korach 1997), so the search has a step budget. Sequential
  * consistency is not a local property, so keys cannot be checked separately.
  *
- * The search places one operation at a time. Written values are unique, so a write may replace a
- * value only after all readers of that value have been placed. A search state is therefore fully
- * described by how far each session has got, and nothing else is memoized. A read is placed as soon
- * as possible, because it cannot block anything.
+ * The search places one operation at a time. Written values are unique, so an overwritten value
+ * never comes back. A write may thus replace a value only after all readers of that value have been
+ * placed. As a result, every placed value that still has unplaced readers is the current value of
+ * its key, whatever the order so far. The search therefore memoizes only how far each session has
+ * got.
+ *
+ * A read is placed as soon as possible, because it cannot block anything.
  */
 import { OrderGraph } from './cycle.ts';
 import type { OrderEdge } from './cycle.ts';

@@ -123,9 +123,10 @@ export function reindexProof(proof: ModelProof, names: readonly number[]): Model
 }
 
 /**
- * Returns the transactions of a cycle and of its supporting edges, from which shrinking starts.
- * Session order is transitive, so a transaction that lies only on session edges is left out. In a
- * long history, that is most of them.
+ * Returns the transactions from which shrinking starts: those on the cycle and on its supporting
+ * edges. A transaction that lies only on session edges is left out. For example, if a session runs
+ * A, B and C, then A precedes C even without B. In a long history, this leaves out most of the
+ * transactions.
  */
 function membersOf(all: readonly WeakModelTransaction[], contradiction: EdgeCycle): number[] {
   if (contradiction.cycle.length === 0) return all.map((_, i) => i);

@@ -9,8 +9,8 @@ import type { SessionChains, PartialOrder } from './partial-order.ts';
 interface AddedEdge {
   readonly edge: OrderEdge;
   /**
-   * A vector clock of the transactions that this edge places before `edge.to`. The entry for each
-   * session counts that session's transactions among them.
+   * The transactions that this edge places before `edge.to`, as a vector clock. An entry n for a
+   * session means the first n transactions of that session.
    */
   readonly clock: Int32Array;
 }

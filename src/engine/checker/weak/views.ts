@@ -159,9 +159,10 @@ export function saturateEdges(
 }
 
 /**
- * Picks a candidate that no other candidate precedes, and drops the candidates that follow it.
- * Returns the rest, including the picked one. By transitivity, the dropped candidates need no edges
- * of their own.
+ * Thins out the candidates. It picks one candidate that no other candidate precedes, and drops
+ * every candidate that follows the picked one. The dropped candidates need no edges of their own:
+ * whatever precedes the picked candidate precedes them too. Returns the remaining candidates,
+ * including the picked one.
  */
 function foremost(
   candidates: readonly number[],

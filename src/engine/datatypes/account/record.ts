@@ -1,7 +1,8 @@
 /**
- * The data type of a bank account. The account stores each debit and credit by id, which makes them
- * idempotent. It also lets the account reject a debit or credit whose undo arrived first (Helland
- * 2007, "Life beyond Distributed Transactions").
+ * The data type of a bank account. The account stores each debit and credit under its id, so a
+ * repeated request takes effect only once. The ids also help when the undo of a debit or credit
+ * arrives before the original. The account records the undo, and rejects the original when it
+ * arrives (Helland 2007, "Life beyond Distributed Transactions").
  */
 import type { Change, Content, Json, OperationId } from '../../model.ts';
 import { actionFieldsOf } from '../record.ts';

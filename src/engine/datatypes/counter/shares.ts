@@ -3,12 +3,13 @@
  * each replica sells only its own share. Nothing is oversold, but one replica may refuse a sale
  * while another still has stock.
  *
- * After a switch of consistency mode, no replica knows how much stock is left. So each replica
- * records a snapshot of its counter for the others. What happens next depends on the new mode:
+ * After a switch of consistency mode, no replica knows how much stock is left, because it may not
+ * have heard of the others' latest sales. So each replica records a snapshot of its counter for the
+ * others. What happens next depends on the new mode:
  * - If the replicas sell independently, they wait for all the snapshots and then split the
  *   remaining stock. While one replica is cut off, its snapshot is missing and no replica can sell.
- * - If the replicas share a replicated log, they can sell at once. They hold back the share of each
- *   replica whose snapshot is missing.
+ * - If the replicas share a replicated log, they can sell at once. But a replica whose snapshot is
+ *   missing may have sold its whole share, so that share is not offered for sale.
  */
 import type { Content, ReplicaId } from '../../model.ts';
 import { amountSubtractedBy } from '../record.ts';

@@ -7,8 +7,9 @@ import type { FlowCall, FlowStage, FlowTable } from './table.ts';
 const seconds = (...times: number[]): number[] => times.map((time) => time * 1_000_000);
 
 /**
- * Settings for a call that is never retried, because it times out before the first retry is due. We assume 6 s per
- * bank, since UPI (India's instant payment system) must reply within 15 s (NPCI circular, April 2025).
+ * Settings for a call that is made only once: it times out after 6 s, before the first retry would
+ * be due. The 6 s per bank are our assumption, based on the rule that UPI (India's instant payment
+ * system) must reply within 15 s (NPCI circular, April 2025).
  */
 const ONCE = { timeout: 6_000_000, backoff: seconds(12) };
 /**

@@ -81,8 +81,9 @@ const change: DataKind['change'] = (seen, request, { id = 0, replica }) => {
 };
 
 /**
- * Creates the function that explains why the ledger refused a request. `bound` is the limit to
- * report if the balance was sufficient and the ledger was not full.
+ * Creates the function that explains why the ledger refused a request. That function returns null
+ * if the balance was too low, and a size limit if the ledger was full. Otherwise the request must
+ * have hit a limit of this ledger variant, and the function returns that limit, `bound`.
  */
 const limitedBy =
   (bound: ExceededLimit | null): NonNullable<DataKind['limited']> =>

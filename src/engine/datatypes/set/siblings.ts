@@ -1,7 +1,7 @@
 /**
  * A variant of the set that keeps all concurrent versions (siblings) until the next write (Dynamo
- * paper, section 4.4). That write takes their union, as in Dynamo's shopping cart, so removed items
- * can reappear.
+ * paper, section 4.4). That write takes their union, as in Dynamo's shopping cart. So an item that
+ * was removed from one version reappears if another version still has it.
  */
 import type { Content, Json } from '../../model.ts';
 import { actionFieldsOf } from '../record.ts';

@@ -1,7 +1,10 @@
 /**
  * An observed-remove set without tombstones (ORSWOT, Bieniusa et al. 2012). Each add gives the item
- * a unique tag. A remove deletes only the tags that its client saw, so a concurrent add wins. A
- * version vector tells whether a missing tag was removed or has not arrived yet.
+ * a unique tag. A remove deletes only the tags that its client saw, so a concurrent add wins.
+ *
+ * In a merge, one side may lack a tag that the other has. Each side keeps a version vector of the
+ * tags that it has seen. A missing tag was removed if that vector covers it, and has not arrived
+ * yet otherwise.
  */
 import type { ReplicaId } from '../../model.ts';
 import { compareTags, countForReplica, maxCounts, isSameTag } from '../record.ts';

@@ -56,9 +56,11 @@ const timesWritten = (letters: TextCharacters, text: string): number =>
     .split(text).length - 1;
 
 /**
- * Counts the characters that were inserted by acknowledged writes and then lost (not deleted).
- * Returns the larger of two estimates: the first compares single characters, and the second
- * compares whole inserted strings.
+ * Counts the characters that acknowledged writes inserted, but that the text has lost. A deleted
+ * character stays as a tombstone, and does not count as lost.
+ *
+ * The count is the larger of two estimates. The first compares how often each character was
+ * inserted with how often it occurs. The second does the same for whole inserted strings.
  */
 function missing(content: Content, requests: readonly RequestedChange[]): number {
   const letters = lettersIn(content);

@@ -36,8 +36,9 @@ interface VersionNode {
 }
 
 /**
- * For each key, a client has a list of the versions that it has seen. Once a list has this length,
- * adding a version also removes that version's ancestors from the list.
+ * The length at which a client's list of seen versions is pruned. A client has one such list per
+ * key. Seeing a version implies seeing its ancestors, so they need not be listed. Once the list has
+ * this length, adding a version therefore removes that version's ancestors.
  */
 const CONTEXT_PRUNE_SIZE = 8;
 const NONE: readonly VersionId[] = [];

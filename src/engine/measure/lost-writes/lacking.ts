@@ -50,10 +50,13 @@ interface VersionEntry {
   examined: number;
   list: ListNode | null;
   /**
-   * Only the updates that were invoked after this event index can count as missing. The limit
-   * exists because a blind write may rightly overwrite any update that began before the blind write
-   * ended. The descendants of the blind write then lack those updates too. The limit is Infinity if
-   * the version's ancestry is not known.
+   * Only the updates that were invoked after this event index can count as missing from the
+   * version.
+   *
+   * The limit matters if the version is a blind write (a write that reads nothing), or descends
+   * from one. A blind write may rightly overwrite any update that began before the blind write
+   * ended. Lacking such an update is therefore not an anomaly. The limit is Infinity if the
+   * version's ancestry is not known.
    */
   readonly countsAfter: number;
 }
@@ -67,10 +70,12 @@ interface KeyState {
   /** The entries that were created last, oldest first. */
   readonly recent: VersionWithEntry[];
   /**
-   * Says which cached summaries are out of date, indexed by a write's position among the confirmed
-   * writes. Each item is the last "time" at which that write, or an earlier write, became lost or
-   * stopped being lost. Time is measured as the length of `losses.changes`. A summary with a
-   * smaller `summarizedAt` is invalid.
+   * Tells which cached summaries are out of date. A summary covers one confirmed write and the
+   * writes before it. It goes out of date when any of them becomes lost, or stops being lost.
+   *
+   * Item i is the "time" of the last such change among the confirmed writes 0 to i. Time is
+   * measured as the length of `losses.changes`. The summary for write i is invalid if its
+   * `summarizedAt` is smaller than item i.
    */
   readonly changedAt: number[];
   /**
@@ -154,10 +159,11 @@ export class MissingWritesFinder {
    * Returns the version whose ancestry shows what an answer lacks. That is normally the version
    * that the answer read.
    *
-   * But the ancestry may not know that version. When a replicated log applies several writes in one
-   * step, only the last is recorded. In that case, this method returns any version that came from
-   * the log and that a replica holds. The result is the same, because all versions in a log lack
-   * the same writes from before the mode switch.
+   * But the ancestry graph may not contain that version: when a replicated log applies several
+   * writes in one step, only the last is recorded. This method then substitutes another version
+   * from the log, which some replica holds. A log skips none of its own writes, so its versions can
+   * lack only writes from before the switch to the log. They all lack the same ones, so any of them
+   * will do.
    */
   private versionReadBy(answer: OperationRecord, history: History): VersionId {
     const { holdings } = this;

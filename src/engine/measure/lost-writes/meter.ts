@@ -44,8 +44,9 @@ export class LostWriteMeter {
   stamps = new VersionTimestamps();
   private switches = new ModeSwitches();
   /**
-   * The lost writes that a late hint has put back on a replica. No other stored version may include
-   * the ancestors of such a write, so they must be checked again when it is replaced.
+   * The lost writes that a late hint (hinted handoff) has put back on a replica. Such a write
+   * brings its ancestors back too, and may be the only stored version that includes them. So when
+   * the write is replaced again, its ancestors must be checked for loss again.
    */
   private restored = new OperationMap<true>();
   /** For each write that has reached a coordinator, true if it has done so more than once. */
@@ -448,8 +449,8 @@ export class LostWriteMeter {
 
   /**
    * Updates the suspects after a replica has stored `version`. The ancestors of `version` are no
-   * longer suspects. Any suspect that is now older than the version on every replica is marked for
-   * another check.
+   * longer suspects, because the replica now includes them. A suspect may now be lost if every
+   * replica holds a version with a later timestamp. Such a suspect is marked for another check.
    */
   private reviewSuspects(version: VersionId, key: Key, slots: readonly Slot[]): void {
     const suspects = this.suspects.of(key);

@@ -126,8 +126,9 @@ export class ModeSwitches {
   }
 
   /**
-   * Adds the parents of a newly stored version to the ancestry. This covers only the parents that
-   * must be looked up in the state of the replica.
+   * Adds some parents of a newly stored version to the ancestry: those that only the replica's
+   * state can reveal. They are the version that the write read and, in a replicated log, the
+   * previous write of the same key.
    */
   learnParents(
     change: Change,
@@ -222,8 +223,11 @@ function learnStamps(stamps: VersionTimestamps, replicas: readonly ReplicaView[]
 
 /**
  * Returns the version on which a Raft replica's next version of `key` is built. That is normally
- * `held`, the version that the replica held. But `held` may date from before the switch to Raft,
- * when the replicas' data was merged. In that case, the result is the version that won the merge.
+ * `held`, the version that the replica held.
+ *
+ * But `held` may date from before the switch to Raft. At the switch, the data of all replicas was
+ * merged, and another replica's version may have beaten `held`. The log builds on the winner of
+ * that merge, so the winner is returned.
  */
 function baseInLog(
   { protocol, state }: ReplicaView,

@@ -62,10 +62,11 @@ export function operationsOnLosingBranches(service: Service, watched: LiveRunSta
  * Returns the writes to `service` that were rolled back because its log forked. Only writes from
  * the time `since` onwards are considered.
  *
- * A write survives if it is in the log of a selected replica, and that replica's branch did not
- * reject it. `selectReplicas` selects the replicas, by default those on the winning branch. If the
- * rolled-back write was a call from another service, the result lists the client operation that
- * caused the call.
+ * `selectReplicas` picks the replicas whose logs count, by default those on the winning branch. A
+ * write survives if it is in one of these logs, unless that log's branch rejected the write.
+ *
+ * A rolled-back write may have been a call from another service. The result then lists the client
+ * operation that caused the call.
  */
 export function findRolledBackWrites(
   service: Service,

@@ -86,8 +86,8 @@ export class RequestJudge {
   readonly violations = new Map<OperationId, FoundViolation>();
   readonly losses = new Map<OperationId, LostWrite>();
   /**
-   * For each version, the first violation that was caused by missing this version. Violations that
-   * are due to replication lag are left out.
+   * For each version that some operation should have seen but missed, the first violation of this
+   * kind. Violations that are due to replication lag are left out.
    */
   readonly firstViolationByVersion = new Map<VersionId, FoundViolation>();
   /**
@@ -148,8 +148,9 @@ export class RequestJudge {
    * Returns true if a request was held up by a partition. Two conditions must hold:
    * - The request was due during the partition, but ended only after the repair.
    * - The client's side answered no request of the same kind (read or write) during the partition.
-   *   Otherwise the side was available, and this request merely happened to be in flight at the
-   *   repair.
+   *
+   * The second condition excludes a request that merely happened to be in flight at the repair, on
+   * a side that was available all along.
    */
   waitedForRepair(request: AnyRequest): boolean {
     const { history, partitionAt } = this.source;

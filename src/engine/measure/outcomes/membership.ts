@@ -52,8 +52,10 @@ const explains = ({ faults }: OutcomeWindow, cause: keyof typeof FAULTS_BY_CAUSE
 
 /**
  * Returns true if two versions diverged before the repair. That is the case if a write from before
- * the repair is an ancestor of exactly one of them. The ancestry is traced only through answers
- * that were given before `knownAt`.
+ * the repair is an ancestor of one version but not of the other.
+ *
+ * The function finds a write's parent in the write's answer, which names the version that it read.
+ * Only answers that were given before `knownAt` are used.
  */
 function divergedBefore(
   judge: RequestJudge,

@@ -79,7 +79,14 @@ export class SecondsTally {
   latestDueAt: Micros | undefined;
   private longestWait: Micros = 0;
 
-  /** Returns the index in `settled` of the last request that may have been due by `time`. */
+  /**
+   * Returns an index into `settled` after which every request was due later than `time`. Callers
+   * can skip those requests, but must still check the due times of the others.
+   *
+   * The index is only a bound, because `settled` is sorted by end time and not by due time. No
+   * request took longer than `longestWait` from its due time to its end. So a request that ended
+   * after `time + longestWait` must have been due after `time`.
+   */
   lastDueBy(time: Micros): number {
     const { settled, longestWait } = this;
     return (
@@ -155,9 +162,9 @@ export class SecondsTally {
 }
 
 /**
- * Groups items by a numeric key. Importing `group` from d3-array would slow down the page's start.
- * The bundler would then put all the d3-array code that the workers use into the page's first
- * script.
+ * Groups items by a numeric key. d3-array has `group` for this, but importing it here would slow
+ * down the page's start. The workers use much more of d3-array, and the bundler would move all of
+ * that code into the page's first script.
  */
 function groupBy<T>(items: readonly T[], keyOf: (item: T) => number): Map<number, T[]> {
   const groups = new Map<number, T[]>();

@@ -11,9 +11,10 @@ import type { Availability, FoundViolation, LostWrite } from '../measures.ts';
 export const ANOMALY_OUTCOMES = ['staleRead', 'lostWrite', 'otherAnomaly'] as const;
 export const UNANSWERED_OUTCOMES = ['refused', 'timedOut', 'notSent'] as const;
 /**
- * All outcomes that a request can have. `agreed` is an answer that lacks only writes that were
- * already lost. Such an answer is not correct, but it does not count as an anomaly either, because
- * each lost write has already been counted once.
+ * All outcomes that a request can have. `agreed` needs an example: a confirmed payment is lost, and
+ * a later read returns the balance without it. An answer is `agreed` if, like this read, it lacks
+ * only writes that were already lost. Such an answer is not correct. But it does not count as an
+ * anomaly either, because each lost write has already been counted once.
  */
 export const REQUEST_OUTCOMES = [
   'correct',
@@ -119,8 +120,9 @@ export interface OutcomeCounts extends Readonly<Record<RequestOutcome, number>> 
   /** The number of anomalies, which is `staleRead + lostWrite + otherAnomaly`. */
   readonly anomalies: number;
   /**
-   * The number of anomalies in requests that were due after the window had ended, but were still
-   * caused by the window's faults. They are included in the counts above.
+   * The number of anomalies that the window's faults caused after the window had ended. An example
+   * is a stale read from a replica that has not caught up since the repair. These anomalies are
+   * included in the counts above, although their requests were due after the window.
    */
   readonly later: number;
   /**
@@ -148,9 +150,9 @@ export interface Outcomes<Side = unknown> extends OutcomeCounts {
   readonly window: OutcomeWindow;
   readonly verdict: OutcomeVerdict;
   /**
-   * The numbers of answered and finished requests. `closed` equals `requests - down - later`. A
-   * request that was answered only after a partition was repaired does not count as `answered` in
-   * that partition's window.
+   * The numbers of answered and finished (`closed`) requests. `closed` equals `requests - down -
+   * later`. A request that had to wait for a partition to be repaired does not count as `answered`
+   * in that partition's window.
    */
   readonly availability: Availability;
   /**

@@ -1,7 +1,7 @@
 /**
  * Computes the data of the `log` view in its counting form, which covers all the confirmed writes
- * of a run. Each row is a replica. Each column shows a count of writes that are all held by the
- * same replicas.
+ * of a run. Each row is a replica. Writes that are held by the same set of replicas share a column,
+ * which shows how many such writes there are.
  */
 import type { OperationRecord } from '../../history/history.ts';
 import { requestClassifierFor } from '../../reading/results.ts';

@@ -51,8 +51,9 @@ export interface HeldWrite {
   /** True if some leader has committed the entry, whether or not this replica knows that. */
   readonly isCommitted?: boolean;
   /**
-   * True if the write reached this replica late: the grid draws a fault or repair after the write,
-   * and the write arrived only after that event.
+   * True if the write reached this replica late, meaning only after a later fault or repair. The
+   * grid draws that fault or repair to the right of the write's column. Without this flag, the
+   * replica would seem to have had the write before then.
    */
   readonly isLate?: boolean;
   /**

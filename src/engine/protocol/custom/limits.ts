@@ -10,8 +10,9 @@ export const PROTOCOL_LIMITS = {
    */
   steps: 2_000_000,
   /**
-   * The length of the window over which `steps` is counted, in simulated µs. The window is short,
-   * because all the replicas may use up their steps before any of them is stopped.
+   * The length of the window over which `steps` is counted, in simulated µs. The window is short in
+   * order to stop slow code early. Every replica runs the same code and has its own allowance of
+   * steps. All of them may use up nearly their whole allowance before the first one is stopped.
    */
   stepWindow: 100_000,
   memoryMegabytes: 32,

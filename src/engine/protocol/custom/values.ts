@@ -3,10 +3,12 @@
  * protocol code sees.
  *
  * The user's code may copy these objects, put them in messages and pass them back. Each object has
- * a `tag` string, which holds the ids that the checkers need to identify it. The tag ends in a
- * checksum, so an object that the code made up is rejected at the line that uses it. The code can
- * also alter an object's amounts. The tag therefore holds the correct amounts too, and the checker
- * compares the two.
+ * a `tag` string, which holds the ids that the checkers need to identify the object. The tag ends
+ * in a checksum. If the code makes up an object, the checksum is wrong, and the object is rejected
+ * at the line that uses it.
+ *
+ * The code can also alter the amounts in a real object. To detect this, the tag holds the correct
+ * amounts too, and the checker compares them with the object's amounts.
  */
 import { hashText32 } from '../../causality/hash.ts';
 import type { DataKindLookup } from '../../datatypes/record.ts';

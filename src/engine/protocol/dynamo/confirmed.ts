@@ -1,7 +1,9 @@
 /**
  * Tracks which versions each peer has confirmed to be on its disk. A data type can use this to
- * limit how many of its changes are unreplicated. The confirmations are kept only in memory,
- * because after a crash it is safe to assume that the peers have nothing.
+ * limit how many of its changes are unreplicated.
+ *
+ * The confirmations are kept only in memory. After a crash, the replica assumes that its peers have
+ * nothing. That is safe, because it can only overestimate the unreplicated changes.
  */
 import type { Content, Key, ReplicaId } from '../../model.ts';
 import { joinVersions, isCrdtVersion } from './crdt-versions.ts';

@@ -22,7 +22,8 @@ export const hintIdOf = ({ value }: DynamoVersion): number => value.mark ?? valu
 
 /**
  * Finds the stored hint for `owner` that `version` would replace. Normally this is a hint for the
- * same write. For a CRDT, it is any hint for the same key.
+ * same write. A newer state of a CRDT includes the older states, so for a CRDT it is any hint for
+ * the same key.
  */
 export function findMatchingHint(
   hints: HintStore,

@@ -6,8 +6,9 @@ import { preferenceListOf } from './ring.ts';
 import type { DynamoConfig, DynamoJournalRecord, DynamoVersion } from './types.ts';
 
 /**
- * Converts a version held by Raft into a Dynamo version, when a service switches protocol. In the version vector, the
- * Raft log counts as one extra writer with its own entry.
+ * Converts a version held by Raft into a Dynamo version, when a service switches protocol. A Dynamo
+ * version needs a version vector, which normally has one entry per replica. The Raft log is treated
+ * as one more writer, and gets an extra entry after those of the replicas.
  */
 function versionOf(
   held: HeldVersion,

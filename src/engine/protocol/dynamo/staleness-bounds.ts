@@ -2,8 +2,9 @@
  * Computes an upper bound on how stale a replica's data can be.
  *
  * Each replica tracks which of its writes each peer has not yet acknowledged. In every heartbeat,
- * it tells the peer: "you have all my writes up to time T". The peer takes the oldest T that it has
- * from any replica. The time since that T is the bound on the peer's staleness.
+ * it tells the peer: "you have all my writes up to time T". The peer gets such a T from every other
+ * replica, and takes the earliest. It has everybody's writes up to that time, so the time since
+ * then is the bound on its staleness.
  *
  * The bound tolerates clock skew but not clock drift. It assumes that every replica stores all
  * keys, and that no replica loses an acknowledged write.

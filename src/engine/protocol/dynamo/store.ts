@@ -198,8 +198,9 @@ export function replayJournalRecord(state: DynamoState, record: DynamoJournalRec
 }
 
 /**
- * A skewed clock can read less than zero. While it does, the replica takes its timestamps from a
- * counter that starts at 1 µs. Any timestamp below this limit is assumed to come from that counter.
+ * The limit below which a timestamp is assumed to come from a counter instead of the clock. Clock
+ * skew can make a replica's clock negative. Timestamps must be positive, so the replica then counts
+ * 1 µs, 2 µs and so on instead.
  */
 const MAX_COUNTED_STAMP = 1000;
 

@@ -189,9 +189,10 @@ export interface Heartbeat {
   readonly kind: 'heartbeat';
   readonly sentAt: Micros;
   /**
-   * `echo` and `held` let the receiver measure the round trip. `echo` is the `sentAt` of the
-   * receiver's own last heartbeat to reach the sender, or null if none has. `held` is the time from
-   * that heartbeat's arrival until this one was sent.
+   * `echo` and `held` let the receiver measure the round trip. Suppose that A sends this heartbeat
+   * to B. `echo` is the `sentAt` of the last heartbeat that A got from B, or null if there was
+   * none. `held` is the time from that heartbeat's arrival until A sent this one. B's round trip is
+   * then the time since `echo`, minus `held`.
    */
   readonly echo: Micros | null;
   readonly held: Micros;

@@ -78,7 +78,7 @@ export function overloadReplyTo(message: DynamoMessage): DynamoMessage | null {
 
 /**
  * Returns true for the messages that the network must not duplicate: a forwarded request and its
- * reply. A duplicated request could be both refused and executed.
+ * reply. If a request were duplicated, one copy could be refused while the other is executed.
  */
 export const mustNotBeDuplicated = ({ kind }: DynamoMessage): boolean =>
   kind === 'pass-on' || kind === 'pass-back';

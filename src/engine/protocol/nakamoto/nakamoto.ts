@@ -162,8 +162,10 @@ function followIfLonger(state: NakamotoState, tip: LedgerBlock): number {
 }
 
 /**
- * Returns the reply that refuses a request, such as an unaffordable payment, or null to accept it. The request is
- * refused only if it fails both at the chain's tip and at the newest confirmed block.
+ * Returns the reply that refuses a request, such as an unaffordable payment, or null to accept it.
+ * The request is tried on two sets of balances: those at the chain's tip, and those at the newest
+ * confirmed block. It is refused only if it fails on both. Failing at the tip alone is not enough,
+ * because the unconfirmed blocks may still be replaced.
  */
 function refusalOf(state: NakamotoState, request: Request): Reply | null {
   const { key } = request.op;

@@ -38,7 +38,11 @@ export interface PolicyRule {
   write?: ConsistencyLevelName | number;
   /** If set, the replica refuses every client request while the rule is active. */
   refuse?: true;
-  /** When the rule becomes active, requests a membership change to these voters, like the `members` intervention. */
+  /**
+   * The hosts that should be the voters. When the rule becomes active, the replica asks its
+   * protocol to change the membership to these hosts. A scenario can ask for the same change at a
+   * fixed time, with the `members` intervention.
+   */
   members?: string[];
   /**
    * If set, the replica makes itself leader without an election, `delay` after the rule becomes active. The new voters

@@ -40,8 +40,9 @@ export function breakerStateOf(
 }
 
 /**
- * Returns a circuit breaker's state without checking the clock. Unlike `breakerStateOf`, it reports `half-open` only
- * once a trial request has been admitted.
+ * Returns a circuit breaker's state without checking the clock. An open breaker whose pause has
+ * ended therefore still counts as `open`, until it admits a trial request. `breakerStateOf` does
+ * check the clock, and reports such a breaker as `half-open`.
  */
 export function recordedBreakerState(
   breakers: CircuitBreakers,

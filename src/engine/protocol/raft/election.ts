@@ -39,8 +39,8 @@ export function onElectionTimeout(state: RaftState, context: RaftContext): void 
 
 /**
  * Returns true if this replica may start an election. Every voter may do so. A removed voter may
- * also do so until its removal commits, because the removal may be unable to commit without it
- * (dissertation 4.2.2, Figure 4.6).
+ * also do so until its removal commits. It may be the only replica whose log has the removal, and
+ * may then be the only one that can win an election (dissertation 4.2.2, Figure 4.6).
  */
 const mayCampaign = ({ self, configuration, commitIndex }: RaftState): boolean =>
   configuration.index > commitIndex || configuration.groups.some((group) => group.includes(self));
@@ -191,8 +191,11 @@ export function onRequestVoteReply(
 
 /**
  * Returns true if this replica is the leader or has recently heard from a leader (dissertation
- * 4.2.3). If leases are on, a recent message from a leader counts even if this replica no longer
- * knows who the leader is.
+ * 4.2.3).
+ *
+ * Normally, a recent message counts only while this replica still knows who the leader is. If
+ * leases are on, it counts regardless. The leader's lease relies on its followers not voting for
+ * anyone else soon after they heard from it.
  */
 function hearsLeader({ role, leader, heardAt }: RaftState, { config, now }: RaftContext): boolean {
   const since = now - heardAt;

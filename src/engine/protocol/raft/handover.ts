@@ -9,9 +9,13 @@ import type { MergingMachineState } from './merging.ts';
 import type { RaftState } from './state.ts';
 
 /**
- * A factor that scales down the timestamps of data that never reached the Raft log. When the
- * service switches from Raft to another protocol, logged data must win over such data. It does,
- * because its timestamps are 1 or more. The factor is a power of two, so no precision is lost.
+ * A factor that scales down the timestamps of data that never reached the Raft log. A replica has
+ * such data if it switched to Raft, and switches away again before its old data was merged into the
+ * log.
+ *
+ * In the next protocol, data from the log must win over that old data. The log's timestamps are
+ * terms, so they are 1 or more, and this factor brings the old timestamps below 1. It is a power of
+ * two, so no precision is lost.
  */
 const UNMERGED_STAMP_SCALE = 2 ** -50;
 

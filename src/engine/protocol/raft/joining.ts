@@ -38,8 +38,8 @@ export interface SwitchedRaftState extends RaftState {
 }
 
 /**
- * After a switch to Raft, a log command opens the service to clients. This is the made-up client id
- * of that command, which lets Raft deduplicate its retries.
+ * After a switch to Raft, a log command opens the service to clients. Raft deduplicates retried
+ * commands by client id, but no client sends this command. So the command gets this made-up id.
  */
 const OPEN_COMMAND_CLIENT_ID = -2;
 const mergeClientIdOf = (replica: ReplicaId): number => OPEN_COMMAND_CLIENT_ID - 1 - replica;

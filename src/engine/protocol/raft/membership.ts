@@ -69,9 +69,10 @@ export function isSoleVoter({ configuration, self }: RaftState): boolean {
 }
 
 /**
- * If the leader is the only voter, confirms its heartbeat rounds without waiting for replies from
- * learners. A service with a single replica is exempt, because confirming its rounds here would
- * change how saved runs replay.
+ * If the leader is the only voter, confirms its heartbeat rounds at once. The leader is then a
+ * majority by itself, and need not wait for replies from the learners (non-voters). A service with
+ * just one replica is left out, because confirming its rounds here would change how saved runs
+ * replay.
  */
 export function confirmAsSoleVoter(state: RaftState, context: RaftContext): void {
   const { members, role: lead } = state;

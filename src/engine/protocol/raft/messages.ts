@@ -53,8 +53,11 @@ export interface RaftSnapshot {
   readonly operations: readonly (readonly OperationId[])[];
   /**
    * The operation ids of the entries that had no effect, because they were declined, refused or
-   * skipped as outdated. They are stored in chunks, like `operations`. They matter after a forced
-   * takeover, when another branch of the log may accept the same operation.
+   * skipped as outdated. They are stored in chunks, like `operations`.
+   *
+   * A forced takeover splits the log into branches, and a retried operation can reach two of them.
+   * It may succeed on one branch and have no effect on the other. Being in the surviving log then
+   * does not prove that the write survived, so the metrics check this list too.
    */
   readonly rejected: RaftSnapshot['operations'] | undefined;
 }

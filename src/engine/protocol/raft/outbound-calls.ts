@@ -24,8 +24,9 @@ export interface OutboundCall {
   readonly startedAt: Micros;
   readonly attempts: number;
   /**
-   * True once the call has been sent. `attempts > 0` would not show this, because `attempts` starts
-   * at 1 for a call that skips the nearest replica.
+   * True once the call has been sent. `attempts > 0` would not show this. The attempt number also
+   * selects the replica to call, so a call that must skip the nearest replica starts with
+   * `attempts` at 1.
    */
   readonly wasSent: boolean;
   /** The leader's term when the call was started. */

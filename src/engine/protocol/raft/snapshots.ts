@@ -86,8 +86,9 @@ function persistSnapshot(
 }
 
 /**
- * Replaces the older half of a long log with a snapshot. The rest is kept for lagging followers, as in etcd. No fsync
- * is needed: old entries stay on disk until the snapshot is written.
+ * Replaces the older half of a long log with a snapshot. The rest is kept for lagging followers, as
+ * in etcd. The replica does not wait for the snapshot to be synced. The old entries stay on disk
+ * until then, so a crash loses nothing.
  */
 export function compactLog(state: RaftState, context: RaftContext): void {
   const { log, lastApplied } = state;

@@ -65,8 +65,11 @@ function becomeFollower(state: RaftState, context: RaftContext): void {
 const EPOCHS_PER_TAKEOVER = 2 ** 20;
 
 /**
- * Returns the epoch for a forced takeover. Epochs are ordered by the number of takeovers, then by the number of forced
- * membership changes since the last takeover, then by replica id.
+ * Returns the epoch for a forced takeover. An epoch packs three numbers into one integer. From the
+ * most significant to the least, they are:
+ * - the number of takeovers
+ * - the number of forced membership changes since the last takeover
+ * - the id of this replica, which breaks ties
  */
 function nextEpoch({ epoch, members, self }: RaftState, { after = 0, yields }: Takeover): number {
   const known = Math.floor(Math.max(epoch, after) / members.length);
@@ -216,9 +219,10 @@ export const raftBranchInspector: LogBranchInspector<RaftTypes> = {
 };
 
 /**
- * Records that a request had no effect when it was applied. This matters after a takeover, which
- * splits the log into branches. A retried request can reach two branches, and may succeed on one
- * although it has no effect on the other.
+ * Records that a request had no effect when it was applied. A takeover splits the log into
+ * branches, and a retried request can reach two of them. It may succeed on the losing branch, but
+ * have no effect on the surviving one. The write is then lost although it is in the surviving log,
+ * and only this record reveals that.
  */
 export function recordRejection(
   state: RaftState,

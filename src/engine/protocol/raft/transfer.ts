@@ -1,8 +1,8 @@
 /**
  * Implements leadership transfer (dissertation 3.10). The leader stops taking requests, brings its
- * successor up to date, and sends the successor TimeoutNow. The leader then steps down at once. It
- * cannot rely on its lease any longer, because the successor can be elected before the lease
- * expires.
+ * successor up to date, and sends the successor TimeoutNow. The leader then steps down at once.
+ * Otherwise it could still serve reads under its lease, although TimeoutNow lets the successor be
+ * elected before that lease expires.
  */
 import type { Input, ReplicaId, Request } from '../../model.ts';
 import { becomeCandidate } from './election.ts';

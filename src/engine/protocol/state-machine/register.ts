@@ -64,9 +64,10 @@ function outcomeOf(
 const TERMS = 2 ** 16;
 
 /**
- * Under Raft, each leader changes CRDTs under its own author id, which is a base number plus its
- * term. This returns the base number for a Raft log that began at time `since`. The resulting ids
- * never clash with replica ids or with another log's ids.
+ * A CRDT records each change under an author id, which is normally the replica's id. Under Raft,
+ * the leader instead uses a base number plus its term. This function returns the base number for a
+ * Raft log that began at time `since`. The resulting ids never clash with replica ids or with
+ * another log's ids.
  */
 export const crdtAuthorIdBase = (replicaCount: number, since: Micros): ReplicaId =>
   replicaCount + since * TERMS;

@@ -163,9 +163,10 @@ const uponPrevotesForBlock: Rule = (state, out) => {
 };
 
 /**
- * Handles 2f + 1 prevotes for a past round that arrive late (Algorithm 1, lines 42-43). Their block
- * becomes the one that this replica will propose (the paper's `validValue`). Otherwise this replica
- * would propose blocks that locked replicas refuse.
+ * Handles 2f + 1 prevotes for a past round that arrive late (Algorithm 1, lines 42-43). Other
+ * replicas may have seen these prevotes in time and locked on their block, and would then refuse
+ * any other block. So this replica adopts that block as the one that it will propose (the paper's
+ * `validValue`).
  */
 const uponEarlierPrevotes: Rule = (state) => {
   const proposal = proposalsIn(state).find(
@@ -256,8 +257,8 @@ const RULES: readonly Rule[] = [
 ];
 
 /**
- * Drops the messages of old rounds. This is safe even if one of those rounds decided a block,
- * because enough replicas stay locked on that block.
+ * Drops the messages of old rounds. This is safe even if one of those rounds decided a block.
+ * Enough replicas stay locked on that block, so a later round can only decide the same block again.
  */
 function pruneLog(state: TendermintState): void {
   const isNeeded = ({ round }: SignedMessage): boolean =>

@@ -52,8 +52,9 @@ function missingSender(handler?: AnyNode): ProtocolWarning[] {
 
 /**
  * Returns true if a class or factory function creates objects with hidden state, meaning that they
- * change a private field or a captured variable. Freezing the objects cannot prevent such changes,
- * and the changes are lost after each event.
+ * change a private field or a captured variable. The sandbox evaluates the top level of the source
+ * afresh for each event, so changes to top-level objects are lost. It freezes those objects to
+ * reveal this mistake, but freezing does not protect hidden state.
  */
 function hidesState(maker: AnyNode): boolean {
   const nodes = listSyntaxNodes(maker);

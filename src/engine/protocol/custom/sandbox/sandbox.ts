@@ -112,8 +112,9 @@ class QuickJsSandbox implements Sandbox {
   }
 
   /**
-   * Runs a handler in the interpreter. For speed, calls to the `node` API are normally queued, so
-   * an error in such a call has no line number. If the handler fails, it is therefore run again
+   * Runs a handler in the interpreter. For speed, the handler's calls to the `node` API are
+   * normally queued and performed in batches. An error in such a call surfaces after the handler
+   * has moved on, and so has no line number. If the handler fails, it is therefore run again
    * without queueing, to find the line.
    */
   private interpret(source: string, input: string, calls: HandlerCallLog): HandlerOutcome {

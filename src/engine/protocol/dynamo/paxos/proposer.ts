@@ -192,8 +192,9 @@ function read(
 
 /**
  * Called once a majority has answered the read round. An operation that writes nothing still makes
- * a no-op proposal (CASSANDRA-12126). Otherwise, an earlier write that only a minority accepted
- * could take effect later, and contradict this operation's reply.
+ * a no-op proposal (CASSANDRA-12126). An earlier write may have been accepted by only a minority,
+ * which this operation did not hear from. A later proposer could complete that write, and so
+ * contradict this operation's reply. The no-op has a higher ballot, which rules that out.
  */
 function onRead(
   step: DynamoStep,
@@ -280,8 +281,11 @@ function respond(step: DynamoStep, proposer: Proposer, reply: ClientResult['repl
 
 /**
  * Handles an acceptor's rejection. A prepare round aborts at once. A propose round aborts only when
- * it can no longer reach a majority. With `partialAccept: 'unknown'`, the request is proposed again
- * only if every acceptor has rejected it.
+ * it can no longer reach a majority. After an abort, the proposer backs off and tries again.
+ *
+ * With `partialAccept: 'unknown'`, the request is proposed again only if every acceptor has
+ * rejected it. If some acceptor accepted it, the request may still take effect, and its outcome is
+ * reported as unknown.
  */
 function onReject(
   step: DynamoStep,
