@@ -38,8 +38,9 @@ export class InterventionController {
   /** The last intervention sent to the worker and not yet answered. */
   private pending: SubmittedIntervention | null = null;
   /**
-   * The request sent by the last payment that the user asked to watch step by step. The request may
-   * wait in the queue until the worker is free, so it is remembered here.
+   * The request of the last payment that the user asked to watch step by step. A request may wait
+   * in the queue until the worker is free. When it is finally sent, this field identifies it as the
+   * payment to step through.
    */
   private steppedAct: Request['request'] | null = null;
 

@@ -156,9 +156,9 @@ export function openLink(
 }
 
 /**
- * A run that the user did not change counts as watched once its playhead has reached this time. A
- * run that played for less may just have been a placeholder, shown while the URL opened something
- * else.
+ * The user is told that their run was restored only if they had changed or watched it. A run counts
+ * as watched once its playhead has reached this time. A run that played for less may just have been
+ * a placeholder, shown while the URL opened something else.
  */
 const MIN_WATCHED_TIME = 10 * SECOND;
 

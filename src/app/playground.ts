@@ -23,8 +23,9 @@ const carriedFrom = (state: State): Partial<Run> => ({
 });
 
 /**
- * Opens the playground, using the map `wanted` if one is given. This function saves the current run
- * in the browser's history, which needs the link encoder, so the two are lazy-loaded together.
+ * Opens the playground, using the map `wanted` if one is given. It saves the current run in the
+ * browser's history, and needs the link encoder to do so. The encoder is lazy-loaded, so this
+ * function is too.
  */
 export function openPlayground(
   { store, actions, opener }: Parts,

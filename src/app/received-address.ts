@@ -1,10 +1,10 @@
 /**
  * Keeps the URL of a received link in the address bar until the link's content is on screen.
  *
- * Saving normally overwrites the URL with a link to the run on the map. That run is only a
- * placeholder while a received link is loading, is waiting for permission to run its code, or has
- * failed to load. The address bar then holds the only copy of the link, so the URL must stay for a
- * reload to work.
+ * Saving normally overwrites the URL with a link to the run on the map. But the map shows only a
+ * placeholder run while a received link is loading, is waiting for permission to run its code, or
+ * has failed to load. The address bar then holds the only copy of the received link. If it were
+ * overwritten, a reload would lose the link.
  */
 import type { App } from './state/app.ts';
 import type { PersistencePorts } from './persistence/ports.ts';

@@ -128,8 +128,8 @@ export class ReplayController implements RunReplacer {
 
   /**
    * Shows a notice that the user's own requests were replayed and may now have different outcomes.
-   * The notice appears at most once per page load, and only in runs with background traffic. In
-   * other runs, the rewind animation already shows the replay.
+   * The notice appears at most once per page load. It is needed only in runs with background
+   * traffic: all other runs play a rewind animation, which already makes the replay obvious.
    */
   private explainReplay(): void {
     const { run, guided, notice, scenario } = this.state;

@@ -262,8 +262,9 @@ export class TimelineController {
   }
 
   /**
-   * Clears the metric values if nothing subscribes to them. They are no longer refreshed, so a view
-   * that opens later would show stale values as current.
+   * Clears the metric values if nothing subscribes to them. Without a subscriber, the values are no
+   * longer refreshed. If they were kept, a view that opens later would show stale values as
+   * current.
    */
   private dropUnwatchedReadings(): void {
     if (this.wantedReadings.isEmpty && this.state.timelineResults?.readings)

@@ -156,8 +156,8 @@ const WORKERS: Group[] = [
 
 /**
  * Matches the modules that the page uses like a library, such as the engine and d3. The page
- * imports them at startup but needs only a part of them, so they are excluded from the `first`
- * group below.
+ * imports them at startup, but needs only a part of them then. They are excluded from the `first`
+ * group below, which would otherwise put them in the initial download.
  */
 const isLibrary = matcher([
   'engine',

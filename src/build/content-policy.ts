@@ -90,10 +90,10 @@ export function contentPolicyPlugin({ isSingleFile }: { readonly isSingleFile: b
 }
 
 /**
- * The HTTP headers for the files in assets/. Each file gets the worker policy, because any of them
- * may be a worker's script. The browser may cache a file forever, because its name contains a
- * content hash. A worker therefore need not download a chunk that the page or another worker has
- * already loaded.
+ * The HTTP headers for the files in assets/.
+ * - Any of these files may be a worker's script, so each gets the worker policy.
+ * - A file's name contains a content hash, so the browser may cache the file forever. A worker then
+ *   need not download a chunk that the page or another worker has already loaded.
  */
 export const ASSET_HEADERS = {
   'Content-Security-Policy': WORKER_POLICY,

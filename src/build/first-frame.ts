@@ -26,8 +26,9 @@ const withoutStyles: Plugin = {
 };
 
 /**
- * Moves inline `style` attributes, which the CSP forbids, into stylesheet rules. This lowers their CSS priority, which
- * is safe because no other rule sets the same properties.
+ * Moves inline `style` attributes into stylesheet rules, because the CSP forbids such attributes. A
+ * rule has a lower CSS priority than an inline style, so another rule could override it. That does
+ * not happen here, because no other rule sets the same properties.
  */
 export function extractInlineStyles(frame: string) {
   const found: string[] = [];

@@ -10,7 +10,8 @@ import { WORKER_POLICY } from './content-policy.ts';
 const WORKER = 'sw.js';
 /**
  * Returns true if a file must be left out of the offline cache. These files are left out:
- * - The service worker and `importmap.json`, which are fetched to detect a newer build.
+ * - The service worker and `importmap.json`. They are fetched to detect a newer build, so they must
+ *   come from the server.
  * - Source maps and link preview images.
  * - The JSON settings of the recorded histories, which are already bundled into the page's code.
  */

@@ -1,10 +1,12 @@
 /**
  * Adds a script to index.html that preloads the files for the first screen.
  *
- * Vite preloads a chunk's static imports. But a screen requests its translations only once its code
- * runs, and a worker discovers its chunks one round trip after another. On a slow network, the
- * connection would be idle during each of those steps. The script only warms the browser's cache,
- * so a missing entry makes a page slower but does not break it.
+ * Vite preloads only a chunk's static imports, and other files are discovered late. A screen
+ * requests its translations only once its code runs. A worker discovers its chunks one round trip
+ * after another. On a slow network, the connection would be idle during each of those steps.
+ *
+ * The script only warms the browser's cache. If it misses a file, the page is slower but still
+ * works.
  */
 import type { Plugin, Rolldown } from 'vite';
 
@@ -38,7 +40,7 @@ const LATE_CHUNKS: Readonly<Record<string, readonly string[]>> = {
 
 /**
  * The chunk to preload immediately, so that it downloads while the page's script is starting. Every
- * screen except the app's opening sequence needs this chunk.
+ * screen needs this chunk, except the app's opening sequence (its guided introduction).
  */
 const EARLY_CHUNK = 'engine';
 

@@ -3,8 +3,9 @@ import { gzipSync } from 'node:zlib';
 import type { Plugin } from 'vite';
 
 /**
- * Returns a plugin that removes the WebAssembly file's URL from QuickJS's loader. Otherwise Vite
- * would ship a second copy of the binary in addition to the copy that the sandbox inlines.
+ * Returns a plugin that removes the WebAssembly file's URL from QuickJS's loader. The sandbox
+ * inlines that binary, so the URL is not needed. If Vite saw the URL, it would ship a second copy
+ * of the binary.
  */
 export const removeWasmUrlPlugin = (): Plugin => ({
   name: 'without-wasm-url',

@@ -35,10 +35,12 @@ function loadedByWorker(chunks: Chunks): Set<string> {
 }
 
 /**
- * Returns import statements for the chunks that the chunk `name` needs only indirectly. Without
- * these statements, a worker would discover those chunks one round trip after another. The
- * statements are appended after the code, so the order of execution and the source map stay the
- * same.
+ * Returns import statements for the chunks that the chunk `name` needs only indirectly. With these
+ * statements, a worker can request all those chunks at once. Otherwise it would discover them one
+ * round trip after another.
+ *
+ * The statements are appended after the chunk's code, so the order of execution and the source map
+ * stay the same.
  */
 function indirectImports(chunks: Chunks, name: string): string {
   const direct = new Set(chunks[name]!.imports);

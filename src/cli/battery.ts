@@ -65,9 +65,11 @@ const runJson = (run: BatteryRun, targets: KpiTargets) => ({
 });
 
 /**
- * Returns true if any test lost a confirmed write. Losses in `table`, which lists the outcome of
- * each failure, count only for log-based protocols. A leaderless protocol may deliberately confirm
- * a write before a second site has it. For such a protocol, `table` is judged only against the
+ * Returns true if any test lost a confirmed write. A loss in `runs` always counts.
+ *
+ * A loss in `table`, which lists the outcome of each failure, counts only for log-based protocols.
+ * A leaderless protocol may deliberately confirm a write before a second site has it, so losing the
+ * first site can lose the write by design. For such a protocol, `table` is judged only against the
  * `--survive` goal.
  */
 const hasLoss = ({ runs, table }: BatteryResult, scenario: Scenario): boolean =>

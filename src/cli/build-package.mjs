@@ -7,10 +7,13 @@ import { bundle } from './bundle.mjs';
 const ENTRIES = { installed: 'src/cli/installed.ts', 'engine/index': 'src/library.ts' };
 
 /**
- * The output options that split the package into chunks. The `engine` chunk lets the CLI and the
- * library share one copy of the engine. The `command` chunk keeps the CLI's other code out of the
- * entry module. This avoids a deadlock: the entry module awaits the CLI command at its top level,
- * so a lazily loaded module must not import the entry module.
+ * The output options that split the package into chunks.
+ *
+ * The `engine` chunk lets the CLI and the library share one copy of the engine.
+ *
+ * The `command` chunk keeps the CLI's other code out of the entry module, to avoid a deadlock. The
+ * entry module awaits the CLI command at its top level, and the command loads some modules lazily.
+ * If one of those imported code from the entry module, each module would wait for the other.
  */
 const CHUNKS = {
   chunkFileNames: 'chunks/[name].mjs',

@@ -1,6 +1,7 @@
 /**
- * Applies the options of `decide` to a decision file. The options supply the values that a plain
- * table of round-trip times lacks, and override the values in an existing decision file.
+ * Applies the command-line options of `decide` to its input. If the input is a decision file, the
+ * options override the file's values. If it is a plain table of round-trip times, they supply the
+ * values that the table lacks.
  */
 import { parseMicros } from '../engine/internal.ts';
 import { DECISION_LIMITS as MOST, HOURS_A_YEAR } from '../tools/model.ts';

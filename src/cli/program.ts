@@ -43,8 +43,8 @@ function programCommand({ commands, root }: Program, call: CommandContext) {
 
 /**
  * Rewrites the arguments so that they name a command, by inserting the default command or `--help`
- * where needed. Commander's own default-command feature would treat a misspelled command as an
- * argument.
+ * where needed. Commander has its own default-command feature, but that would pass a misspelled
+ * command name to the default command as an argument.
  */
 function withCommand(argv: readonly string[], defaultCommand?: string): readonly string[] {
   const [first = '-', ...rest] = argv;
@@ -60,8 +60,9 @@ function exitOnClosedPipe(error: NodeJS.ErrnoException): void {
 }
 
 /**
- * Runs the command named by the first argument; only its result goes to stdout. Resolves to the exit code: 0, 2
- * for bad input, or the command's own code. Any exception is a bug.
+ * Runs the command named by the first argument. Nothing but the command's result is written to
+ * stdout. Resolves to the exit code: 0 on success, 2 for bad input, or a code that the command
+ * defines. If this function throws, that is a bug.
  */
 export async function runProgram(program: Program, argv: readonly string[]): Promise<number> {
   // Remove the listener before adding it, so that it is registered only once if a process runs

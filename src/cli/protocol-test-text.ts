@@ -25,9 +25,11 @@ import { loadWords } from '../ui/text/load.ts';
 export const CODE_TEXT = { en, 'hi-Latn': hiLatn, hi };
 
 /**
- * The maximum number of requests to list. If a run has more, only the requests that show the
- * failure are listed. If the protocol failed by making no progress during a fault-free period, the
- * list has the first requests of that period.
+ * The limit on the requests that are listed for a failed run. It applies in two cases:
+ * - An operation had a wrong result. If the run has more requests than this, only those that show
+ *   the failure are listed.
+ * - The protocol made no progress during a fault-free period. The first requests of that period are
+ *   listed, up to this number.
  */
 const REQUESTS_MAX = 20;
 const INDENT = ' '.repeat(14);

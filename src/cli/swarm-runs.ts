@@ -106,9 +106,9 @@ export async function runSwarmSeeds(
 }
 
 /**
- * Minimises a failing run, and returns it with the time `at` which it fails. That is the time of
- * the broken engine invariant or of the first linearizability violation. If the run has neither,
- * `at` is its end time.
+ * Minimises a failing run. Returns the minimised run and `at`, the time of its failure. That is the
+ * time of the broken engine invariant or of the first linearizability violation. If the run has
+ * neither, `at` is its end time.
  */
 function shrink(failure: FailureWithAssertion): { readonly run: Run; readonly at: Micros } {
   if (failure.assertion) return shrinkBrokenInvariant(failure.run, failure.assertion);

@@ -117,8 +117,8 @@ function checkSearchOptions(
 }
 
 /**
- * Returns lines that explain the linearizability violation in a minimised run. The list is empty if
- * there is no such violation, because the run's only failure was that the system did not recover.
+ * Returns lines that explain the linearizability violation in a minimised run. A run can also fail
+ * without such a violation, if the system does not recover. The list is then empty.
  */
 async function shrunkLines(run: Run, language: Language): Promise<string[]> {
   const failure = findCounterexample(run);

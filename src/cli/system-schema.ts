@@ -10,8 +10,9 @@ type Schema = Parameters<typeof toJsonSchema>[0];
 type Node = Record<string, unknown>;
 
 /**
- * Sample inputs for valibot's `lazy` schemas, which choose a schema by looking at the input.
- * Together the samples reach every choice, so that the JSON Schema includes them all.
+ * Sample inputs for valibot's `lazy` schemas. A `lazy` schema looks at its input to choose among
+ * several schemas, so the only way to list them is to try inputs. Together these samples reach
+ * every choice, so that the JSON Schema includes them all.
  */
 const INPUTS = [undefined, 0, [], {}, { op: '' }, ['', 'in']];
 
@@ -71,9 +72,12 @@ function innerScenario(): Node {
 }
 
 /**
- * Returns the name of the field that an object may omit because it has a default: `from` for a
- * demo, and `unit` for a metric. Returns null for any other object. A metric that is a product or a
- * ratio must still give its `unit`, but only the engine checks that rule.
+ * Some objects have a required field that a file may omit, because the field has a default. Returns
+ * the name of that field: `from` for a demo, and `unit` for a metric. Returns null for any other
+ * object.
+ *
+ * A metric that is a product or a ratio must still give its `unit`. The engine checks that rule,
+ * but the JSON Schema does not.
  */
 function defaultedIn(fields: object): string | null {
   if ('steps' in fields) return 'from';

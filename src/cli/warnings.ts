@@ -169,9 +169,9 @@ function sharesIgnored({ services }: Scenario, { findings }: CliWords): string[]
 }
 
 /**
- * Returns advice for a run in which a client stopped waiting for a reply in order to send its next
- * request. The advice is to change the gaps between requests. Users can do that only in their own
- * scenarios, so built-in scenarios get no advice.
+ * Returns advice if a client had to abandon a request because its next request was due before the
+ * reply came. The advice is to change the gaps between requests. Users can do that only in their
+ * own scenarios, so built-in scenarios get no advice.
  */
 export const abandonedRequestWarnings = (
   { abandoned }: Pick<Findings, 'abandoned'>,

@@ -15,9 +15,9 @@ interface Parts extends TimeMachineDeps, Pick<App, 'player'> {
 }
 
 /**
- * The kinds of request that start or end a subscription. A component sends such a request only
- * once. The request must therefore never be dropped, even if the run is replaced while the code
- * that handles requests is still downloading.
+ * The kinds of request that start or end a subscription. The code that handles timeline requests is
+ * lazy-loaded, and most requests are dropped if the run is replaced during the download. These
+ * kinds are never dropped, because a component sends them only once.
  */
 const SUBSCRIPTIONS: ReadonlySet<TimelineRequest['kind']> = new Set([
   'readings',

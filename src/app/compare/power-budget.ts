@@ -50,8 +50,9 @@ export class PowerBudget {
   private readonly device: NavigatorWithPower;
   private battery: Battery | null = null;
   /**
-   * The moving average of the frame time. The initial value is high, to hold off background
-   * simulations until the battery status is known.
+   * The moving average of the frame time. It starts high, so the device counts as overloaded for
+   * the first few frames. This delays background simulations while the battery status is being
+   * fetched.
    */
   private averageFrameMs = 2 * SLOW_FRAME_MS;
   private recentJerks = 0;

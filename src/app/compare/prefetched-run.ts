@@ -15,8 +15,8 @@ import { countReplies } from '../run/recounts.ts';
 import type { PrefetchedSnapshot, SummaryOfRun } from '../run/run-view.ts';
 
 /**
- * The real time between updates of a prefetched run during playback. It is just over the 200 ms
- * interval at which the worker sends run summaries.
+ * The real time between updates of a prefetched run during playback. The worker sends a run summary
+ * at most every 200 ms. This interval is just longer, so that each update can bring a new summary.
  */
 const FOLLOW_MS = 215;
 

@@ -57,8 +57,10 @@ const without = (
   );
 
 /**
- * Returns a side-by-side run's interventions (`own`), updated with the main run's change from `before` to `now`. Adding
- * an intervention discards any later ones.
+ * Copies a change of the main run's interventions to a side-by-side run. `before` and `now` are the
+ * main run's interventions before and after the change. Returns the updated version of `own`, the
+ * side-by-side run's interventions. If the change adds an intervention, those in `own` from that
+ * time on are discarded.
  */
 export function syncInterventions(
   own: readonly Intervention[],

@@ -2,10 +2,12 @@
  * Stores the items of My work: the runs, topologies and other documents that the user has made on
  * this device.
  *
- * Each item has its own storage key, because a shared index would be overwritten when two tabs save
- * at once. If another tab has changed an item, saving creates a copy instead of overwriting that
- * change. An item that storage rejects is kept in memory, and is written again when the user
- * deletes something.
+ * Each item has its own storage key, and there is no index of the items. Two tabs that saved at
+ * once would overwrite each other's changes to such an index. If another tab has changed an item,
+ * saving creates a copy instead of overwriting that change.
+ *
+ * If storage rejects an item, for example because it is full, the item is kept in memory. The write
+ * is retried when the user deletes something.
  */
 import { createStore } from 'zustand/vanilla';
 import type { ListableStorage } from '../state/storage.ts';

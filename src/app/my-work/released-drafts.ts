@@ -31,8 +31,8 @@ function lessonContent(text: string, storage: Storage): WorkContent {
 }
 
 /**
- * Moves the old drafts into the My work library. An old lesson draft needs the last saved run, so
- * call this before saving the current run overwrites it.
+ * Moves the old drafts into the My work library. Call this before the current run is first saved.
+ * An old lesson draft is paired with the last saved run, and saving would overwrite that run.
  */
 export function importLegacyDrafts(work: WorkLibrary, storage: Storage): void {
   const move = (key: string, form: 'editor' | 'demo', contentOf: (text: string) => WorkContent) =>

@@ -49,8 +49,8 @@ export interface SavedPreferences {
    */
   readonly speed: number | null;
   /**
-   * The `ownRunId` of the run in `fragment`. Only version 0.1.0 wrote `runId`, `fragment` and
-   * `playhead`, and `released-runs.ts` migrates them.
+   * The `ownRunId` of the run in `fragment`. The fields `runId`, `fragment` and `playhead` were
+   * written only by version 0.1.0. `released-runs.ts` migrates them.
    */
   readonly runId: number;
   /**

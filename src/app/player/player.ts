@@ -32,9 +32,9 @@ import type { GuidedState, Prompt, Script, ScriptStep, StepAction, StepStart } f
 const DEFAULT_CHECK_INTERVAL: Micros = 100_000;
 const DEFAULT_TIMEOUT: Micros = 3_000_000;
 /**
- * How long presses of the main button are ignored after a verdict (an important result) appears. A
- * user who is tapping quickly has time to notice the verdict and stop. A user who reads the verdict
- * is not delayed.
+ * A verdict is an important result of a step. After one appears, presses of the main button are
+ * ignored for this long. The time is long enough for a user who is tapping quickly to notice the
+ * verdict and stop. It is too short to delay a user who reads the verdict.
  */
 const VERDICT_MS = 1200;
 /**
@@ -442,8 +442,9 @@ export class Player {
   }
 
   /**
-   * Returns true if the player can handle input now. While the map shows an earlier time to explain
-   * a violation, this method moves the playhead back to the present and returns false.
+   * Returns true if the player can handle input now. To explain a violation, the map may be showing
+   * an earlier time. In that case, this method moves the playhead back to the present and returns
+   * false.
    */
   private takesInput(): boolean {
     return !this.isBusy() && !leaveViolationView(this.app.store, this.session);

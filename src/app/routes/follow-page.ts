@@ -3,8 +3,8 @@ import { pageAfterOpening } from '../state/destinations.ts';
 import type { State } from '../state/state.ts';
 
 /**
- * Updates the store's `page` whenever `panel` changes. As a result, code that closes the panels
- * also closes the page, and the run is shown again.
+ * Keeps the store's `page` in step with `panel`. A page is a panel that is shown instead of the
+ * run. Code that sets `panel` to null therefore also closes the page, and the run is shown again.
  */
 export function syncPageWithPanel(store: StoreApi<State>): void {
   store.subscribe((state) => {

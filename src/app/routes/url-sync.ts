@@ -42,8 +42,9 @@ function urlOf(page: PanelId | null, fragment = fragmentNow()): string {
 }
 
 /**
- * Removes from the URL any characters that a chat or mail program has added. Returns the first
- * unrecognized query parameter that has no value, or undefined if there is none.
+ * Removes from the URL any characters that a chat or mail program has added. Also looks for a
+ * likely mistake in the query: an unrecognized parameter that has no value. Returns the first such
+ * parameter, or undefined if there is none.
  */
 export function cleanUpUrl(): string | undefined {
   const { page, query, fragment } = readAddress(location.href);

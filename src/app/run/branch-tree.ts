@@ -55,14 +55,17 @@ export function divergenceTime(a: Run, b: Run): Micros {
 }
 
 /**
- * A node that has not been placed in the tree yet. Its `number` starts as Infinity. The node later
- * takes the number of a branch that is merged into it, or else is numbered by age.
+ * A node that has not been placed in the tree yet. Its `number` may be Infinity, which means that
+ * it has none yet. If a numbered branch is merged into such a node, the node takes that branch's
+ * number. The remaining nodes are numbered in order of age.
  */
 type UnplacedBranch = Omit<BranchNode, 'forkPoint'>;
 
 /**
- * True if a branch is not worth listing. Such a branch has no name, no fixed number and no
- * interventions. In addition, the user left it by changing the scenario, mode, settings or seed.
+ * True if a branch is not worth listing. Both of these must hold:
+ * - The branch has no name, no fixed number and no interventions.
+ * - The user left it by changing the scenario, mode, settings or seed. `next` is the run that
+ *   followed it.
  */
 const isNotWorthListing = ({ name, number, run }: Branch, next: Run): boolean =>
   name === null &&
@@ -183,8 +186,8 @@ const isUnderOtherMode = (run: Run, other: Run): boolean =>
 
 /**
  * Returns the branches to include in a share link, oldest first. The branch on screen is left out.
- * An unnamed branch is also left out if only its mode or settings differ from a newer branch, since
- * the recipient can easily recreate it.
+ * So is an unnamed branch that differs from a newer branch only in its mode or settings. The
+ * recipient can easily recreate such a branch from the newer one.
  */
 export function branchesToShare(
   run: Run,

@@ -87,9 +87,11 @@ export const choiceControlForView = (record: SystemRecord, scenario: Scenario): 
   );
 
 /**
- * Returns a control whose options are the ones to compare side by side. It uses the options listed
- * for the displayed key, if there are any. Otherwise it uses the system's options, and as a last
- * resort every consistency mode.
+ * Returns a control with the options to compare side by side. The options come from the first of
+ * these lists that is not empty:
+ * - The system's options for the key that is on display.
+ * - The system's general options.
+ * - All consistency modes.
  */
 export function comparisonChoiceControl(
   record: SystemRecord | undefined,
@@ -130,9 +132,9 @@ const pathsOf = ({ options }: ChoiceControl): string[] => [
 ];
 
 /**
- * True if one of the control's options sets `path` to the value that the base scenario already has.
- * The base scenario's value may then not be the true default, because the user may have saved the
- * scenario with that option selected.
+ * True if the base scenario's value at `path` may have come from one of the control's options. That
+ * is possible if an option sets `path` to the same value: the user may have saved the scenario
+ * while that option was selected. The value then cannot be trusted to be the default.
  */
 const isWrittenIn = ({ baseScenario, options }: ChoiceControl, path: string): boolean =>
   options.some(({ settings }) =>

@@ -16,9 +16,10 @@ const leaderAtFirstFault = ({ interventions }: Run): string | undefined =>
  * Returns the changes that set the election timeout to a range from `min` to twice `min`, as in the
  * Raft paper and etcd.
  *
- * The host that was leader at the first fault must lead at that fault in the replay too, so the
- * changes make it the initial leader. Transferring leadership to it would not be reliable: with a
- * long timeout, the first election can end too late for a transfer before the fault.
+ * The run is then replayed, and other timeouts could elect another leader. But the first fault must
+ * meet the same leader as before. The changes therefore also make that host the initial leader.
+ * Transferring leadership to the host instead would not be reliable: with a long timeout, the first
+ * election can end too late for a transfer before the fault.
  */
 export function electionTimeoutChanges(run: Run, service: string, min: Micros): SettingChange[] {
   const leader = leaderAtFirstFault(run);

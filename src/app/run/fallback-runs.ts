@@ -28,9 +28,10 @@ export class FallbackRuns {
   }
 
   /**
-   * Removes and returns the next run to try, or null if none is left. The fresh run is normally
-   * offered only once. If user-written code failed (`isUserCode`), the fresh run stays available,
-   * because such code may fail any number of times.
+   * Removes and returns the next run to try, or null if none is left. The last resort is the fresh
+   * run that was passed to the constructor, and it is normally offered only once. If user-written
+   * code failed (`isUserCode`), the fresh run stays available, because such code may fail any
+   * number of times.
    */
   next(
     isUserCode = false,

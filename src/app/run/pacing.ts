@@ -68,8 +68,9 @@ export class PlaybackClock {
   private unplayedMs = 0;
   private modeChangedAt: Micros | null = null;
   /**
-   * How much real time (`ms`) playback has spent on elections. The count runs from the intervention
-   * at the simulated time `change` to the simulated time `playhead`.
+   * Tracks the time spent on elections since an intervention. `ms` is the real time that playback
+   * has spent on them. `change` is the simulated time of the intervention, and `playhead` is the
+   * simulated time of the last update.
    */
   private electionSlowdown = { change: null as Micros | null, playhead: 0, ms: 0 };
 

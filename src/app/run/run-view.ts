@@ -161,9 +161,9 @@ export class RunView {
   }
 
   /**
-   * Starts a seek within the same run, replacing any seek in progress. The new seek takes over the
-   * updates that the old one was holding back. If both seeks have the same target time, the worker
-   * will not send those updates again.
+   * Starts a seek within the same run, replacing any seek in progress. The old seek may be holding
+   * back updates from the worker, and the new seek takes them over. They could otherwise be lost:
+   * if both seeks have the same target time, the worker does not send them again.
    */
   startSeekInRun(to: Micros): void {
     const { loadsNewRun = false, deferredState = {} } = this.seek ?? {};

@@ -287,8 +287,9 @@ export class RunSession {
   }
 
   /**
-   * While a new run loads, holds the run that it is replacing. `run` is null on the first load,
-   * when there is nothing to replace. If no run is loading, the getter itself returns null.
+   * Tells whether a new run is loading, and which run it replaces. Returns null if no run is
+   * loading. Otherwise `run` is the run being replaced, or null on the first load, when there is
+   * nothing to replace.
    */
   get outgoingRun(): { readonly run: Run | null } | null {
     return this.view.seek?.loadsNewRun === true

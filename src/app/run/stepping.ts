@@ -8,8 +8,8 @@ import { isScriptOver } from '../player/guided.ts';
 import type { State } from '../state/state.ts';
 
 /**
- * Returns how the user is playing the run, which is sent to the worker with each intervention.
- * Returns undefined while a script is playing.
+ * Returns how the user is playing the run: freely, or by stepping through a payment. The result is
+ * sent to the worker with each intervention. Returns undefined while a script is playing.
  */
 export function playKindOf(state: State): PlayKind | undefined {
   if (state.guided && !isScriptOver(state)) return undefined;

@@ -238,8 +238,10 @@ export function tunableFieldChange<F extends ModeField>(
 }
 
 /**
- * Returns the setting changes needed to set the read or write level. Reads can use Paxos (SERIAL)
- * only if writes use the same level, and Paxos needs strict quorums.
+ * Returns the setting changes needed to set the read or write level. Other settings may have to
+ * change with it, because of two rules:
+ * - Reads can use Paxos (SERIAL) only if writes use the same level.
+ * - Paxos needs strict quorums.
  */
 export function consistencyLevelChanges(
   tunable: TunableService,

@@ -52,8 +52,9 @@ function applyChanges(settings: Settings, changes: readonly SettingChange[]): Se
 const BUG_PATH = /^services\.([^.]+)\.(raft|dynamo)\.bug$/;
 
 /**
- * Returns the scenario without its `bug` fields if `changes` turn off an injected bug. In a custom scenario, those
- * fields would otherwise keep the bug active.
+ * Removes the scenario's `bug` fields if `changes` turn off an injected bug. Turning off a bug only
+ * clears the run's setting. But a custom scenario can have the bug in its own fields, and the bug
+ * would then stay active.
  */
 function withoutBugs(
   scenario: Run['scenario'],

@@ -20,9 +20,9 @@ const REPLACED_KEY = 'cap-local-replaced';
 const LARGE_RUN_KEY = 'cap-local-run';
 
 /**
- * Moves the old runs out of their old entries in the storage `place`, into My work (the user's
- * library) and `OWN_RUN_KEY`. Returns the user's current run. Each old entry is cleared only after
- * its run has been stored in the new location.
+ * Migrates the old runs that are in the storage `place`, and returns the user's current run. The
+ * runs go to My work (the user's library), and the current run also goes to `OWN_RUN_KEY`. Each old
+ * entry is cleared only after its run has been stored in the new location.
  */
 export function importLegacyRuns(
   work: WorkLibrary,

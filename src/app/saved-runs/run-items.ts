@@ -32,9 +32,11 @@ export function addWorkAlerts(
 }
 
 /**
- * Saves `run` as the newest item of My work, replacing the item whose text is `earlierText`. If
- * another tab has changed that item, no item matches, so both versions are kept. Returns true if a
- * new item was added.
+ * Saves `run` as the newest item of My work. Returns true if a new item was added.
+ *
+ * `earlierText` is the run's text when it was last saved, and the item with that text is replaced.
+ * If another tab has changed that item meanwhile, no item has the text any more, so both versions
+ * are kept.
  */
 export function saveRunItem(work: WorkLibrary, run: StoredRun, earlierText?: string): boolean {
   const items = savedRunItems(work);

@@ -146,8 +146,9 @@ class SavedRuns {
    * Returns true if `fragment` is the URL fragment of the user's own run.
    *
    * After a reload, the run's last few fragments also count. This works around a race in Chromium.
-   * A reload uses the URL as it was when the reload began. If the app saves the run again before
-   * the page unloads, Chromium loses the history state that marks the older URL as the user's.
+   * A reload uses the URL as it was when the reload began. But the app may save the run again, with
+   * a new fragment, before the page unloads. Chromium then loads the older URL without the history
+   * state that marks it as the user's. The user's own run would look like a link from someone else.
    */
   isOwnAddress(fragment: string): boolean {
     const isReload = this.app.ports.reloaded === true && !this.app.opener.hasRun;

@@ -37,8 +37,9 @@ export interface StoredRun {
    */
   readonly playedUntil?: Micros;
   /**
-   * Everything that the user can change in the run. It is encoded like a share link, but with no
-   * size limit, or else as a run file. Playback does not alter this text.
+   * An encoding of everything that the user can change in the run. Playback does not alter this
+   * text. It has the format of a share link, but with no size limit. A run that cannot be encoded
+   * as a link is stored as a run file instead.
    */
   readonly text: string;
 }

@@ -34,8 +34,8 @@ const pageAddresses = (): Record<PanelId, string> =>
   );
 
 /**
- * Returns the page that is on screen after `panel` opens. The parameter `page` is the page that was
- * on screen before. In both places, null means that the run is shown instead of a page.
+ * Returns the page that is on screen after `panel` opens, or null if the run is shown instead of a
+ * page. `page` is the page that was on screen before, or null if there was none.
  */
 export function pageAfterOpening(panel: PanelId | null, page: PanelId | null): PanelId | null {
   if (panel === null || isPage(panel)) return panel;

@@ -17,9 +17,9 @@ export const originForPage = (page: PanelId | null): VisitOrigin => ({
 });
 
 /**
- * Records whether the current puzzle was opened from another page of the app. Only a visit has an
- * origin, and a puzzle is a page rather than a visit. Closing a puzzle therefore uses this flag to
- * decide whether to go back one history entry.
+ * Records whether the current puzzle was opened from another page of the app. If it was, closing
+ * the puzzle goes back one history entry, to that page. A puzzle cannot return to an origin
+ * instead: origins are recorded only for visits, and a puzzle is a page.
  */
 export const setOpenedFromPage = (isOpened: boolean): void =>
   updateHistoryEntry({ isOpenedFromPage: isOpened });

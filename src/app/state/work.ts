@@ -99,7 +99,7 @@ export interface WorkLibrary {
   readonly remove: (id: string) => void;
   /**
    * Writes each item under its own id, replacing any item with that id. Subscribers are notified
-   * once, because each of them reads the whole list again.
+   * once rather than per item, because every notification makes them read the whole list again.
    */
   readonly restore: (items: readonly WorkItem[]) => void;
 }

@@ -41,8 +41,8 @@ const meaningOf = ({ nodes }: Field): string =>
 const isOlderName = (node: SchemaNode): boolean => String(node['$ref']).startsWith('#/properties/');
 
 /**
- * Returns whether `object` requires the field `name`. A renamed field also counts as required if
- * the schema demands either its old or its new name.
+ * Returns true if `object` requires the field `name`. For a field that was renamed, the schema may
+ * demand "either the old name or the new name". Such a field also counts as required.
  */
 const requires = (object: SchemaNode, name: string): boolean =>
   [object, ...((object['allOf'] ?? []) as SchemaNode[]).flatMap(({ oneOf = [] }) => oneOf)].some(

@@ -110,8 +110,9 @@ export const headlineInputs = (state: ComparedRun): unknown[] => [
 
 /**
  * Returns true if a run is loaded and can be described in the headline. A run with an injected bug
- * is excluded, because the bug's effect would be mistaken for a property of the mode. A disabled
- * safeguard is allowed, because the run's name mentions it.
+ * is excluded, because readers would mistake the bug's effect for a property of the mode. A
+ * disabled safeguard also counts as a bug, but it is allowed here. The run's name mentions the
+ * safeguard, so readers are not misled.
  */
 const isComparable = ({ seekStatus, fatalError, scenario }: ComparedRun): boolean =>
   seekStatus !== 'blank' && fatalError === null && enabledBugs(scenario).every(isSafeguardBug);

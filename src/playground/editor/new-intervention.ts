@@ -42,8 +42,9 @@ function linksCutAtEnd({ timeline }: Scenario): string[] {
 }
 
 /**
- * Returns the hosts that run `service` under every strategy, which makes them safe targets for an
- * intervention. If there is no such host, returns all of the service's hosts.
+ * Returns the hosts that are safe targets for an intervention on `service`. A strategy (a named
+ * list of settings) can move the service to other hosts, so only the hosts that run it under every
+ * strategy are safe. If there is no such host, returns all of the service's hosts.
  */
 function hostsInEveryStrategy(draft: Scenario, service: string): string[] {
   const { hosts } = draft.services[service]!;

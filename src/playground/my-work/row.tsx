@@ -19,8 +19,8 @@ export function WorkRow(props: {
   readonly item: WorkItem;
   readonly name: string;
   /**
-   * True if this is the run that the user is working on. Its row has no Delete button, because the
-   * run would be saved again immediately after deletion.
+   * True if this is the run that the user is working on. Its row has no Delete button. The app
+   * saves this run automatically, so it would reappear right after being deleted.
    */
   readonly isCurrent: boolean;
   /** The opener for this kind of item, or undefined if no installed feature edits it. */

@@ -23,7 +23,8 @@ export function EndCard() {
 
 /**
  * Waits for the worker to replace the opening's run. If the next run is a fresh one with background
- * traffic, shows a notice that explains why the wallet's balance has changed.
+ * traffic, its wallet starts with a different balance. In that case, shows a notice that explains
+ * the change.
  */
 function announceCustomers(store: App['store']): void {
   const stop = store.subscribe(({ run }, before) => {

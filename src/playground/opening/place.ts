@@ -65,8 +65,8 @@ function resume({ store, actions, player }: App, place: Place): void {
 /**
  * Resumes the opening at its stored position, and from then on saves the position at every prompt.
  *
- * `hasBegun` is true if the page started with the opening, as it does on a first visit. If
- * `hasBegun` is false, the opening resumes only after a reload.
+ * `hasBegun` is true if the page started by showing the opening, as it does on a first visit. If
+ * the page started with something else, the opening resumes only if the page was reloaded.
  */
 export function persistOpeningPosition(app: App, hasBegun: boolean): void {
   const { store, player, tabStorage } = app;

@@ -2,8 +2,9 @@
  * Computes the "readings" of the guided opening. A reading is a named value measured in the run,
  * for use in captions and step conditions. Lessons use readings with the same names.
  *
- * The worker has code that evaluates readings, but that code is not part of the first page load.
- * This module therefore takes the values from the run's summary.
+ * Normally the worker evaluates readings. But its code for that is not part of the first page load,
+ * and the opening must play without it. This module therefore takes the values from the run's
+ * summary.
  */
 import type { OperationRecord, ReadingValues } from '../../engine/internal.ts';
 import type { Frame } from '../../app/state/app.ts';

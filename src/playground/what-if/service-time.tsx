@@ -32,8 +32,8 @@ export function ServiceTimeSettings() {
 type CrowdText = CityMessages['crowd'];
 
 /**
- * Returns the number that the user set at `path`, if any. Reads the run's settings, because the
- * store's scenario is stale until the run has been replayed.
+ * Returns the number that the user set at `path`, if any. It is read from the run's settings, which
+ * change at once. The store's scenario gets the new number only after the run has been replayed.
  */
 function chosen({ settings }: Run, path: string): number | undefined {
   const value = settings.findLast((setting) => setting.path === path)?.value;

@@ -22,8 +22,8 @@ import { TunableTextContext } from './words.ts';
 import './sheet.css';
 
 /**
- * The view of each tab, keyed by panel id. The key `more` is an exception: the More tab has no
- * panel id, because each of its sub-tabs has one.
+ * The view of each tab. Every key is the tab's panel id, except `more`. The More tab has no panel
+ * id of its own; its sub-tabs have one each.
  */
 const TABS = {
   'r-and-w': QuorumGridTab,

@@ -19,8 +19,8 @@ export type MinAxisDistance = readonly [from: Micros, to: Micros, least: number]
 const MIN_STEP = 0.06;
 /**
  * The largest default gap between consecutive times, in em. Without this limit, a diagram with few
- * events would spread them over the whole page, and they would have to move when more events are
- * added.
+ * events would spread them over the whole page. Every new event would then move all the earlier
+ * ones.
  */
 const MAX_STEP = 5;
 

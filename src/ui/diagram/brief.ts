@@ -15,8 +15,9 @@ function isEssential({ marks }: Diagram, mark: DiagramMark): boolean {
 }
 
 /**
- * Returns the preparatory messages of each successful update: the messages that replicas exchanged
- * before the write itself was sent. An update is skipped if none of these messages is a reply.
+ * Returns the preparatory messages of each successful update. These are the messages that replicas
+ * exchanged for the update before its write was sent. They count as preparatory only if at least
+ * one of them is a reply.
  */
 function preparatoryMessages({ requests, messages, lanes }: Diagram): DiagramMessage[] {
   return requests.flatMap(({ record: { id, op, outcome } }) => {

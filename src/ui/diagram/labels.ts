@@ -38,7 +38,7 @@ export interface DiagramLabelContext {
   readonly isBrief?: boolean;
   /**
    * True to show how many replicas received the write. This applies only to a diagram with a single
-   * request. The count is taken from the lanes, so every replica must have a lane.
+   * request. The replicas are counted by their lanes, so set this only if every replica has a lane.
    */
   readonly countsCopies?: boolean;
 }
@@ -231,8 +231,9 @@ export function resultChips(
 }
 
 /**
- * Formats a write's timestamp. If `stamp` is less than 1 ms after the previous timestamp, `before`,
- * the two would look the same when rounded. The text then has the form "<before> + 3 µs".
+ * Formats a write's timestamp. `before` is the previous timestamp. If `stamp` is less than 1 ms
+ * later, the two could look the same when rounded. The text then shows the difference, as in
+ * "<before> + 3 µs".
  */
 function stampText(stamp: Micros, before: Micros | null): string {
   const isRaised = before !== null && stamp > before && stamp - before < 1000;

@@ -8,8 +8,9 @@ type Network = Pick<RunSummary, 'faults' | 'groups'>;
 /**
  * Returns whether messages from host `from` reach host `to` and, if not, why.
  *
- * If there are several reasons, a fault that blocks or holds messages is reported rather than a cut
- * link or a crash. Such a fault would remain even after the link is healed or the host restarts.
+ * Several reasons can apply at once. A fault that blocks or holds messages then takes priority over
+ * a cut link or a crash. Healing the link or restarting the host would not help, because the
+ * blocking fault would remain.
  */
 export function linkStateBetween(
   { faults, groups }: Network,

@@ -60,8 +60,8 @@ function StormWaves({ curve, layout }: { curve: CableCurve; layout: MapLayout })
 type Pair = readonly [from: string, to: string];
 
 /**
- * A one-way partition blocks many pairs of hosts, and marking them all would clutter the map. This
- * function replaces those pairs with one pair for each cable in the cut.
+ * Replaces the host pairs that a one-way partition blocks with one pair for each cable in the cut.
+ * Such a partition blocks many pairs, and marking them all would clutter the map.
  */
 function collapseOneWayCuts(
   blocked: readonly Pair[],
@@ -258,9 +258,9 @@ export function linkFaultTexts(
 /**
  * Describes a host's faults, other than a crash or pause.
  *
- * `where` is 'plates' for the text tags on the map, and 'label' for the host's accessible label. If
- * the host is blocked from only some peers, the tags omit that fault, because icons on the map
- * already show it.
+ * `where` is 'plates' for the text tags on the map, and 'label' for the host's accessible label.
+ * The two differ if the host is blocked from only some of its peers. Icons on the map already show
+ * that fault, so the tags omit it.
  */
 export function hostFaultTexts(
   { text, scenario }: FaultTextContext,

@@ -21,8 +21,9 @@ interface OverlayHistoryState {
   /** The number of open overlays that stay open across navigation, such as presenter view. */
   readonly lasting?: number;
   /**
-   * The number of overlays, such as the side-by-side view, that were already open when the user
-   * navigated to this page or run. Such overlays have no history entries of their own here.
+   * The number of overlays that were already open when the user navigated to this page or run. For
+   * example, the side-by-side view can stay open across a navigation. No new history entries are
+   * pushed for such overlays, so they are counted here instead.
    */
   readonly inherited?: number;
   /** The id of the panel that this entry opened, so that Forward can reopen it. */

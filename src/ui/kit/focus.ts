@@ -11,8 +11,9 @@ export const TAKES_FOCUS_PROPS = { 'data-takes-focus': '' } as const;
 
 /**
  * Marks a control that disappears after one press. When it disappears, the focus moves to the
- * element marked with `RESULT_FOCUS_TARGET_PROPS`. Otherwise the focus would move to a neighbouring control,
- * which a second Enter would activate by accident.
+ * element marked with `RESULT_FOCUS_TARGET_PROPS`. Without this mark, the focus would move to a
+ * neighbouring control. A user who pressed Enter twice would then activate that control by
+ * accident.
  */
 export const MOVES_FOCUS_TO_RESULT_PROPS = { 'data-leads-to-result': '' } as const;
 /** Marks the element that gets the focus after a `MOVES_FOCUS_TO_RESULT_PROPS` control disappears. */

@@ -53,9 +53,12 @@ export function unansweredCountText(
 }
 
 /**
- * Returns the column heading for a count of `results`. If `results` includes lost writes, the
- * heading is just "lost". It does not mention writes at risk, because the column's cells list those
- * separately.
+ * Returns the column heading for a count of `results`. Normally the heading names them all, as in
+ * "refused or timed out".
+ *
+ * The `lostWrites` metric counts both writes that are lost and writes that are at risk, so its
+ * heading would be "lost or at risk". That is shortened to "lost", because each cell names the two
+ * counts itself, as in "2 lost, 1 at risk".
  */
 const headingOf = (words: OutcomeMessages, results: readonly ProblemResult[]): string =>
   resultName(words, ...(results.includes('lost') ? (['lost'] as const) : results));

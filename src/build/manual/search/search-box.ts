@@ -1,6 +1,7 @@
 /**
- * The manual's search box. It runs in the browser, and fetches and indexes the pages when the box
- * is first focused. A prebuilt index would double the manual's size in the offline cache.
+ * The manual's search box, which runs in the browser. When the box is first focused, it fetches the
+ * manual's pages and indexes them. The index is not built in advance, because it would double the
+ * manual's size in the offline cache.
  */
 // oxlint-disable-next-line typescript/triple-slash-reference -- The rest of this folder runs in Node.
 /// <reference lib="dom" />

@@ -80,9 +80,9 @@ function defaultPhones(draft: Scenario): ClientSettings[] {
 const DEFAULT_CUT_ID = 'half-map';
 
 /**
- * Returns a partition that separates the two default clients. One side starts with the first
- * client's site. Sites are added to that side until it has half of them, skipping any site that
- * would split the network into more than two parts.
+ * Returns a partition that separates the two default clients. One side starts as just the first
+ * client's site. It then grows, one site at a time, until it has half of the replica sites. A site
+ * is skipped if adding it would split the network into more than two parts.
  */
 function defaultCuts(draft: Scenario): NamedCut[] {
   const places = replicaSitesInLine(draft).map(({ id }) => id);

@@ -27,8 +27,9 @@ import { freshId } from './edits.ts';
 import { draftOfRun } from './of-run.ts';
 
 /**
- * Returns the names of the fields that have lost entries in the draft's system definition. An entry
- * is removed when the user deletes the item that it refers to.
+ * A draft's system definition refers to items of the scenario, such as hosts. When the user deletes
+ * such an item, the entries that refer to it are removed from the definition. Returns the names of
+ * the definition's fields that have lost entries in this way.
  */
 export const prunedSystemFields = (draft: Scenario): readonly string[] =>
   systemOf(draft)?.reduced ?? [];
@@ -47,7 +48,8 @@ export const draftWarnings = (
 
 /**
  * Returns the size limit that the draft exceeds, or null. Size is checked separately from other
- * errors, because only an oversized draft cannot be loaded again after saving.
+ * errors, because it is more serious. A draft with other errors can be saved and loaded again, but
+ * an oversized draft could not be loaded.
  */
 export function exceededLimit(draft: Scenario): Problem | null {
   if (JSON.stringify(draft).length > LIMITS.text) return FILE_TOO_LONG_PROBLEM;

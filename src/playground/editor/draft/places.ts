@@ -105,9 +105,9 @@ const isRack = ({ sites }: Scenario, { id }: Site): boolean =>
   sites.some((city) => city.id === /^(.+)-\d$/.exec(id)?.[1]);
 
 /**
- * Resets the first service's replica counts to their defaults if adding `site` would make them
- * impossible to meet. That happens when `site` is in a new region and the service needs several
- * replicas per region. A new region has only one host, so it can hold only one replica.
+ * Resets the first service's replica counts to their defaults if they could not be met after adding
+ * `site`. That happens when `site` is in a new region and the service needs several replicas per
+ * region. The new region would have only one host, so it could hold only one replica.
  */
 function withCopiesFitting(draft: Scenario, site: Site): Scenario {
   const [name = '', service] = Object.entries(draft.services)[0] ?? [];

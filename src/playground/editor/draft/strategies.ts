@@ -162,9 +162,10 @@ export function renameKeyInStrategies(
     ...(to === null ? [] : [to]),
   ];
   /**
-   * Returns the key prefixes that the setting `own` should apply to after the rename. `group` is
-   * the setting's current prefix, and is kept if any key still matches it. The key's new name is
-   * added as a prefix if the key would otherwise lose the setting.
+   * The setting `own` applies to the keys that start with the prefix `group`. Returns the prefixes
+   * that it should apply to after the rename:
+   * - `group`, if some key still starts with it.
+   * - The renamed key's new name, if that key would otherwise lose the setting.
    */
   const groupsNow = (group: string, all: readonly Setting[], own: Setting): string[] => {
     const strategyPrefixes = all.flatMap(({ path }) => {

@@ -5,9 +5,10 @@
 import type { Intervention, KeySettings, Scenario, FlowTable } from '../../../engine/internal.ts';
 
 /**
- * Returns the service `id` and the other services that share `key` with it. Having a key of the
- * same name is not enough. The key must be a payment address (`bank:customer`), or the services
- * must pass it to each other in calls.
+ * Returns the service `id` and the other services that share `key` with it. Two services can have
+ * unrelated keys with the same name. The key therefore counts as shared only in these cases:
+ * - It is a payment address (`bank:customer`).
+ * - The services pass it to each other in calls.
  */
 export function servicesSharingKey(
   { services }: Scenario,

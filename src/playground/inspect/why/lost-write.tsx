@@ -24,8 +24,9 @@ interface Props {
 /**
  * Explains why a write was lost, for cases that have no diagram.
  *
- * One case has its own sentence: the write was overwritten by a payment that timed out. That
- * payment got no reply, so the explanation cannot show which balance it started from.
+ * A write that was overwritten by a payment that timed out gets a special sentence. The usual
+ * explanation shows which balance the overwriting payment started from. But a payment that timed
+ * out got no reply, so that balance is unknown.
  */
 function lossCauseText(strings: ProofMessages, evidence: EvidenceContext, lost: LostWrite): string {
   const winner = evidence.operations.get(lost.replacedBy);

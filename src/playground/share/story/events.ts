@@ -31,9 +31,10 @@ const isRepair = ({ kind }: Intervention): boolean =>
   /heal|restart|resume|unblock|release/.test(kind);
 
 /**
- * Returns true if two consecutive interventions belong to the same event. Simultaneous
- * interventions always do, whatever their kinds. The reason is that one press of Repair can produce
- * interventions of several kinds, including `set`.
+ * Returns true if two consecutive interventions belong to the same event. Normally they must be
+ * close in time, and be both faults or both repairs. Simultaneous interventions belong together
+ * whatever their kinds, because one press of Repair can produce interventions of several kinds,
+ * including `set`.
  */
 const belongTogether = (previous: Intervention, next: Intervention): boolean =>
   next.at === previous.at ||
@@ -59,8 +60,10 @@ export function groupIntoEvents(
 }
 
 /**
- * Describes a time span with three numbers, each from 0 to 1: the share of failed requests, the
- * share of anomalies, and how divided the network was at its end.
+ * Rates a time span with three numbers, each from 0 to 1:
+ * - the share of failed requests
+ * - the share of anomalies
+ * - how divided the network was at the end of the span
  */
 function severityDuring({ series, wholeRun, periods }: RunSummary, from: Micros, until: Micros) {
   let requests = 0;

@@ -77,9 +77,9 @@ function failedOnlyInElection(
 }
 
 /**
- * A site that stays available during a partition may still have a few failed requests just after
- * the partition begins. Returns a sentence that explains these early failures. Returns false if
- * such sites had no failures, or also had later ones.
+ * Returns a sentence that explains why some requests failed at sites that stayed available during a
+ * partition. Such sites can have a few failures just after the partition begins. Returns false if
+ * they had no failures, or if they also had failures later.
  */
 function earlyFailuresText(
   { words, text }: StoryWording,

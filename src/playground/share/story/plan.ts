@@ -39,8 +39,9 @@ export interface StoryStep {
   /** True if the event crashes or pauses the leader. */
   readonly hitsLeader?: boolean;
   /**
-   * The event before `event`, if that earlier event has no step of its own. This step mentions the
-   * skipped event, because the map would otherwise change without explanation.
+   * The event before `event`, if that earlier event has no step of its own. The map shows the
+   * skipped event's effects too. This step mentions the event, so that those effects do not go
+   * unexplained.
    */
   readonly skipped?: StoryEvent | undefined;
 }
@@ -54,8 +55,9 @@ export interface Story {
   readonly skippedCount: number;
   readonly others: readonly RunInOtherMode[];
   /**
-   * A lost write that the outcome step illustrates with a picture of two balances, or null. `split`
-   * has the same role, for a balance that was wrong during a partition.
+   * A lost write that the outcome step illustrates with a picture of two balances, or null. The
+   * next field, `split`, is illustrated in the same way. It describes a balance that was wrong
+   * during a partition.
    */
   readonly overwrite: PaymentOverwrite | null;
   readonly split: DivergedBalances | null;
@@ -120,8 +122,9 @@ function balancesOf(state: State): Pick<Story, 'overwrite' | 'split'> {
 }
 
 /**
- * Returns the runs in other modes that the story compares with this run. A run in the tunable mode
- * is compared with both of the other two modes, because it lies between them.
+ * Returns the runs in other modes that the story compares with this run. Normally there is one. The
+ * tunable mode lies between the consistent and the available mode, so a run in that mode is
+ * compared with both.
  */
 function othersOf(state: State): RunInOtherMode[] {
   const { scenario, summary } = state;

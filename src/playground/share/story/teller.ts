@@ -44,11 +44,11 @@ type LoadStage = NonNullable<Script['loadStage']>;
 
 /**
  * Pauses playback, and calls `then` once the run's summary has caught up with the playhead. A story
- * ends at the playhead, so it can be planned only from an up-to-date summary.
+ * ends at the playhead, so it can be planned only from an up-to-date summary. `then` is never
+ * called if the run or the player's step changes first.
  *
- * `then` is never called if the run or the player's step changes first. If a run has just been
- * replaced, pass the old run's summary as `outdated`, so that it is not mistaken for the new run's
- * summary.
+ * Just after a run is replaced, the store may still hold the old run's summary. Pass that summary
+ * as `outdated`, so that it is not mistaken for the new run's.
  */
 export function whenSummaryIsCurrent(
   { store }: App,
@@ -248,8 +248,9 @@ class Teller {
   }
 
   /**
-   * Keeps playback within the current step, because keys and panels can still move the playhead.
-   * Stops the story if another run or a comparison is opened.
+   * Keeps the playhead within the story's current step. This is needed because the user can still
+   * move the playhead with keys and panels. Also stops the story if another run or a comparison is
+   * opened.
    */
   private keepToStory({ end, others }: Story, now: ScriptState, before: ScriptState): void {
     const { actions, player } = this.app;

@@ -40,8 +40,9 @@ const isLone = ({ name, parts }: PartitionSideAbility): boolean =>
   COMPASS_DIRECTIONS.includes(name) && parts.flatMap(({ hosts }) => hosts).length === 1;
 
 /**
- * Names a side of a partition. A side has several parts if only some of its hosts can read or
- * write. In that case, lists the hosts in `part` instead.
+ * Returns the name of `part`, a group of hosts on one side of a partition. Usually the part is the
+ * whole side, and gets the side's name. But a side is split into several parts if only some of its
+ * hosts can read or write. Each part is then named by listing its hosts.
  */
 function sideName(
   words: Messages,

@@ -28,8 +28,9 @@ function leavesUnanswered(cell: QuorumCell): boolean {
 }
 
 /**
- * Returns true if the cell's run has a fault, during which every request was answered and no answer
- * was wrong. The grid's conclusion counts such cells.
+ * Returns true if the cell's run stayed both available and consistent during a fault: every request
+ * was answered, and no answer was wrong. Returns false if the run has no fault. The grid's
+ * conclusion counts the cells that pass this test.
  */
 export const isAvailableAndConsistent = (cell: QuorumCell): boolean =>
   cell.faults.length > 0 &&

@@ -54,8 +54,8 @@ function moveFocus(event: KeyboardEvent<HTMLTableElement>): void {
 
 /**
  * Prefixes `lead` with the label of the time window, if the window includes only some of the run's
- * faults. The label is repeated here because this panel hides the dashboard, which normally shows
- * it.
+ * faults. Normally the dashboard shows this label, but the dashboard is hidden while this panel is
+ * open.
  */
 const withWindow = (words: Messages, { window }: QuorumCell, lead: string): string =>
   window.partial ? `${windowLabel(words, window)}: ${lead}` : lead;

@@ -42,8 +42,9 @@ export function useLayoutOptions(): readonly LayoutOption[] {
 /**
  * Returns a function that applies a replica layout to the run.
  *
- * In the side-by-side view, this run may currently have the same layout as the main run. The
- * function then changes the main run instead, so that all runs with that layout change together.
+ * In the side-by-side view, a change to the main run's layout is copied to the runs that had the
+ * same layout. If this run is one of them, the function changes the main run instead, so that they
+ * all change together.
  */
 export function useAdoptLayout(): (layout: ReplicaLayout) => void {
   const { app, mainApp = app } = useShell();

@@ -11,8 +11,9 @@ interface Point {
 }
 
 /**
- * The SVG path of each marker shape, relative to the marker's centre. The dot is an empty path with
- * a round line cap. Unlike a circle, a line cap stays round when the chart is stretched.
+ * The SVG path of each marker shape, relative to the marker's centre. The dot is an empty path, of
+ * which only the round line cap is visible. A real circle would turn into an ellipse when the chart
+ * is stretched, but a line cap stays round.
  */
 const MARKERS = {
   dot: 'Z',

@@ -12,8 +12,9 @@ import { operationsWithReplies } from '../../../../ui/wording/evidence.ts';
 interface OperationChain {
   readonly operations: readonly OperationRecord[];
   /**
-   * The key by which chains are sorted. It is the history index of the chain's first completion or
-   * of its last invocation, whichever comes first.
+   * The key by which chains are sorted. It is the earlier of two positions in the history: where
+   * the chain's first operation to finish completes, and where its last operation to start is
+   * invoked.
    */
   readonly sortIndex: number;
 }

@@ -125,9 +125,9 @@ function simplify(evidence: EvidenceContext, violation: FoundViolation): Simplif
 /**
  * Returns the indices of the operations that the proof needs, which are those on the cycle.
  *
- * If a step of the cycle leads to a blind write, also includes the write that it replaced. A blind
- * write, unlike an update, keeps no trace of the previous value. The proof therefore needs the
- * replaced write to show which of the two came first.
+ * A step of the cycle may lead to a blind write, which sets a value without reading the previous
+ * one. Unlike an update, such a write does not show which write came before it. The write that it
+ * replaced is therefore included too, so that the proof can show the order of the two.
  */
 function neededIndices(
   operations: readonly OperationRecord[],
