@@ -20,9 +20,11 @@ const AMOUNTS: Readonly<Partial<Record<StoredValueKind, readonly number[]>>> = {
   seats: [1, 2, 4, 6],
 };
 /**
- * The payment amounts to offer when a balance is computed as a sum of writes. If the balance is
- * divided among the replicas, one replica's share covers the smallest amount. The largest amount is
- * more than a card terminal may approve while offline.
+ * The payment amounts to offer when a balance is computed as a sum of writes. The range is chosen
+ * to show two cases:
+ * - The smallest amount fits within one replica's share, if the balance is divided among the
+ *   replicas.
+ * - The largest amount is more than a card terminal may approve while offline.
  */
 const POSTINGS = [20, 50, 100, 150, 200, 300, 400, 600];
 /** Transfer amounts. The last exceeds the built-in accounts' balances, so that the user can see a declined payment. */
@@ -48,7 +50,8 @@ const sharedAmounts = new WeakMap<Scenario, readonly number[]>();
 /**
  * Adds two large amounts to the list if the phones share their wallet with the background traffic.
  * Such a wallet has a large balance, which the usual amounts could not overdraw. With the extra
- * amounts, the two phones together can overdraw it, both early and late in a run.
+ * amounts, the two phones together can overdraw it. The balance changes as the traffic spends it,
+ * so one amount is for early in a run and the other for late.
  */
 function withLargeAmounts(usual: readonly number[], scenario: Scenario): readonly number[] {
   const { key, settings } = displayedDataOf(scenario);

@@ -17,8 +17,8 @@ import type {
 let installed: readonly Feature[] = [];
 
 /**
- * Installs the features. Call this before creating the app. Modules are evaluated before this call,
- * so they must not read the registry at their top level.
+ * Installs the features. Call this before creating the app. The registry is still empty while the
+ * imported modules are being evaluated, so no module may read it at its top level.
  */
 export function installFeatures(features: readonly Feature[]): void {
   installed = features;
@@ -64,6 +64,8 @@ export const panelTitle = (id: PanelId, language: Language): string =>
  * Returns the function or component that an installed feature supplies under `name`, or null if no
  * feature does.
  */
-export function findFeatureService<Name extends keyof FeatureServices>(name: Name): FeatureServices[Name] | null {
+export function findFeatureService<Name extends keyof FeatureServices>(
+  name: Name,
+): FeatureServices[Name] | null {
   return installed.find(({ provides }) => provides?.[name])?.provides?.[name] ?? null;
 }

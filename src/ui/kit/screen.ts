@@ -34,8 +34,9 @@ export interface Screen {
   /** The ids of the two clients whose panels are shown. An empty string selects the default client. */
   readonly shownClients: readonly [first: string, second: string];
   /**
-   * The client whose payment the user has chosen to watch. `latestPaymentId` is the newest payment
-   * at the time of that choice. The choice is ignored as soon as there is a newer payment.
+   * The client whose payment the user has chosen to watch. The choice lasts only until the next
+   * payment. To detect that payment, `latestPaymentId` records which payment was the newest when
+   * the user chose.
    */
   readonly followedPayment?: {
     readonly client: string;

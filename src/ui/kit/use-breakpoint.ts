@@ -3,9 +3,9 @@ import { createStore, useStore } from 'zustand';
 import { BREAKPOINTS } from './breakpoints.ts';
 
 /**
- * A store that says which window media queries are evaluated in. Normally `view` is null, and the
- * real window is used. While the page is laid out for printing slides, `view` is a window that has
- * the size of a slide.
+ * A store that holds the window to use for evaluating media queries. Normally `view` is null, and
+ * the real window is used. While the page is laid out for printing slides, `view` is a window that
+ * has the size of a slide.
  */
 export const layoutWindowStore = createStore<{ readonly view: Window | null }>(() => ({
   view: null,

@@ -19,9 +19,9 @@ export interface BlockLanes {
 
 const LANES_MAX = 3;
 /**
- * A discarded fork is hidden once the longest chain is too far ahead of it. Returns the largest
- * allowed lead over a fork of `length` blocks. A longer fork allows a larger lead, because after a
- * long partition the winning fork is already far ahead.
+ * Returns how far the longest chain may get ahead of a discarded fork of `length` blocks before the
+ * fork is hidden. The limit grows with the fork's length. A long fork comes from a long partition,
+ * and by the end of such a partition the winning chain is already far ahead.
  */
 const maxLeadOver = (length: number): number => Math.max(20, 2 * length);
 

@@ -4,8 +4,8 @@ import type { Run } from '../../engine/internal.ts';
 import { useShell } from '../kit/context.ts';
 
 /**
- * Returns event handlers for a button that replays the run that `runOf` returns. The run is
- * prefetched while the button is hovered or focused.
+ * Returns event handlers for a button that starts a replay. `runOf` returns the run that the button
+ * would replay. That run is prefetched while the button is hovered or focused.
  *
  * A touch screen has no hover. But some browsers leave the button focused after a tap, so the run
  * for the next tap is still prefetched.

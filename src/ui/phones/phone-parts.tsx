@@ -105,9 +105,9 @@ export function usePhoneAnswer(phone: PhoneState): PhoneAnswer | null {
 }
 
 /**
- * Returns the phone's state for display. The phone's initial balance is hidden wherever it could
- * contradict the map. That is the case in a lesson, and when background clients use the same
- * wallet.
+ * Returns the phone's state for display. Before its first reply, a phone shows the wallet's initial
+ * balance. That balance is hidden wherever it could contradict the map: in a lesson, and when
+ * background clients use the same wallet.
  */
 export function useDisplayedPhone(phone: PhoneState): PhoneState {
   const isShared = useApp(({ scenario: { crowd } }) => crowd?.key === phone.key && crowd.size > 0);
@@ -156,9 +156,11 @@ export function usePhoneDisplay(phone: PhoneState) {
 }
 
 /**
- * Renders a badge with the client's initial. The initial can be the whole name, as for Ravi in
- * Hindi. The badge then stays empty, so that it does not repeat the name next to it. Set `isAlone`
- * if there is no name next to the badge, and the initial is always shown.
+ * Renders a badge with the client's initial.
+ *
+ * In Hindi, the initial of a short name such as Ravi is the whole name. The badge then stays empty,
+ * so that it does not repeat the name next to it. If there is no name next to the badge, set
+ * `isAlone` to always show the initial.
  */
 export function ClientBadge(props: { readonly client: string; readonly isAlone?: boolean }) {
   const { client, isAlone } = props;

@@ -68,9 +68,9 @@ function explainedLoss({ violations }: RunSummary, lost: LostWrite): Explanation
 }
 
 /**
- * Builds a violation for a single stale read, by checking it against the write that it missed. This
- * is needed because the online checker restarts after each violation, and so skips many stale
- * reads.
+ * Builds a violation for a single stale read, by checking it against the write that it missed. The
+ * run's list of violations may have none for this read. That list comes from the online checker,
+ * which restarts after each violation and so skips many stale reads.
  */
 function staleReadViolation(
   { scenario, summary }: CaptionedRun,

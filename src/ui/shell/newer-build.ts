@@ -10,8 +10,8 @@ export const newerBuildStore = createStore<{ readonly reload: (() => void) | nul
 
 /**
  * The key of a per-tab flag that survives a reload. When the user accepts an update, the page may
- * have to reload before the new service worker has activated. The flag tells the reloaded page that
- * this happened.
+ * have to reload before the new service worker has activated. The reloaded page would see that
+ * worker still waiting, and offer the same update again. The flag prevents that.
  */
 const ACCEPTED = 'cap-local-update';
 /**

@@ -41,8 +41,9 @@ function hasRules({ sheet }: HTMLLinkElement): boolean {
 }
 
 /**
- * Starts retrying failed stylesheets. Call this before anything is lazy-loaded. At that point,
- * every stylesheet in the HTML has either loaded or failed, and none is still loading.
+ * Starts retrying failed stylesheets. Call this before anything is lazy-loaded. A stylesheet
+ * without rules is assumed to have failed, but one that is still loading has no rules either.
+ * Before the first lazy load, no stylesheet is still loading.
  */
 export function retryStylesheets(): void {
   for (const link of document.querySelectorAll<HTMLLinkElement>('link[rel=stylesheet]'))

@@ -17,9 +17,9 @@ export interface MainButtonAction {
 }
 
 /**
- * A selector for the elements that handle the Enter key themselves. An answer option that is
- * already selected does not match. So the first Enter selects the option, and the second one
- * presses the main button to confirm it.
+ * A selector for the elements that handle the Enter key themselves. On any other element, Enter
+ * presses the main button. An answer option matches only until it is selected. So the first Enter
+ * selects the option, and the second one presses the main button to confirm it.
  */
 const HANDLES_ENTER = `button:not(.story-options > [aria-pressed=true]), a, input, select, textarea, summary,
   [role=button], [tabindex="0"], [data-keeps-enter]`;

@@ -11,8 +11,8 @@ import { promptedCut } from '../map/run/use-asked-cut.ts';
 import type { SummaryTextContext } from './sentences.ts';
 
 /**
- * Returns the captions that were shown since the script last waited for the user, one per line.
- * These captions were replaced automatically, without a key press.
+ * Returns the captions that were shown since the script last waited for the user, one per line. The
+ * script advanced through these captions by itself, without a key press.
  */
 export function captionsSinceLastPrompt({ words }: SummaryTextContext, state: State): string {
   const guided = state.guided!;

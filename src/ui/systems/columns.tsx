@@ -25,8 +25,9 @@ import { useReadings } from './system.ts';
 import './columns.css';
 
 /**
- * Returns the table's columns. If the user has watched a demo, these are the columns of the chapter
- * that the latest demo belongs to. Otherwise they are the default columns for the displayed data.
+ * Returns the table's columns. A system's demos are grouped into chapters, and a chapter can choose
+ * its own columns. If the user has watched a demo, the columns of that demo's chapter are used.
+ * Otherwise the default columns for the displayed data are used.
  */
 export function useSystemColumns(): readonly ScoreboardRow[] {
   const { app, mainApp = app, system: opened } = useShell();

@@ -23,7 +23,9 @@ type System = NonNullable<ShellContext['system']>;
 
 /**
  * Returns a formatter for a service whose values are timestamps, or undefined for any other
- * service. Its clients write the current time, in the scenario itself or in one of its strategies.
+ * service. The values are timestamps if clients write the current time, either in the scenario
+ * itself or in one of its strategies.
+ *
  * If the system tracks a vehicle, a timestamp is shown as the vehicle's position at that time.
  * Otherwise it is shown as a time of day.
  */

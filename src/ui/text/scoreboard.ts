@@ -38,8 +38,10 @@ export const resultCountTexts = (
 
 /**
  * Describes the unanswered requests that reduce availability in a time window. Normally each result
- * has its own count, as in "48 refused, 6 timed out". If some requests were sent to a replica that
- * was down, there is a single total instead.
+ * has its own count, as in "48 refused, 6 timed out".
+ *
+ * Requests to a replica that was down do not reduce availability, but the counts per result include
+ * them. If there were such requests, a single total is given instead.
  */
 export function unansweredCountText(
   words: OutcomeMessages,

@@ -8,9 +8,9 @@ import { faultTotalsText } from './wording.ts';
 
 /**
  * Renders a note while the run is paused at an earlier time. The note shows the request totals for
- * the fault that was active then. It also offers to explain a request that went wrong in that
- * second. The request is taken from `pressedLane` if possible, which is the row of the time line
- * that the user clicked.
+ * the fault that was active then. It also offers to explain a request that went wrong in the second
+ * at the playhead. `pressedLane` is the row of the time line that the user clicked, and a request
+ * from that row is preferred.
  */
 export function PausedNote(
   props: Omit<TimeLineDrawingProps, 'scale'> & { readonly pressedLane: number },

@@ -132,9 +132,12 @@ function groupsOf(
 }
 
 /**
- * If a group contains a long period in which every request failed, makes that period a group of its
- * own. The partly failed second at each end goes with it. Without the split, one stale answer
- * shortly before a partition would make the whole partition appear as "some stale".
+ * Splits a group of seconds if it contains a long period in which every request failed. That period
+ * becomes a group of its own, together with the partly failed second at each end.
+ *
+ * For example, one stale answer shortly before a partition is grouped with the partition's stale
+ * answers. The group then includes the correct answers in between. Without the split, the whole
+ * partition would appear as "some stale".
  */
 function splitAtSolidPart(group: Group, edges: readonly Micros[], resolution: Micros): Group[] {
   const { kind, cells } = group;

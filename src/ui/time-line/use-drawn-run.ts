@@ -42,9 +42,9 @@ interface DrawingOptions {
   /** If false, the drawing ends at the playhead. */
   readonly keepsLater: boolean;
   /**
-   * True to ask the worker for the metrics of times that were played but have not been on screen.
-   * Such times exist if a run opens at an earlier time than the furthest one played, for example
-   * after a reload.
+   * True to ask the worker for metrics that the page has not received. The time line extends to the
+   * furthest time played. But a run can open at an earlier time, for example after a reload. The
+   * page then has no metrics for the later part of the line.
    */
   readonly asksWorker: boolean;
 }

@@ -21,8 +21,8 @@ export type CaptionedRun = Pick<
   Partial<Pick<State, 'showWholeRun'>>;
 
 /**
- * A caption's headline and its second line. The second line must make sense on its own, because the
- * headline is shown only if the run stores plain wallet balances.
+ * A caption's headline and its second line. The headline is shown only if the run stores plain
+ * wallet balances. Other runs show just the second line, so that line must make sense on its own.
  */
 export type HeadlineAndLine = readonly [headline: string, line: string];
 
@@ -77,9 +77,9 @@ export const isRepaired = ({ summary: { outcomes } }: Pick<CaptionedRun, 'summar
   outcomes.window.kind === 'fault' && outcomes.window.until !== null;
 
 /**
- * Returns true if there is an outage: enough requests have failed, and none was answered. Requests
- * are counted from the latest fault. If a delay or loss rate has changed since then, they are
- * counted from that change.
+ * Returns true if there is an outage: enough requests have failed, and none was answered. Normally
+ * requests are counted from the latest fault. But answers may have continued after that fault, and
+ * stopped only when a delay or loss rate changed. Requests are then counted from that change.
  */
 export function isOutageMeasured({ run, summary }: CaptionedRun): boolean {
   const { series, faultsChangedAt } = summary;

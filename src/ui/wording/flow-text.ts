@@ -192,9 +192,9 @@ export function callName(
 }
 
 /**
- * Returns whether a call took effect. For most calls, this is just the `effect` field. But for an
- * undo or a commit (`settle`), that field describes the earlier call that is being undone or
- * committed, so the result has to be derived from it.
+ * Returns whether a call took effect. For most calls, this is just the `effect` field. An undo or a
+ * commit (`settle`) is different, because it acts on an earlier call, and its `effect` field
+ * describes that earlier call. For example, an undo took effect if the field is 'undone'.
  */
 export function callEffect({ act: intervention, effect }: PaymentCall): PaymentCall['effect'] {
   if (effect === 'unknown') return effect;

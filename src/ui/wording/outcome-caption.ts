@@ -78,9 +78,9 @@ function weaknessOf(state: CaptionedRun): 'lag' | 'race' | 'localSerial' | null 
 }
 
 /**
- * Returns the cause of any anomalies that no fault explains, or null if there are none. An anomaly
- * is considered only if it is in the time window, and occurred after the last change to the network
- * or the replication mode.
+ * Returns the cause of the anomalies that no fault explains, or null if there are no such
+ * anomalies. An anomaly is considered only if it is in the time window. It must also have occurred
+ * after the last change to the network or the replication mode.
  */
 export function nonFaultAnomalyCause(state: CaptionedRun): ReturnType<typeof weaknessOf> {
   const { violations, periods, epoch } = state.summary;

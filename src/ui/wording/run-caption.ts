@@ -72,9 +72,9 @@ import { unansweredPaymentCaption } from './payment-caption.ts';
 import type { FaultEffects } from '../../worker/shared/situation.ts';
 
 /**
- * For this long after a fault, the caption describes only the election. If an election is still
- * going on after that, elections are being repeated, so the caption names the faults that cause the
- * repeats.
+ * For this long after a fault, the caption describes only the election. One election ends within
+ * this time. If voting goes on for longer, elections are being repeated, and the caption also names
+ * the faults that cause the repeats.
  */
 const ELECTION_TIME = 4.5 * SECOND;
 /** The number of characters that fit in the line under a headline. */

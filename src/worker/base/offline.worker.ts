@@ -1,14 +1,15 @@
 /**
  * The service worker, which caches the app's files and serves them offline.
  *
- * Each build has its own cache. Nothing is downloaded in advance until the page sends an
- * `OfflineCacheRequest`, a request that names a language and says whether to cache the whole app or only
- * the playground. Files are checked against the digests that the build injects, so that a cache
- * does not mix two builds. The app's HTML page is cached only after its scripts, so that a cached
- * page can always start.
+ * Nothing is downloaded in advance until the page sends an `OfflineCacheRequest`. That request
+ * names a language, and says whether to cache the whole app or only the playground.
  *
- * A new build repeats the latest request, and copies unchanged files from the older caches. It
- * activates when the page asks for that, or once all tabs are closed.
+ * Each build has its own cache. Files are checked against the digests that the build injects, so
+ * that a cache does not mix two builds. The app's HTML page is cached only after its scripts, so
+ * that a cached page can always start.
+ *
+ * The service worker of a new build repeats the latest request, and copies unchanged files from the
+ * older caches. It activates when the page asks it to, or once all tabs are closed.
  */
 import type { OfflineFile, OfflineProgress, OfflineCacheRequest } from '../shared/offline.ts';
 
@@ -58,8 +59,9 @@ async function isCurrent({ digest }: OfflineFile, response: Response): Promise<b
 }
 
 /**
- * Checks a fresh download less strictly than `isCurrent`, because a web host may rewrite a page so
- * that its digest never matches. The app's page must still contain this build's import map.
+ * Returns true if a fresh download can be cached. This check is less strict than `isCurrent`, and
+ * does not compare digests. A web host may rewrite a page, and its digest would then never match.
+ * The app's page is instead checked for this build's import map.
  */
 async function isUsable(file: OfflineFile, response: Response): Promise<boolean> {
   if (file.digest === null) return isCurrent(file, response);
@@ -120,9 +122,11 @@ async function save(wish: OfflineCacheRequest, report?: (progress: OfflineProgre
 }
 
 /**
- * Fills this build's cache by repeating the latest request that the previous build received. On a
- * first visit, downloads nothing until the page asks. If an older cache has no stored request, it
- * comes from a release that cached everything, so this build caches everything too.
+ * Fills this build's cache. What it downloads depends on the older caches:
+ * - If there is none, this is a first visit. Nothing is downloaded until the page asks.
+ * - If they hold a stored request, the latest request is repeated.
+ * - If they hold no request, they come from an old release that always cached everything. This
+ *   build then caches everything too.
  */
 async function install(): Promise<void> {
   const older = await olderCaches();
@@ -133,8 +137,8 @@ async function install(): Promise<void> {
 
 /**
  * Activates this build. The browser may delay the activation, and until then the old service worker
- * keeps serving from its own cache. So first copy the new HTML page into the older caches, which
- * makes the old worker serve the new build.
+ * keeps serving from its own cache. This function therefore first copies the new HTML page into the
+ * older caches. A reload then gets the new build even from the old worker.
  */
 async function takeOver(): Promise<void> {
   try {

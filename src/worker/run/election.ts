@@ -36,8 +36,8 @@ function electorateOf(simulation: Simulation) {
 
 /**
  * Returns true if `follower` still receives a leader's heartbeats. This matters in a one-way
- * partition, where a leader receives nothing but can still send. Its heartbeats then keep election
- * timeouts from firing until it steps down.
+ * partition, where a leader receives nothing but can still send. The leader's heartbeats keep
+ * resetting the followers' election timeouts, so no election starts until the leader steps down.
  */
 function receivesHeartbeats(
   simulation: Simulation,

@@ -29,8 +29,9 @@ const OPERATIONS_PER_CLONE = 5000;
 /** The target wall time for replaying from one keyframe to the next. */
 const REPLAY_MS = 4;
 /**
- * Caps the time spent cloning keyframes (simulation snapshots), as a fraction of the time spent simulating. The true
- * cost is about three times higher, because copy-on-write defers some copying.
+ * Caps the time spent cloning keyframes (simulation snapshots), as a fraction of the time spent
+ * simulating. Only the clone itself is timed. Clones are copy-on-write, so some of the copying
+ * happens later, and the true cost is about three times higher.
  */
 const CLONE_SHARE = 0.0125;
 const SPACING_MIN = 200;

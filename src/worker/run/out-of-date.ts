@@ -3,9 +3,11 @@
  * this, not the client.
  *
  * A value is stale if it lacks an acknowledged write. Staleness is counted from the completion of
- * the first such write, or from when the client saw the value if that is later. For a CRDT, the
- * data type decides whether a value lacks an update. For a register, the code follows each
- * version's chain of ancestors.
+ * the first such write. If the value was already stale when the client saw it, staleness is counted
+ * from that moment instead.
+ *
+ * For a CRDT, the data type decides whether a value lacks an update. For a register, the code
+ * follows each version's chain of ancestors.
  */
 import { binarySearchFirst, INITIAL_VERSION_ID } from '../../engine/internal.ts';
 import type {
@@ -73,12 +75,12 @@ function firstOf<T>(all: readonly T[], isMissed: (update: T) => boolean): T {
 }
 
 /**
- * Caches the results of walking through a version's ancestors. There is one inner map for each
- * version that a client knows. Its keys are later versions. Each value is the completion time of
- * the first write that the client lacks among that later version's ancestors.
+ * Caches the results of walking through a version's ancestors. On a busy key a version has
+ * thousands of ancestors, so each walk stops at the first cached version.
  *
- * On a busy key a version has thousands of ancestors, so each walk stops at the first cached
- * version.
+ * There is one inner map for each version that a client knows. For example, suppose that the client
+ * knows version 5, and that later writes made versions 6 and then 7. The inner map's entry for 7 is
+ * the completion time of write 6, the first write on the way to 7 that the client lacks.
  */
 const firstMissed = new WeakMap<Simulation, Map<string, Map<VersionId, Micros>>>();
 

@@ -3,9 +3,9 @@ import type { DisplayedData } from '../shared/focus.ts';
 import type { PartitionSide, RunSummary } from '../shared/summary-types.ts';
 
 /**
- * Returns the balance that each side of the current partition started from. For each side, this
- * starts at the latest write and follows the side's payments backwards. The result is the balance
- * that the side's first payment read.
+ * Returns the balance that each side of the current partition started from. It is the balance that
+ * the side's first payment read. That payment is found by following the side's payments backwards
+ * from its latest write.
  */
 export function startBalancesOf(
   simulation: Simulation,

@@ -26,8 +26,9 @@ export interface RunOnScreen {
 }
 
 /**
- * Returns extra interventions that must be recorded even though they have no effect in this run.
- * The callback is called only if one of the requested interventions did have an effect.
+ * A callback that returns extra interventions to record after the requested ones. They are recorded
+ * even if they have no effect in this run. The callback is called only if one of the requested
+ * interventions had an effect.
  */
 export type FollowUpInterventions = (changed: Simulation) => readonly UntimedIntervention[];
 
@@ -37,7 +38,8 @@ type Recorded =
 
 /**
  * Schedules `requested` one microsecond after `now`, and discards any later interventions. Returns
- * the changed simulation and the time up to which it matches the old simulation, or a refusal.
+ * a refusal if nothing could be recorded. Otherwise returns the changed simulation, and
+ * `alikeUntil`, the time up to which it matches the old simulation.
  */
 export function recordInterventions(
   { displayed, listed, service, latestSimulationAt }: RunOnScreen,
@@ -67,8 +69,11 @@ export function recordInterventions(
 
 /**
  * Returns the interventions that have already taken effect, as a list to which a new one can be
- * appended. An intervention can take effect earlier than its recorded time. It is then given that
- * earlier time, so that the list stays sorted after the append.
+ * appended.
+ *
+ * An intervention can take effect earlier than its recorded time, so that time may still be in the
+ * future. Appending an intervention at the current time would then leave the list unsorted. To
+ * prevent that, such an intervention is given the time at which it really took effect.
  */
 function interventionsSoFar({ run, played, resolution, now }: Simulation): Intervention[] {
   const resolved = played.interventions.length - resolution.transfers.length;

@@ -386,9 +386,9 @@ export class RunHost {
   }
 
   /**
-   * Handles an error from the look-ahead simulation. If the user's protocol code threw it ahead of
-   * the playhead, the run stays playable until the playhead gets there, and the error is thrown
-   * again then. Any other error is thrown at once.
+   * Handles an error from the look-ahead simulation. The user's protocol code may throw at a time
+   * that the playhead has not reached yet. The run then stays playable up to that time, and the
+   * error is thrown again when the playhead gets there. Any other error is thrown at once.
    */
   private postpone(error: unknown): void {
     const lastSafeTime = this.simulations.ahead.now - 1;

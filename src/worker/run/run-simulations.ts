@@ -11,8 +11,9 @@ const MIN_SEEK_FOR_CLONE: Micros = 500_000;
 /** A long seek saves extra keyframes during this much simulated time before its target. */
 const TRAILING_SPAN: Micros = 3_000_000;
 /**
- * After this many new operations, the displayed simulation is replaced by a clone of a newer keyframe. That saves
- * memory, because a clone shares its keyframe's history.
+ * After this many new operations, the displayed simulation is replaced by a clone of a newer
+ * keyframe. This saves memory. A clone shares its keyframe's history, but keeps its own copy of
+ * every operation that it simulates afterwards.
  */
 const MAX_UNSHARED_OPERATIONS = 5000;
 

@@ -37,8 +37,9 @@ function valuesBySide(
 }
 
 /**
- * Counts the sides that hold different values. Sides that share a value count as one, so that a
- * write that is still replicating within a side does not count as divergence.
+ * Counts the sides that hold different values. `sides` lists the values at each side's replicas. A
+ * side can hold several values while a write is still replicating, and that is not divergence. So
+ * two sides count as one if they have at least one value in common.
  */
 function distinctCountOf(sides: readonly number[][]): number {
   return sides.filter(

@@ -15,9 +15,10 @@ const RECENT: Micros = 10_000_000;
 const IN_A_ROW = 3;
 
 /**
- * Finds the replicas whose recent requests all went unanswered. Some faults can make a replica fail
- * to answer even though it has a quorum, and the check runs only during those. They are blocked,
- * held or delayed messages, and a pending forced takeover.
+ * Finds the replicas whose recent requests all went unanswered. The check runs only during faults
+ * that can keep a replica from answering even though it has a quorum:
+ * - blocked, held or delayed messages
+ * - a pending forced takeover
  */
 export function findUnresponsiveHosts(
   simulation: Simulation,
@@ -59,7 +60,8 @@ export function findUnresponsiveHosts(
 
 /**
  * Finds the followers that are missing heartbeats because of a slow or lossy link. Such a follower
- * has recently failed requests because it knew no leader, even though the leader did not change.
+ * concludes that there is no leader, and fails requests for that reason. It is recognized by recent
+ * failures of this kind at a time when the leader did not change.
  */
 export function findHostsMissingHeartbeats(
   simulation: Simulation,

@@ -98,7 +98,7 @@ type RunRequest =
   /**
    * Replaces this run's interventions with another run's, without validating them. The other run
    * may use another consistency mode, so some of its interventions may have no effect in this run.
-   * Validation would reject those.
+   * Those must be kept, but validation would reject them.
    */
   | {
       readonly type: 'adopt';
@@ -209,8 +209,9 @@ export interface Lookahead {
   readonly nextUserMoment: Micros | null;
   /**
    * The user's latest payment. If the user is stepping through it, `nextStop` is the time of the
-   * next pause. `nextStop` is Infinity if the payment has no further stage. It is null if no stage
-   * has been found yet, up to `until`.
+   * next pause. Two values are special:
+   * - Infinity: the payment has no further stage.
+   * - null: the worker has simulated as far as `until` without finding the next stage.
    */
   readonly payment?: { readonly sentAt: Micros; readonly nextStop: Micros | null };
 }

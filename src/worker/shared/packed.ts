@@ -3,8 +3,9 @@
  * than structured cloning.
  *
  * Each record takes a fixed number of array elements. A part that is not a number, such as a
- * service name, is sent once as a template, and records refer to it by index. The `RecordPacker` and the
- * `RecordUnpacker` each keep the list of templates, so every batch must be unpacked, in order.
+ * service name, is sent once as a template, and records refer to it by index. A batch can therefore
+ * refer to templates that earlier batches sent. For that reason, the `RecordUnpacker` must unpack
+ * every batch from the `RecordPacker`, in order.
  */
 import { asSmallInteger } from '../../engine/internal.ts';
 import type { Operation, OperationRecord, Reply, Value } from '../../engine/internal.ts';

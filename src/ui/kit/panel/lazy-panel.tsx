@@ -7,8 +7,8 @@ import { usePanelChunk } from '../lazy.ts';
 import type { ChunkLoader } from '../lazy.ts';
 
 /**
- * Loads a panel's code and renders the panel. If the panel throws, it is closed automatically,
- * because its Close button would disappear with it.
+ * Loads a panel's code and renders the panel. A panel that throws is closed automatically. The user
+ * could not close it, because its Close button disappears with the rest of its content.
  */
 export function LazyPanel({ load }: { readonly load: ChunkLoader<ComponentType> }) {
   const { store, actions } = useShell().app;

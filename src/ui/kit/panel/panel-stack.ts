@@ -16,9 +16,9 @@ export interface PanelStack {
 export const EMPTY_PANEL_STACK: PanelStack = { previous: [], justClosed: null };
 
 /**
- * Returns the new stack after the user moves from the panel `open` to the panel `next`. If `next`
- * is already on the stack, the user has gone back, so the stack is popped down to `next`. Otherwise
- * `open` is pushed.
+ * Returns the new stack of earlier panels after the user moves from the panel `open` to the panel
+ * `next`. Normally `open` is pushed. But if `next` is already on the stack, the user has gone back,
+ * so the stack is popped down to `next`.
  */
 export function nextPanelStack(
   stack: PanelStack,

@@ -9,9 +9,8 @@ import type {
 import type { RefObject } from 'react';
 
 /**
- * What a popup is attached to: an element, or a rectangle in a drawing. A rectangle's coordinates
- * are relative to the popup's offset parent. A popup that is attached to a rectangle stays inside
- * its offset parent.
+ * What a popup is attached to: an element, or a rectangle in a drawing. If it is a rectangle, its
+ * coordinates are relative to the popup's offset parent, and the popup is kept inside that parent.
  */
 export type PopupAnchor = RefObject<Element | null> | Rect;
 

@@ -42,8 +42,8 @@ const OUTLINE = polygonHull(
 type Cities = Record<string, string[]>;
 
 /**
- * Groups hosts by city. Normally a host's site is its city. But a site's `region` may name another
- * site that has no hosts of its own. That other site is then the city.
+ * Groups hosts by city. Normally a host's site is its city. The exception is a site whose `region`
+ * names another site, if that other site has no hosts of its own. The other site is then the city.
  */
 function citiesOf({ sites, hosts }: Scenario): Cities {
   const cities: Cities = {};

@@ -8,8 +8,8 @@ import { nodeRadius } from '../render/pins.ts';
  * Draws the network's nodes. A city whose racks are collapsed is drawn as one disc, with a dot for
  * each rack.
  *
- * A node without a running replica is drawn as a small junction, because its links still carry
- * other replicas' messages. This applies if the replica has crashed, and if the node never had one.
+ * A node may have no running replica, because the replica has crashed or because the node never had
+ * one. Its links still carry other replicas' messages, so it is drawn as a small junction.
  */
 export function MapNodes(props: {
   layout: MapLayout;

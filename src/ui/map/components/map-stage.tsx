@@ -71,9 +71,9 @@ export interface MapStageProps {
   /** True while the map is scrolled out of view. Nothing is painted on the canvas then. */
   readonly isOutOfView?: boolean;
   /**
-   * The clients and places that play no part in the run. If this prop is set, the map hides them
-   * until the user interacts with it. The map then also hides the individual racks of cities that
-   * have no fault.
+   * The clients and places that play no part in the run. If this prop is set, the map starts out
+   * simplified: it hides these items, and the individual racks of cities that have no fault. They
+   * all appear when the user interacts with the map.
    */
   readonly collapsibleItems?: CollapsibleItems | undefined;
   readonly resetZoomLabel?: string;

@@ -25,8 +25,9 @@ export function useArrowKeys(stage: RefObject<HTMLElement | null>) {
   const visited = useRef<Element | null>(null);
   /**
    * True if the map got the focus from the keyboard. Only then do the arrow keys move the focus
-   * within the map. After a pointer press they remain the app's shortcuts, because presentation
-   * remotes send arrow keys too.
+   * within the map. After a pointer press, the arrow keys remain the app's shortcuts. Presentation
+   * remotes send arrow keys, so a remote would otherwise stop working once the presenter clicked
+   * the map.
    */
   const isByKeyboard = useRef(false);
   const moveStop = (to: Element | null | undefined): void => {

@@ -71,8 +71,9 @@ interface PainterInput {
 
 const MAX_DENSITY = 2;
 /**
- * How long the canvas stays as large as the whole map after a message's label was painted. The
- * delay avoids resizing the canvas for every label.
+ * Painting a message's label needs a canvas as large as the whole map, whereas a smaller canvas is
+ * normally enough. After a label, the canvas stays large for this long, so that it is not resized
+ * for every label.
  */
 const FULL_CANVAS_MS = 3000;
 const MAX_MESSAGE_LABELS = { wide: 3, phone: 2 } as const;

@@ -44,9 +44,9 @@ const DOTS_BESIDE_SIGN = 3;
 const BLOCK_ASPECT = 2.5;
 
 /**
- * Chooses the shape of the block for `count` customers. `mostAtOnePlace` is the largest number of
- * customers at any place on the map. That number determines a customer's size, so customers are
- * equally large at all places.
+ * Chooses the shape of the block for `count` customers. Customers must be equally large at all
+ * places on the map. Their size is therefore based on `mostAtOnePlace`, the largest number of
+ * customers at any place, rather than on `count`.
  */
 export function chooseCrowdLayout(
   { kind, unitPx }: Pick<MapLayout, 'kind' | 'unitPx'>,

@@ -81,7 +81,8 @@ const turn = (a: Point, b: Point, c: Point): number =>
 
 /**
  * Returns where segment pq crosses segment ab, as a fraction of ab, or null if they do not cross.
- * Segments are half-open, so a crossing at a shared end point counts once.
+ * Segments are treated as half-open. A crossing exactly at the joint of two consecutive segments is
+ * therefore counted only once.
  */
 export const segmentCrossing = (p: Point, q: Point, a: Point, b: Point): number | null => {
   const fromA = turn(p, q, a);

@@ -231,8 +231,9 @@ export interface BallotModel extends CounterModel {
 export interface MapModel {
   readonly signs: readonly SignModel[];
   /**
-   * The replication lag of each map node, from 0 to 1. The lag is stored here and not only in the
-   * replicas' labels (`signs`), because a small map omits some of those labels.
+   * The replication lag of each map node, from 0 to 1. The replicas' labels (`signs`) have the lag
+   * too, but a small map omits some of those labels. This field covers the nodes that have no
+   * label.
    */
   readonly lags?: Readonly<Record<string, number>>;
   readonly cables: readonly CableModel[];

@@ -4,8 +4,8 @@ import type { MapLayout } from './layout.ts';
 
 /**
  * Returns the area in which messages, crosses and timeout rings can be painted, rounded to whole
- * pixels. The area's margin grows with the number of racks. This is because a collapsed city has
- * one timeout ring per rack, each outside the previous one.
+ * pixels. A collapsed city has one timeout ring per rack, each outside the previous one. The area's
+ * margin therefore grows with the number of racks.
  */
 export function paintedArea(layout: MapLayout): Rect {
   const { cables, clients, nodes, offsetNodeIds, unitPx } = layout;

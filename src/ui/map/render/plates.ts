@@ -32,8 +32,10 @@ type ChipShape = Pick<
 >;
 
 /**
- * One way to lay out a side's label. It specifies the number of lines for the name, the form of the
- * replica count after the name, and the text on the line below.
+ * One way to lay out a side's label. It specifies three things:
+ * - how many lines the name takes
+ * - which form of the replica count follows the name
+ * - what text goes on the line below
  */
 interface ChipForm {
   /** The number of lines that the name takes. */
@@ -43,9 +45,9 @@ interface ChipForm {
 }
 
 /**
- * Returns the minimum font size for numbers. A wide map gets a larger minimum. Its drawing unit may
- * be small if it has little height, but it still has room for numbers that are legible from a
- * distance.
+ * Returns the minimum font size for numbers, which is larger on a wide map. A map that is wide but
+ * low has a small drawing unit, and would get small numbers. But it has enough room for numbers
+ * that are legible from a distance.
  */
 const minNumberFontSize = ({ width }: MapLayout, otherwise: number): number =>
   width >= 600 ? 14 : otherwise;
@@ -119,8 +121,9 @@ const LINK_CROSSING_COST = 5000;
 const CITY_WIDTH = 4;
 
 /**
- * Returns two tests for a label's position: whether it lies inside the convex hull of a side's
- * links, and whether it avoids the edge of the side's coloured area.
+ * Returns two tests for the position of a side's label:
+ * - whether the label lies inside the convex hull of the side's links
+ * - whether the label avoids the edge of the side's coloured area
  */
 function hullTests({ cables, kind, unitPx }: MapLayout, hosts: readonly string[]) {
   const points = cables

@@ -121,9 +121,9 @@ export const cutsOfStroke = (
 };
 
 /**
- * Keeps a city in one piece when the user's line cuts all its links to other cities. Such a line
- * may also cross links between the city and its own racks. This function returns `marks` without
- * the cuts on those rack links.
+ * Keeps a city in one piece when the user cuts it off. A line that cuts all of a city's links to
+ * other cities may also cross the short links between the city and its own racks. This function
+ * returns `marks` without the cuts on those rack links.
  */
 export const withoutRackLinkCuts = (
   marks: readonly CableCutMark[],

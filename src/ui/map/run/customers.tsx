@@ -76,8 +76,9 @@ function usePlaces(layout: MapLayout) {
 
 /**
  * Returns a function that builds the props of a customer's element. Normally the element is a
- * button that opens the diagram of a request in a panel. No panel can open in an embedded app, or
- * for any compared run but the first, so there the element is a plain image.
+ * button that opens the diagram of a request in a panel. Panels cannot open in an embedded app. In
+ * a comparison, they open only for the first run. Where no panel can open, the element is a plain
+ * image.
  */
 function useExplaining() {
   const { app, mainApp = app } = useShell();

@@ -44,10 +44,9 @@ export const createFrameSubscriber =
   };
 
 /**
- * Returns whether to show a message even though protocol messages are hidden. This is true if the
- * message carries a write to another replica, or belongs to one of the user's requests.
- * Anti-entropy messages are shown only after a repair, because that is when they usually carry
- * writes.
+ * Returns true for a message that is shown even while protocol messages are hidden. Such a message
+ * carries a write to another replica, or belongs to one of the user's requests. Anti-entropy
+ * messages usually carry writes only after a repair, so they are shown only then.
  */
 const isWorthShowing = (
   { messageClass, prominence }: FlightFrame,

@@ -49,9 +49,9 @@ const loadPolicyChart = () => import('../../policy/policy-chart.tsx');
 const loadServiceSigns = () => import('./service-signs.ts');
 
 /**
- * Returns whether to show the policy chart, which shows when each rule of a service's adaptive
- * policy was active. Rules that force a failover or change the voting members need no chart,
- * because the map shows their effect.
+ * Returns whether to show the policy chart. The chart shows when each rule of a service's adaptive
+ * policy was active. It is left out if every rule forces a failover or changes the voting members,
+ * because the map already shows the effect of such rules.
  */
 const hasPolicyChart = ({ summary, scenario }: State): boolean =>
   summary.policyChanges !== undefined &&
@@ -153,8 +153,8 @@ interface LiveMapProps {
   /** The run's name, if several runs are shown side by side. */
   readonly runName?: string;
   /**
-   * Set for the map of a figure (a small embedded run), which has no tools, menus or zoom. The
-   * props that this function returns override the map's usual props.
+   * Set this for the map of a figure (a small embedded run), which has no tools, menus or zoom. The
+   * function receives the map's usual props, and returns the props to override.
    */
   readonly figure?: (
     usual: Required<Pick<MapStageProps, 'frameSource' | 'model'>>,

@@ -27,9 +27,12 @@ const hopDurationMs = ({ id }: FlightFrame): number => 1200 + ((id * 619) % 800)
 const REST_MS = 700;
 
 /**
- * Returns how much of its hop a message has already completed when it is first drawn, in ms. This
- * is used when the sample is first filled while the run is paused. A lost message that was sent
- * from the link's end `a` starts at the point where it is lost.
+ * Returns how much of its hop a message has already completed when it is first drawn, in ms. A head
+ * start is needed when the sample is first filled while the run is paused. The messages do not move
+ * then, so without one they would all stay at the start of their links.
+ *
+ * Most messages start partway along the link. A lost message that was sent from the link's end `a`
+ * starts at the point where it is lost.
  */
 const headStart = (flight: FlightFrame): number =>
   flight.isDropped && flight.direction === 1
@@ -51,8 +54,9 @@ type Network = Pick<RunSummary, 'cutPositions' | 'faults'>;
  * Returns the position on the link at which a message is lost. Returns null if the message is not
  * lost, and undefined if it should not be sampled at all.
  *
- * The engine drops a blocked message only at its receiver, but the map draws the block as a mark on
- * a link. So a blocked message is shown as lost at that mark.
+ * A blocked message needs special handling. The engine lets it travel all the way, and drops it at
+ * the receiver. But the map draws the block as a mark on a link, so the message is shown as lost at
+ * that mark.
  */
 function lossOf(
   flight: FlightFrame,
@@ -73,8 +77,9 @@ function lossOf(
 }
 
 /**
- * Returns whether a message leaves a site whose replicas are all down. Such a site still forwards
- * messages, but showing the hop would suggest that its replicas had sent them.
+ * Returns true if a message is leaving a site whose replicas are all down. Such a site still
+ * forwards other sites' messages. The hop is not shown, because it would look as if a replica that
+ * is down had sent the message.
  */
 function leavesDownSite(
   { fibre, direction }: FlightFrame,

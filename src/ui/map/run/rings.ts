@@ -7,9 +7,10 @@ import { MIN_SPEED_FOR_SAMPLING } from './dots.ts';
 type RingState = Pick<State, 'scenario' | 'summary' | 'speed' | 'playing' | 'reducedMotion'>;
 
 /**
- * Returns the rings to draw. At full speed, heartbeats reset a timeout many times a second, so a
- * ring is drawn only if it is overdue or an election is under way. In slow motion, all rings are
- * drawn.
+ * Returns the rings to draw. A ring shows how much of a replica's election timeout is left. In slow
+ * motion, all rings are drawn. At full speed, heartbeats reset each timeout many times a second,
+ * which is too fast to follow. A ring is then drawn only if it is overdue or an election is under
+ * way.
  */
 export function timeoutRingsOf({ replicas }: Frame, state: RingState): TimeoutRingModel[] {
   const { scenario, summary, speed, playing, reducedMotion } = state;

@@ -33,8 +33,8 @@ const liveOn = (
 
 /**
  * Colours each replica's label by its side of the partition. The colours are applied only while a
- * side refuses requests, or while two sides hold different values. The values can still differ just
- * after the repair.
+ * side refuses requests, or while two sides hold different values. The colours can therefore remain
+ * just after the repair, until the values agree again.
  */
 export function withSideColours(
   signs: readonly SignModel[],

@@ -33,8 +33,9 @@ export function withLeaderName(sign: SignModel, name: string | null): SignModel 
 }
 
 /**
- * A limit that keeps labels from covering a story's small map. It applies to the number of labels
- * for a partition's sides and, on a phone, to the number of values shown.
+ * A limit that keeps labels from covering a story's small map. It is used twice:
+ * - If a partition has more sides than this, the sides get no labels.
+ * - On a phone, if more replicas than this would show a value, none does.
  */
 export const MAX_STORY_DETAILS = 3;
 

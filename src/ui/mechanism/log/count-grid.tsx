@@ -18,8 +18,8 @@ export interface CountGridRow {
   readonly name: ReactNode;
   readonly status: ReactNode;
   /**
-   * The latest read that was sent to this row's replica may have been answered by another replica.
-   * This is the row index of the replica that answered.
+   * The row index of the replica that answered the latest read sent to this row's replica. The two
+   * replicas can differ, because a replica may pass a read on.
    */
   readonly answeredBy?: number;
 }

@@ -1,6 +1,7 @@
 /**
- * Hinglish words for each kind of stored value. All nouns for a change, such as "payment", are
- * masculine. One sentence template therefore works with any of them.
+ * Hinglish words for each kind of stored value. In Hindi, the words around a noun must agree with
+ * its gender. All nouns for a change, such as "payment", are masculine here, so one sentence
+ * template works with all of them.
  */
 import { count, rupees, plural } from '../format.ts';
 import type { ValueNounsHi } from './hi.ts';
