@@ -160,8 +160,9 @@ class Lessons {
     const { store, actions, player } = this.app;
     const { origin, embedded } = store.getState();
     const fallback = this.isSelfStudy() ? 'learn' : null;
-    // Return to the screen from which the lesson was opened. In an embedded app, do so only if that
-    // screen was a page, because there is no run of the user's own to return to.
+    // Return to the screen from which the lesson was opened: either a page such as Learn, or the
+    // user's own run. An embedded app has no run of the user's own, so it can only return to a
+    // page.
     if (!afterPreview && (!embedded || origin?.page)) return returnToOrigin(this.app, fallback);
     actions.pushHistoryEntry();
     player.stop();

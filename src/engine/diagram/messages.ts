@@ -37,8 +37,9 @@ const endOf = ({ flight: { death, status } }: LoggedMessage): DiagramMessage['en
   death?.why ?? (status === 'delivered' ? 'arrived' : status === 'waiting' ? status : 'flying');
 
 /**
- * Finds the drawn request that each message belongs to. A message belongs to a request if it
- * serves, carries or answers the request. The result maps message ids to request ids.
+ * Maps the id of each message to the id of the diagram's request that it belongs to. A message
+ * belongs to a request if it was sent on that request's behalf, contains its write, or replies to
+ * such a message.
  */
 export function requestsOfMessages({ messages, requests }: DiagramTrace): Map<number, OperationId> {
   const ids = new Set(requests.map(({ id }) => id));

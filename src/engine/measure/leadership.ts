@@ -20,8 +20,8 @@ export interface LeadershipSummary {
    */
   readonly leaderless: Micros;
   /**
-   * The longest single period without a leader. The time before the first election is treated as in
-   * `leaderless`.
+   * The longest single period without a leader. Like `leaderless`, it excludes the wait for the
+   * first leader, unless no leader was ever elected.
    */
   readonly longest: Micros;
 }

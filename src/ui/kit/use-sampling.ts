@@ -8,7 +8,8 @@ const latest = new Map<string, { readonly key: string; readonly sampling: Sampli
 
 function samplingOf(name: string, samples: readonly SampleRequest[]): SamplingJob {
   const key = JSON.stringify(samples);
-  if (latest.get(name)?.key !== key) latest.set(name, { key, sampling: createSamplingJob(samples) });
+  if (latest.get(name)?.key !== key)
+    latest.set(name, { key, sampling: createSamplingJob(samples) });
   return latest.get(name)!.sampling;
 }
 

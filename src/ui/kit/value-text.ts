@@ -18,7 +18,11 @@ export function displayValueText(
  * Returns the short text for a replica's label on the map. Uses `shown` if it is non-empty, and
  * otherwise the number `valueSeen`.
  */
-export const replicaLabelValueText = (words: Messages, shown: DisplayValue | null, valueSeen: number): string =>
+export const replicaLabelValueText = (
+  words: Messages,
+  shown: DisplayValue | null,
+  valueSeen: number,
+): string =>
   shown?.items.some((item) => item !== '')
     ? words.map.brief(shown)
     : words.outcome.sees({ valueSeen });

@@ -121,8 +121,8 @@ export function operationRequestText(
 }
 
 /**
- * Describes the value that an update started from. Returns '' if the value is not known, or if the
- * key holds multi-step payments.
+ * Describes the value that an update started from. Returns '' if that value is not known, or if the
+ * update is a payment that spans several services (`flowReply` is then set).
  */
 export function updateStartValueText(words: Messages, operation: OperationRecord): string {
   const { operations, flowReply } = messagesForRequest(words, operation);

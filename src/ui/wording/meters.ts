@@ -37,7 +37,10 @@ type MeterTone = 'right' | 'refused' | 'stale' | 'agreed' | 'plain';
 
 export interface MeterBar {
   readonly name: string;
-  /** The colour of the partition's side on the map. Undefined for the bar of a place. */
+  /**
+   * If the bar stands for one side of a partition, this is that side's colour on the map. Otherwise
+   * it is undefined.
+   */
   readonly colour?: string;
   /** The bar's value from 0 to 1, or null if there is nothing to count. */
   readonly share: number | null;

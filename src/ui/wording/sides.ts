@@ -117,8 +117,8 @@ export function sideTitle(words: Messages, scenario: Scenario, side: HostedSide)
 }
 
 /**
- * Computes a side's label. On a map without regions, a majority side that has no short, accurate
- * name is called "The rest".
+ * Returns the label of one side of a partition. Unless the map groups its hosts into cities, the
+ * majority side is called "The rest" when its own name would be too long or misleading.
  */
 function titleOf(words: Messages, scenario: Scenario, side: HostedSide): string {
   const isRest =

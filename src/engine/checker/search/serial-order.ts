@@ -158,9 +158,9 @@ export class SerialOrderSearch implements IncrementalSearch {
     if (isTimed && nodes[this.firstUnplaced]!.completeIndex < invokeIndex)
       return mustFollow(this.firstUnplaced);
     for (const { register, lastReadInvokeIndex } of isTimed ? writes : []) {
-      // Look for another write to this register that completed before some read of this
-      // transaction's value began. That write must precede this transaction. Otherwise it would
-      // have replaced the value before the read.
+      // Suppose that another write to this register completed, and a later read still returned this
+      // transaction's value. Then the other write must precede this transaction, or it would have
+      // replaced that value before the read.
       const writer = register.writers.firstUnplaced(isPlaced, at);
       if (writer !== NOBODY && nodes[writer]!.completeIndex < lastReadInvokeIndex)
         return mustFollow(writer);

@@ -71,8 +71,8 @@ function staleText(text: DecideMessages, { plan }: MeasuredGrid, row: readonly C
 
 export interface VerdictText {
   /**
-   * A description of the layout that was evaluated. It lets the user notice if they entered the
-   * numbers in the wrong order.
+   * A description of the layout that was evaluated. It lets the user notice a mistake in the input,
+   * such as replica counts that were typed in the wrong order.
    */
   readonly layout: string;
   readonly reasoning: string;

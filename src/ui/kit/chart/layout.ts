@@ -42,7 +42,10 @@ export interface LinearLayoutOptions {
 export function linearChartLayout(options: LinearLayoutOptions) {
   const { width, topPadding = 0, labels = [], hasWholeValues } = options;
   const { left } = MARGIN;
-  const labelWidth = Math.max(MARGIN.right, ...labels.map((label) => estimateLabelWidth(label) + 10));
+  const labelWidth = Math.max(
+    MARGIN.right,
+    ...labels.map((label) => estimateLabelWidth(label) + 10),
+  );
   const right = Math.max(left + 40, width - labelWidth);
   const top = MARGIN.top + topPadding;
   const bottom = top + options.plotHeight;

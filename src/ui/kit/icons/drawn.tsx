@@ -16,7 +16,11 @@ const KNOWN = new RegExp(`(${Object.keys(OUTLINED_WORDS).join('|')})`);
 /** Renders `text`, drawing the Hindi words in `OUTLINED_WORDS` as SVG so they need no Hindi font. Screen readers get the text. */
 export function TextWithHindiOutlines({ text }: { readonly text: string }) {
   return text.split(KNOWN).map((part, i) => {
-    return part in OUTLINED_WORDS ? <DrawnWord key={i} word={part as keyof typeof OUTLINED_WORDS} /> : part;
+    return part in OUTLINED_WORDS ? (
+      <DrawnWord key={i} word={part as keyof typeof OUTLINED_WORDS} />
+    ) : (
+      part
+    );
   });
 }
 

@@ -278,7 +278,10 @@ const proofMessages = (nouns: ValueNounsEn) => ({
       `A race, not a partition: ${p.clientName} and ${p.reader} read the same value at the same time, and each wrote a result based on it. A quorum is not a lock: preventing this takes a conditional write or consensus.`,
     raced: (p: MissedWriteParams) =>
       `Not a partition: the replicas that answered ${p.reader} had not heard of ${nouns.changeByAuthor(p)}.`,
-    /** Fallbacks for when the missed write is unknown, or is not part of the proof. */
+    /**
+     * `parted`, `faulty` and `late` name no write. They are used when the missed write is unknown,
+     * or is not part of the proof.
+     */
     parted: 'A network partition: each side answered without hearing of the other’s writes.',
     faulty: 'A fault kept a confirmed write from the replica that answered.',
     late: 'Replication lag, not a partition: a replica answered before the write had reached it.',
