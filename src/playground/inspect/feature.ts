@@ -11,7 +11,7 @@ export const feature: Feature = {
       id: 'inspect',
       ofOneRun: true,
       modeless: true,
-      preload: true,
+      preload: 'unmetered',
       load: async () => (await import('./drawer.tsx')).InspectDrawer,
     },
   ],

@@ -193,10 +193,10 @@ export interface PanelRecord extends PanelDescriptor {
    */
   readonly title?: TranslatedLabel;
   /**
-   * Set to download the panel's code on the user's first interaction, so that the panel later opens
-   * without delay.
+   * Set to download the panel in advance, so that it opens at once. A large panel is marked
+   * `'unmetered'`, and is then not downloaded in advance if the user is saving data.
    */
-  readonly preload?: true;
+  readonly preload?: true | 'unmetered';
   readonly load: () => Promise<ComponentType>;
 }
 

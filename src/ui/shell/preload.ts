@@ -9,6 +9,7 @@ import { loadQuorumControls } from '../mode/mode.tsx';
 import { interactivePhonesModule } from '../phones/phones.tsx';
 import { noticesModule } from '../toast/toast.tsx';
 import { verdictModule } from '../verdict/verdict-place.tsx';
+import { isMeteredConnection } from '../kit/offline-copy.ts';
 import { allPanels } from '../kit/registry.ts';
 import { panelLoader } from '../panel-host.tsx';
 import { loadPanelMessages } from '../text/panels/load.ts';
@@ -24,7 +25,12 @@ export async function preloadCommonPanels(language: Language): Promise<void> {
     verdictModule.load(),
     loadPlacement(),
   ]);
-  const panels = allPanels().flatMap((panel) => (panel.preload ? panelLoader(panel.id) : []));
+  const panels = allPanels()
+    .filter(
+      (panel) =>
+        panel.preload === true || (panel.preload === 'unmetered' && !isMeteredConnection()),
+    )
+    .map((panel) => panelLoader(panel.id));
   const parts = [
     loadPanelMessages,
     loadProofMessages,
