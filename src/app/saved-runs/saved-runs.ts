@@ -95,10 +95,9 @@ class SavedRuns {
     this.app = app;
     const { work, store, ports } = app;
     const { storage, tabStorage } = ports;
-    const [inTab, shared] = [tabStorage, storage].map((place) =>
-      importLegacyRuns(work, place, storage),
-    );
-    this.tabRun = this.readOwn(tabStorage) ?? inTab ?? (this.readOwn(storage) ? null : shared!);
+    const inTab = importLegacyRuns(work, tabStorage, storage);
+    const shared = importLegacyRuns(work, storage, storage);
+    this.tabRun = this.readOwn(tabStorage) ?? inTab ?? (this.readOwn(storage) ? null : shared);
     if (!ports.embedded) this.reportDamagedItems();
     work.status.setState({ ownRunText: this.lastOwn?.text });
     this.offerEarlier();

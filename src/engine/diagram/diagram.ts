@@ -180,7 +180,8 @@ class DiagramBuilder {
   private markAnswer({ flight, endedAt }: LoggedMessage): void {
     const { requests, shows, simulation } = this.trace;
     const { id, from, to, kind, sentAt, messageClass, status } = flight;
-    const [sender, receiver] = [from, to].map((end) => this.replicas.get(this.partyOf(end)));
+    const sender = this.replicas.get(this.partyOf(from));
+    const receiver = this.replicas.get(this.partyOf(to));
     if (messageClass === 'vote' && shows.has('logs')) sender?.markLog(sentAt);
     const { op, reply } = requests.find((request) => request.id === this.served.get(id)) ?? {};
     if (!op || this.partyOf(Math.max(from, to)).kind === 'service') return;

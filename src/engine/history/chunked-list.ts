@@ -2,7 +2,7 @@
 const CHUNK_BITS = 8;
 const CHUNK_SIZE = 1 << CHUNK_BITS;
 
-/** A read-only view of a `ChunkedList`, to which the owner may still append. */
+/** A read-only view of a `ChunkedList`. The view grows when its owner appends to the list. */
 export type ReadonlyChunkedList<T> = Pick<ChunkedList<T>, 'length' | 'at' | 'items'>;
 
 /**

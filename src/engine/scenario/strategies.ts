@@ -33,9 +33,9 @@ export function settingsOfStrategy(
 export function dropMovesToOtherServices(before: Scenario, draft: Scenario): void {
   const isStranded = (entry: TimelineEntry): boolean => {
     if (entry.kind !== 'move') return false;
-    const [was, is] = [before, draft].map((scenario) =>
-      valueAtPath(scenario, `clients.${entry.client}.service`),
-    );
+    const servicePath = `clients.${entry.client}.service`;
+    const was = valueAtPath(before, servicePath);
+    const is = valueAtPath(draft, servicePath);
     const hosts = valueAtPath(draft, `services.${String(is)}.hosts`);
     return was !== is && Array.isArray(hosts) && !hosts.includes(entry.host);
   };

@@ -59,10 +59,15 @@ function subjectOf(
   const [, owner, own] =
     named.find((match) => match[1] === service && match[2] === key) ?? named[0] ?? [];
   if (!owner) return kind;
-  const [value, write, read, noun] = ['value', 'write', 'read', 'noun'].map(
-    (part) => system.text[`${part}.${owner}.${own}`],
-  );
-  return { kind, value, write, read, noun, format: timeFormat(system, scenario, service) };
+  const textFor = (part: string) => system.text[`${part}.${owner}.${own}`];
+  return {
+    kind,
+    value: textFor('value'),
+    write: textFor('write'),
+    read: textFor('read'),
+    noun: textFor('noun'),
+    format: timeFormat(system, scenario, service),
+  };
 }
 
 export type RewordMessages = (

@@ -4,9 +4,10 @@ const METRES_PER_DEGREE = 111_200;
 
 /** Returns the length in metres of a moving client's route, treating the earth as flat. */
 export function trackLength(track: TrackSettings, { sites }: Scenario): number {
-  const [a, b] = [track.fromSite, track.toSite].map((id) => sites.find((site) => site.id === id)!);
-  const east = (b!.lon - a!.lon) * Math.cos(((a!.lat + b!.lat) * Math.PI) / 360);
-  return METRES_PER_DEGREE * Math.hypot(east, b!.lat - a!.lat);
+  const from = sites.find((site) => site.id === track.fromSite)!;
+  const to = sites.find((site) => site.id === track.toSite)!;
+  const east = (to.lon - from.lon) * Math.cos(((from.lat + to.lat) * Math.PI) / 360);
+  return METRES_PER_DEGREE * Math.hypot(east, to.lat - from.lat);
 }
 
 /**

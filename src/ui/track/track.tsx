@@ -32,9 +32,10 @@ export function RiderTracking(
 
 function Marks({ track, journey, layout }: Props & { readonly layout: MapLayout }) {
   const hosts = useApp(({ scenario }) => scenario.hosts);
-  const [from, to] = [track.fromSite, track.toSite].map(
-    (site) => layout.nodes[hosts.find((host) => host.site === site)?.id ?? site],
-  );
+  const nodeAt = (site: string) =>
+    layout.nodes[hosts.find((host) => host.site === site)?.id ?? site];
+  const from = nodeAt(track.fromSite);
+  const to = nodeAt(track.toSite);
   if (!from || !to) return null;
   const point = (metres: number) => lerpPoint(from, to, metres / (journey.length || 1));
   const rider = point(journey.position);

@@ -70,9 +70,8 @@ function headlineOf(
   writeQuorum: number,
 ): string {
   const { headline } = words;
-  const [paying, reading] = (['pay', 'read'] as const).map((what) =>
-    sides.filter(({ can }) => can === what),
-  ) as [QuorumSide[], QuorumSide[]];
+  const paying = sides.filter(({ can }) => can === 'pay');
+  const reading = sides.filter(({ can }) => can === 'read');
   const naming = (
     [side, second]: readonly QuorumSide[],
     sentence: (p: { sideName: string }) => string,

@@ -116,13 +116,15 @@ export class WeakModelChecker {
   proofOfOld(read: number, returned: number, expected: number): ModelProof | null {
     const { positions, transactions, dependencies } = this.partOf(read);
     const { edges, transactionCount } = dependencies;
-    const [reader, from, seen] = [read, returned, expected].map((at) => positions.indexOf(at));
+    const reader = positions.indexOf(read);
+    const from = positions.indexOf(returned);
+    const seen = positions.indexOf(expected);
     const graph = new OrderGraph(transactionCount, edges);
-    const between = from === INITIAL_WRITER ? [] : shortestPath(graph, from!, seen!);
+    const between = from === INITIAL_WRITER ? [] : shortestPath(graph, from, seen);
     // To prove the read stale, there must be a dependency path `returned` → `expected` → `read`. If
     // there is no such path, prove another anomaly instead, such as a value that was never written.
-    if (!between || !shortestPath(graph, seen!, reader!)) return this.proofOfFlaw();
-    const old = createOverwriteEdge(seen!, from!, reader!, edges.length);
+    if (!between || !shortestPath(graph, seen, reader)) return this.proofOfFlaw();
+    const old = createOverwriteEdge(seen, from, reader, edges.length);
     const contradiction = { edges: [...edges, old], cycle: [old, ...between] };
     const judge = (fewer: SessionDependencies): EdgeCycle | null =>
       findCycleAtLevel('weak-causal', fewer);

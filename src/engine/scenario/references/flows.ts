@@ -32,10 +32,9 @@ function checkCall({ request, calls }: FlowTable, call: FlowCall, at: string, pa
   const unknownName = checkName(originals, 'call', call.of, `${at}.of`);
   if (unknownName || call.of === undefined) return unknownName;
   // A call that settles or undoes an earlier call (`call.of`) must have the same party, key and service as that call.
-  const [own, original] = [call, calls[call.of]!].map((entry) => ({ party: 'payer', ...entry }));
-  const field = (['party', 'key', 'service'] as const).find(
-    (name) => own![name] !== original![name],
-  );
+  const own = { party: 'payer', ...call };
+  const original = { party: 'payer', ...calls[call.of]! };
+  const field = (['party', 'key', 'service'] as const).find((name) => own[name] !== original[name]);
   return (
     field && fieldConflictFailure(`${at}.${field}`, 'differ', `${path}.calls.${call.of}.${field}`)
   );

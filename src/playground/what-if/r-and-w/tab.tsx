@@ -37,7 +37,8 @@ const isSame = (a: QuorumSizes, b: QuorumSizes | null): boolean =>
 
 function moveFocus(event: KeyboardEvent<HTMLTableElement>): void {
   const from = (event.target as Element).closest('td');
-  const [row = 0, column = 0] = [from?.closest('tr')?.rowIndex, from?.cellIndex];
+  const row = from?.closest('tr')?.rowIndex ?? 0;
+  const column = from?.cellIndex ?? 0;
   const { rows } = event.currentTarget;
   const to = {
     ArrowUp: [row - 1, column],

@@ -41,9 +41,11 @@ function worstIn({ operations, marked }: Marks): Found | null {
   const added = (add: Operation) => [add.type === 'ok' ? 'confirmed' : 'unconfirmed', add] as const;
   // Pick the middle anomaly of each kind. The first may be wrong by only milliseconds, which makes
   // a poor example.
-  const [lost, dirty, stale] = [marked.lost, marked.dirty, marked.stale].map(
-    (indices) => operations.filter(({ index }) => indices.has(index))[indices.size >> 1],
-  );
+  const middleOf = (indices: ReadonlySet<number>) =>
+    operations.filter(({ index }) => indices.has(index))[indices.size >> 1];
+  const lost = middleOf(marked.lost);
+  const dirty = middleOf(marked.dirty);
+  const stale = middleOf(marked.stale);
   if (lost) return [lost.asked, added(lost), ['final', final]];
   if (dirty) {
     const add = adds.find(({ asked }) => !lacks(dirty, asked) && lacks(final, asked))!;

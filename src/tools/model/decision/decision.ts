@@ -97,7 +97,7 @@ export interface DecisionSite {
   readonly replicas: number;
   /** Requests per second from this data centre's clients; 0 if it only hosts replicas. */
   readonly rate: number;
-  /** Whether the data centre is in India. If it is absent, the answer is guessed from the name. */
+  /** True if the data centre is in India. If this field is omitted, the data centre's name decides. */
   readonly inIndia?: boolean;
 }
 

@@ -15,7 +15,7 @@ export const INCIDENT_CLASSES = [
 ] as const;
 export type IncidentClass = (typeof INCIDENT_CLASSES)[number];
 
-/** The reasons why a request can go unanswered, each with its incident class. */
+/** Maps each reason for an unanswered request to the class that an incident report gives it. */
 export const CLASS_BY_UNANSWERED_REASON = {
   'replica-down': 'outage',
   'replica-unreachable': 'outage',

@@ -88,9 +88,8 @@ export function witnessRoundTripsText(
   { roundTripsMs }: DecisionInput,
 ): string {
   const trips = roundTripsMs.at(-1)!.slice(0, -1);
-  const [from = '', to = ''] = [Math.min(...trips), Math.max(...trips)].map((ms) =>
-    latencyText(text, ms),
-  );
+  const from = latencyText(text, Math.min(...trips));
+  const to = latencyText(text, Math.max(...trips));
   return from === to ? from : text.range({ from, to });
 }
 

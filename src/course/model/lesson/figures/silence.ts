@@ -117,7 +117,8 @@ export function silentLeaderFigureData(seen: ObservedRun): SilentLeaderData | nu
     near.filter((host) => replicas.get(host)!.slot === from),
   );
   if (!leader || !follower || !silent.includes(leader)) return null;
-  const [sender, receiver] = [leader, follower].map((host) => replicas.get(host)!.slot);
+  const sender = replicas.get(leader)!.slot;
+  const receiver = replicas.get(follower)!.slot;
 
   const worldOf = (run: typeof own, { kind, at }: Intervention): SilentWorld => {
     const timeoutAt =

@@ -242,7 +242,9 @@ const msPer = (unit: string): number =>
 function numberIn(text: string, scale: LatencyNotation): Omit<CellTime, 'isOneWay'> {
   const msOf = (number?: string, unit = scale.unit ?? 'ms'): number =>
     Number(number?.replace(',', '.')) * msPer(unit);
-  const [single, bound, range] = [SINGLE, BOUND, RANGE].map((form) => form.exec(text));
+  const single = SINGLE.exec(text);
+  const bound = BOUND.exec(text);
+  const range = RANGE.exec(text);
   if (single) return { ms: msOf(single[1], single[2]) };
   if (bound) return { ms: msOf(bound[1], bound[2]), form: 'bound' };
   if (range) {

@@ -73,7 +73,8 @@ export function buildTableSites({
   const fileEntries = (): void => {
     for (const site of byName.values()) site.entries.clear();
     for (const entry of entries) {
-      const [from, to] = [entry.from, entry.to].map((name) => byName.get(normalizeName(name)));
+      const from = byName.get(normalizeName(entry.from));
+      const to = byName.get(normalizeName(entry.to));
       if (from && to) addEntry(from, to, entry);
     }
   };
