@@ -14,12 +14,13 @@ interface Rows {
 
 /** The frames also cover the time after the last row, in which the rows follow the playhead. */
 const WATCHED_MS = 4000;
+const TIMEOUT_MS = 60_000;
 
 const timing = ({
   selector,
   firstCount,
   count,
-}: Rows): string => `void (window.timed = new Promise((resolve) => {
+}: Rows): string => `void (window.timed = new Promise((resolve, reject) => {
   addEventListener('click', ({ timeStamp }) => {
     const gaps = [];
     let first, all, last;
@@ -29,9 +30,10 @@ const timing = ({
       const since = performance.now() - timeStamp;
       const rows = document.querySelectorAll('${selector}').length;
       if (rows >= ${firstCount}) first ??= since;
-      if (rows === ${count} || since > 60000) all ??= since;
+      if (rows === ${count}) all ??= since;
+      if (!all && since > ${TIMEOUT_MS}) return reject(new Error('${selector} did not come'));
       if (!all || since < ${WATCHED_MS}) return requestAnimationFrame(look);
-      resolve({ first: first ?? all, all, frame: gaps.sort((a, b) => a - b)[Math.floor(0.95 * gaps.length)] });
+      resolve({ first, all, frame: gaps.sort((a, b) => a - b)[Math.floor(0.95 * gaps.length)] });
     };
     requestAnimationFrame(look);
   }, { capture: true, once: true });

@@ -7,7 +7,7 @@ import type { Figures } from '../rows.ts';
 import { median, tenths } from '../timing.ts';
 
 const PLAYHEAD = 60 * SECOND;
-const CELLS = { selector: '.quorum-cell > b > span:not(:empty)', firstCount: 9, count: 25 };
+const CELLS = { selector: '.quorum-cell > b:not(:empty)', firstCount: 9, count: 25 };
 const STEPS = [
   ['Lower R', { read: 2 }],
   ['Lower R', { read: 1 }],
