@@ -45,7 +45,8 @@ function render({ app, screen }: Parts, container: HTMLElement): void {
   let shown: Language | null = null;
   function show(language: Language, messages: Messages): void {
     page.lang = shown = language;
-    // Render synchronously, so the static placeholders are replaced before the page is unhidden.
+    // The HTML starts with static placeholders, which the `returning` class hides. Render
+    // synchronously, so that they are replaced before that class is removed.
     flushSync(() =>
       root.render(
         <AppShell shell={{ app, words: messages, language, screen }} map={<LiveMap />} />,
@@ -124,9 +125,9 @@ function fetchTheRestLater({ store, preloadQueries }: App, gate: Gate): void {
     if (!isMeteredConnection()) preloadQueries();
   };
   const acted = new Promise<void>((resolve) => {
-    // Ignore a press while the app is offering an update, because the user may be pressing the
-    // Reload button. A press starts filling the offline cache. That would keep the old service
-    // worker busy, and so delay the new one by 30 s.
+    // A click or key press starts filling the offline cache. Ignore it while the app offers an
+    // update, since it may be on the Reload button. Filling the cache would keep the old service
+    // worker busy, and delay the new one by 30 s.
     const onPress = (): void => {
       if (!newerBuildStore.getState().reload) resolve();
     };
@@ -134,11 +135,11 @@ function fetchTheRestLater({ store, preloadQueries }: App, gate: Gate): void {
   });
   void acted.then(preload).then(async () => {
     // Skip the offline cache in development, and for a page opened from the file system, which
-    // works offline anyway. A page served over plain HTTP cannot have the cache either, but needs
-    // no check here. It has no service workers, so the registration below returns nothing.
+    // works offline anyway. Plain HTTP needs no check here: it has no service workers, so the
+    // registration below returns nothing.
     if (!import.meta.env.PROD || !location.protocol.startsWith('http')) return;
-    // Skip the offline cache in an embed. A press there does not show interest in the app, because
-    // a finger that scrolls the host page also counts as a press.
+    // Skip the offline cache in an embed. Scrolling the host page by touch also fires
+    // `pointerdown`, so the event does not show interest in the app.
     if (store.getState().embedded) return;
     if (!(await registerServiceWorker().catch(() => undefined))) return;
     saveForOffline(store.getState().language);
@@ -146,8 +147,8 @@ function fetchTheRestLater({ store, preloadQueries }: App, gate: Gate): void {
       if (language !== before.language) saveForOffline(language);
     });
   });
-  // Preload the panels without a press too, as soon as a run has loaded. But wait while the
-  // introduction is still playing by itself.
+  // Even without a click or key press, preload the panels once a run has loaded and the
+  // introduction is not playing by itself.
   const stopWatching = store.subscribe((state) => {
     const { summary, embedded } = state;
     const isPlaying = inOpening(state) && state.guided?.phase !== 'waiting';

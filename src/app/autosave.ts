@@ -28,8 +28,8 @@ export class Autosave {
   readonly saved: SavedPreferences;
   readonly isFirstVisit: boolean;
   /**
-   * Storage for runs and drafts saved as text. Reads try this tab's storage first, and writes also
-   * go to the shared storage.
+   * Storage for the text of runs and drafts. A read tries this tab's storage first, then the
+   * storage that all tabs share. A write goes to both.
    */
   readonly storage: Storage;
   readonly work: WorkLibrary;

@@ -23,9 +23,9 @@ export function tryOpenOnWhiteboard(
   if (!isBoardRun(run) || !hasPanel(WHITEBOARD_PANEL_ID)) return false;
   if (!opener.hasRun) opener.showOwn();
   showOnWhiteboard({ store }, run);
-  // Open the whiteboard again once the caller has finished, because the caller may close it. This
-  // happens when a link is pasted into the address bar: the caller then opens the page named in the
-  // URL's query, or closes the open page if the query names none.
+  // Open the whiteboard a second time, after the caller returns, because the caller may close it.
+  // For example, the handler for a pasted link goes on to open whichever page the URL's query
+  // names, and closes the whiteboard if the query names none.
   queueMicrotask(() => store.setState({ panel: WHITEBOARD_PANEL_ID }));
   return true;
 }

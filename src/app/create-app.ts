@@ -129,7 +129,8 @@ class Application implements App {
       sessionListener(this),
       freshCheckpoint(),
     );
-    // Restore the playback speed only on a reload; a new visit starts with automatic speed.
+    // Restore the playback speed only after a page reload. Any other page load starts with
+    // automatic speed.
     const { speed } = this.autosave.saved;
     if (ports.reloaded === true && speed) this.session.setSpeed(speed);
     this.lazyCode = new LazyCodeLoader(this);
@@ -181,8 +182,8 @@ class Application implements App {
 
   /** Runs the frame loop only while the app is started, has a worker and is visible. */
   private followView(): void {
-    // Keep the loop off until the worker is allowed to start. The loop checks for overdue replies,
-    // so it would mistake a worker that has not started for one that hangs.
+    // Keep the loop off until `gates.run` lets the worker start. The loop detects a hung worker by
+    // its overdue replies, and would mistake a worker that has not started for a hung one.
     const hasWorker = this.ports.gates?.run.isOpen ?? true;
     this.loop.enable(this.isStarted && hasWorker && !this.state.isOutOfView);
   }
@@ -226,8 +227,9 @@ class Application implements App {
     if (inOpening(this.state) && isScriptOver(this.state)) this.opener.openingSeen = true;
     if (isTiming || this.awaitsWorker) this.loop.wake();
     this.sinceSaveMs += elapsedMs;
-    // Saving writes the run's trace hash into the URL, and the hash is known only once the worker
-    // has caught up. So while playback is paused, wait for the worker before saving changes.
+    // Saving writes the trace hash (a checksum of the run up to the playhead) into the URL. The
+    // hash is known only once the worker has reached the playhead. So while paused, wait for the
+    // worker before saving.
     const isDue = this.hasUnsavedChanges && (this.state.playing || this.session.isUpToDate);
     if (isDue || this.sinceSaveMs >= slowdown * SAVE_EVERY_MS) this.save();
   }

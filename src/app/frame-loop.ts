@@ -2,8 +2,8 @@
 import type { AppPorts } from './ports.ts';
 
 /**
- * How long the loop keeps running after the last call to `wake`. Throttling can delay the effects
- * of a change, so this time is longer than the app's throttle intervals.
+ * How long the loop keeps running after the last call to `wake`. This exceeds every throttle
+ * interval in the app, so that a throttled update still gets a frame.
  */
 export const FRAME_LOOP_IDLE_MS = 600;
 

@@ -15,9 +15,9 @@ export function createInitialAppState({ saved, isFirstVisit }: Autosave, ports: 
 }
 
 /**
- * Returns a new run of a built-in scenario, and its start time (`at`). The page's HTML contains a
- * prerendered map of `OPENING_SCENARIO`. For any other scenario, `blank` is true, which hides that
- * map while the run loads.
+ * Returns a new run of a built-in scenario, and its start time (`at`). `blank` is true if the map
+ * must be hidden while the run loads. The HTML contains a prerendered map of `OPENING_SCENARIO`,
+ * which would be the wrong map for any other scenario.
  */
 export function newRunWithStartTime(scenario: string, tab: AppPorts['tabStorage']) {
   const blank = scenario !== OPENING_SCENARIO;

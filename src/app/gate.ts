@@ -20,13 +20,13 @@ export class Gate {
 }
 
 /**
- * Gates that delay downloads, so that they do not compete for bandwidth with the first screen that
- * the URL opens.
+ * Gates that delay background downloads until the first screen has loaded, so that they do not
+ * compete with it for bandwidth.
  */
 export interface DownloadGates {
   /**
-   * Delays the start of the run's worker. This gate is closed only if the URL opens a page that
-   * covers the run, and only until that page has loaded.
+   * Delays the start of the simulation worker. If the URL opens a page that is shown instead of the
+   * map, this gate stays closed until that page has loaded. Otherwise it is open from the start.
    */
   readonly run: Gate;
   /** Delays code that is prefetched, such as the code that saves the run. */

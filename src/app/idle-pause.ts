@@ -4,6 +4,7 @@ import type { Actions, State } from './state/state.ts';
 import { RUN_CHANGING_ACTIONS } from './actions/lock-guard.ts';
 import { inOpening, inLesson } from './player/guided.ts';
 
+/** Playback pauses once the user has been idle for this long. */
 export const IDLE_PAUSE_MS = 180_000;
 
 /** Actions that the app also calls automatically, so they do not count as user activity. */
@@ -43,8 +44,8 @@ export class IdlePauseTimer {
         onAction();
         if (!AUTOMATIC.has(name)) this.idleMs = 0;
         if (this.paused && RESUMING.has(name)) this.resume();
-        // Opening a link or a history entry ends the idle pause. Only clear the flag: `resume`
-        // would start playback, but the link itself specifies whether its run plays.
+        // Opening a link or a history entry ends the idle pause. Clear `paused` without calling
+        // `resume`, because the link itself specifies whether its run should play.
         if (name === 'openLink' || name === 'openEntry') this.paused = false;
         return action(...args);
       },

@@ -18,7 +18,8 @@ export class InterventionNotices {
   showNewWarning(): void {
     const { summary, notice, guided } = this.store.getState();
     const { count = 0, warning } = summary.interventionWarnings ?? {};
-    // Seeking back reduces the number of warnings, so lower `reportedCount` to match.
+    // `count` is the number of warnings up to the playhead, so it drops after a seek back. Lower
+    // `reportedCount` to match.
     this.reportedCount = Math.min(this.reportedCount, count);
     if (!warning || count === this.reportedCount || inLesson({ guided })) return;
     if (notice && notice.key !== 'intervention') return;

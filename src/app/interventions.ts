@@ -38,9 +38,8 @@ export class InterventionController {
   /** The last intervention sent to the worker and not yet answered. */
   private pending: SubmittedIntervention | null = null;
   /**
-   * The request of the last payment that the user asked to watch step by step. A request may wait
-   * in the queue until the worker is free. When it is finally sent, this field identifies it as the
-   * payment to step through.
+   * The payment request that the user last asked to watch step by step. The request may be queued
+   * while the worker is busy, so it is kept here to be recognized once it is applied.
    */
   private steppedAct: Request['request'] | null = null;
 
@@ -108,8 +107,8 @@ export class InterventionController {
         stormParameters,
         this.state.summary.downHosts,
       );
-      // Keep the `adopted` notice if it is showing. It tells the user that their previous run was
-      // put aside, which is more important than this notice.
+      // Do not replace an `adopted` notice, which matters more. It tells the user that this run has
+      // become their own, and that their previous run was put aside.
       if (notice && this.state.notice?.key !== 'adopted') this.app.session.showNotice(notice);
     });
   }
@@ -187,7 +186,7 @@ export class InterventionController {
 
   readonly cut = (fibres: readonly string[], where?: readonly number[]): void => {
     if (fibres.length === 0) return;
-    // A run can hold only integers, so round the cut's position to thousandths of the link's length.
+    // A run stores only integers, so give each cut's position in thousandths of the fibre's length.
     const at = where?.length === fibres.length ? { where: where.map(perMille) } : {};
     this.intervene({ kind: 'cut', fibres: [...fibres], ...at });
   };
@@ -226,8 +225,8 @@ export class InterventionController {
   }
 
   /**
-   * Returns `storm: 1` if links have temporary extra delay and loss (a storm), otherwise `storm: 0`. Notices use this
-   * to tell the user that "Repair" does not end a storm.
+   * Returns `storm: 1` if a fibre has temporary extra delay and loss (a storm), and otherwise
+   * `storm: 0`. Notices use this to tell the user that "Repair" does not end a storm.
    */
   private stormParameters(): { readonly storm: number } {
     return { storm: hasActiveStorm(this.state.summary) ? 1 : 0 };
@@ -237,8 +236,8 @@ export class InterventionController {
     const { player, session, replays } = this.app;
     const editHistory = this.state.guided?.script.editHistory;
     if (isInputPrompted(this.state)) {
-      // While a script prompts for input, Undo goes back one step of the script. After the script
-      // has ended, this works only in presenter view.
+      // While a script prompts for input, Undo goes back one step of the script. Once the script
+      // has ended, Undo does so only in presenter view.
       if (this.state.isPresenterPaced || !isScriptOver(this.state)) player.back();
     }
     // If the worker is busy, queue the undo. But if the worker is busy loading a new run

@@ -40,6 +40,7 @@ export { renderThrottlingFor } from './run/drawing-pace.ts';
 export { withStandardCp } from './run/standard-cp.ts';
 export { switchRunMode, applySettingChanges } from './run/tuning.ts';
 
+/** Returns true if the run's scenario is valid and its number of settings is within the limit. */
 export function isRunnable(run: Run): boolean {
   return run.settings.length <= LIMITS.settings && resolveScenario(run).ok;
 }

@@ -68,8 +68,8 @@ export class LinkNoticePresenter implements LinkNotices {
   }
 
   /**
-   * Does the work that must wait until a share link's run has been replayed. Warns if the result
-   * differs from the sender's result, and starts playback if the link asks for playback.
+   * Finishes opening a share link once its run has been replayed. Warns if the replay differs from
+   * what the sender saw, and starts playback if the link asks for it.
    */
   applyWhenLoaded(): void {
     const { store, session, pending } = this;

@@ -41,7 +41,10 @@ export interface LinkOpenerDeps extends SavedRunsDeps, Pick<App, 'actions' | 'sa
   readonly linkRestore: LinkNotices;
 }
 
-/** The storage key that records a received run until the user dismisses its share-link banner. */
+/**
+ * The storage key for a run that was received as a share link. The run is kept there until the user
+ * dismisses the link's banner.
+ */
 const UNREAD_KEY = 'cap-local-unread-link';
 
 interface OpenOptions {
@@ -65,8 +68,9 @@ interface OpenOptions {
 }
 
 /**
- * Opens the run of a browser history entry. `id` is the entry's `ownRunId`, which is undefined for
- * a link that the user followed. Returns false if the entry has no run, or the run cannot be read.
+ * Opens the run of a browser history entry. `id` is the `ownRunId` stored in the entry: a number
+ * for the user's own run, null for a visit, and undefined if the user followed a link. Returns
+ * false if the entry has no readable run.
  */
 export function openHistoryEntry(
   app: LinkOpenerDeps,
@@ -92,9 +96,8 @@ export function openHistoryEntry(
     ownRunId: id,
     onShown: () => storedVisit && savedRunsOf(app).opened(stored),
   });
-  // Show the link's banner again if the user never dismissed it. Also show it if a reload
-  // interrupted the link's story (its narrated replay), because the banner offers to resume the
-  // story.
+  // Show the link's banner again if the user never dismissed it, or if a reload interrupted the
+  // link's story (a captioned replay of its run). The banner offers to resume the story.
   if (id === null && isUnread) showBanner(app);
   return true;
 }
@@ -134,12 +137,19 @@ function showBanner({ linkRestore, store, ports }: LinkOpenerDeps): void {
   });
 }
 
-/** Closes the banner of a shared run. If `play` is set, also starts playing the shared part. */
+/**
+ * Closes the banner of a shared run. If `play` is set, also plays the run from just before its
+ * first intervention.
+ */
 export function dismissSharedBanner({ store, session }: LinkOpenerDeps, play: boolean): void {
   if (play) session.seek(recipientStartTime(store.getState()));
   store.setState({ sharedRun: null, ...(play && { playing: true }) });
 }
 
+/**
+ * Opens the run in a share link's `fragment`. If `story` is given, the run plays at once with a
+ * notice about that story, and `panel` opens.
+ */
 export function openLink(
   app: LinkOpenerDeps,
   fragment: string,
@@ -156,9 +166,9 @@ export function openLink(
 }
 
 /**
- * The user is told that their run was restored only if they had changed or watched it. A run counts
- * as watched once its playhead has reached this time. A run that played for less may just have been
- * a placeholder, shown while the URL opened something else.
+ * The playhead time from which a run counts as watched. The "restored" notice appears only for a
+ * run that the user changed or watched. A run that played for less time may have been only a
+ * placeholder, shown while a link was loading.
  */
 const MIN_WATCHED_TIME = 10 * SECOND;
 
@@ -213,9 +223,9 @@ function showStored(app: LinkOpenerDeps, stored: StoredRun, addsEntry = false): 
   const runs = savedRunsOf(app);
   const { own } = runs;
   const link = decodeStoredRun(stored);
-  // Remove two kinds of run from storage. One is a run that cannot be read. The other is a run that
-  // cannot be the user's own, such as a lesson, which earlier releases did save. The second kind
-  // still opens this one time, as a visit.
+  // Remove the run from storage if it is unreadable or cannot be the user's own. For example,
+  // earlier releases stored lessons as the user's own run. Such a run still opens this once, as a
+  // visit.
   if (!link || link.lesson || !canBeOwnRun(link)) runs.forget(stored);
   if (!link) runs.setAside(stored.text);
   if (!link) return false;

@@ -24,8 +24,8 @@ interface Parts extends SavedRunsDeps {
 }
 
 /**
- * Returns true if the run on screen can be the user's own. A run that is shown by a script, the
- * code editor or an embed is always a visit.
+ * Returns true if the run on screen can be the user's own. A run is always a visit if it belongs to
+ * a script or the code editor, or if the app is embedded.
  */
 const canBeOwn = (state: State): boolean =>
   !state.guided && !state.codeEditor && !state.embedded && canBeOwnRun(state);

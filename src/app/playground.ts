@@ -23,9 +23,8 @@ const carriedFrom = (state: State): Partial<Run> => ({
 });
 
 /**
- * Opens the playground, using the map `wanted` if one is given. It saves the current run in the
- * browser's history, and needs the link encoder to do so. The encoder is lazy-loaded, so this
- * function is too.
+ * Opens the playground, on the map `wanted` if one is given. This function is lazy-loaded because
+ * it needs the link encoder to save the current run in the browser's history.
  */
 export function openPlayground(
   { store, actions, opener }: Parts,
@@ -45,8 +44,9 @@ export function openPlayground(
     store.setState({ notice: null });
     opener.showOwn();
   }
-  // If the user's run is on a custom topology, start a new run on the default map. But if a page is
-  // covering the run, the user only wants to leave that page, so keep their run.
+  // The user's run is on a custom topology, so start a new run on the default map. Skip this if a
+  // page is shown instead of the run: the user then only wants to close the page and return to
+  // their run.
   else if (!isPlayground(state.run) && state.page === null) opener.openScenario('mumbai');
   // Close the open panel, unless the user opened it while the playground was loading.
   actions.openPanel(state.panel === panelAtPress ? null : state.panel);

@@ -18,8 +18,8 @@ export interface AppPorts extends PersistencePorts {
    */
   readonly openingScript?: ((seed: number) => Script) | undefined;
   /**
-   * Called at startup if the URL names neither a run nor a page. In that case the app has opened
-   * the user's own run.
+   * Called at startup if the URL names neither a run nor a page, after the app has opened the
+   * user's own run.
    */
   readonly onPlainAddress?: () => void;
   readonly openChannel: OpenWorkerChannel;

@@ -27,13 +27,13 @@ export class ReceivedUrlGuard {
     app.store.subscribe(({ notice }, before) => {
       if (notice === before.notice || notice?.key !== 'notFetched') return;
       const { address } = app.ports;
-      // Decide whether the URL came from outside the app. It did if the app has no run yet, or if
-      // the history entry has no run id. The app adds that id whenever it writes a URL itself.
+      // The URL was received from outside the app if no run is open yet, or if its history entry
+      // has no `ownRunId`. The app stores that id with every URL that it writes.
       const isReceived = !app.opener.hasRun || address.readOwnRunId?.() === undefined;
       if (isReceived && address.read() !== '') this.failedFragment = address.read();
     });
-    // Once the whiteboard has taken over the link's run, the link has opened successfully. So allow
-    // the URL to be replaced again, even if a download failed earlier.
+    // The whiteboard clears `received` once it has loaded the link's run. The link is then open, so
+    // the URL may be replaced again, even if a download failed earlier.
     boardLinkStoreOf(app.store).subscribe(({ received }, before) => {
       if (received === null && before.received !== null) this.release();
     });

@@ -127,9 +127,9 @@ export class ReplayController implements RunReplacer {
   }
 
   /**
-   * Shows a notice that the user's own requests were replayed and may now have different outcomes.
-   * The notice appears at most once per page load. It is needed only in runs with background
-   * traffic: all other runs play a rewind animation, which already makes the replay obvious.
+   * Tells the user, at most once per page load, that their requests were replayed and may now have
+   * different outcomes. Only runs with background traffic need this notice. Other runs play a
+   * rewind animation, which makes the replay obvious.
    */
   private explainReplay(): void {
     const { run, guided, notice, scenario } = this.state;
@@ -201,8 +201,8 @@ export class ReplayController implements RunReplacer {
     const { run, savedTunableSettings, ownRunId, branches } = this.state;
     const playedUntil = Math.max(playhead, checkpoint?.playedUntil ?? 0);
     const undone = checkpoint?.undone ?? [];
-    // Read the current run's title from `ownRun.lastShown`, not from the store. If a link is being
-    // opened, the store already holds the title of that link instead.
+    // Take the title from `ownRun.lastShown`. While a link is being opened, the store's `title` is
+    // already the link's, not the current run's.
     const title = ownRunId === null ? null : this.app.ownRun.lastShown!.title;
     return { run, savedTunableSettings, ownRunId, title, branches, playhead, playedUntil, undone };
   }

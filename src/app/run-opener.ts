@@ -81,8 +81,8 @@ export class RunOpener implements RunStarter {
       // Starting the opening clears all notices, so restore any notice about an invalid share link.
       store.setState({ notice });
     } else if (playground || !code?.reopenLastSavedRun(this.app)) {
-      // Start free play. A playground URL must not replace a saved run that the user has changed.
-      // So if there is such a run, open the playground as a visit, which is a temporary run.
+      // Start free play. A URL that asks for the playground must not replace a saved run that the
+      // user has changed. If there is such a run, open the playground as a visit (a temporary run).
       const stored = code?.savedRunsOf(this.app).own;
       const isVisit = code ? stored && code.isWorthKeeping(stored) : autosave.hasRun;
       this.freePlay(playground ?? undefined, {}, isVisit ? null : undefined);
@@ -103,9 +103,9 @@ export class RunOpener implements RunStarter {
   }
 
   /**
-   * Returns the branches to load with the run `id`. If `id` is the user's own run and is already on
-   * screen, returns undefined, which keeps the current branches. For any other run, returns an
-   * empty list.
+   * Returns the `branches` option for loading the run with `ownRunId` `id`. If that run is already
+   * on screen, the result is undefined, which keeps its branches. Any other run starts with no
+   * branches.
    */
   branchesFor(id: number | null): State['branches'] | undefined {
     return id !== null && id === this.state.ownRunId ? undefined : [];

@@ -1,6 +1,7 @@
 /**
- * Handles the timeline's requests: counting events, stepping between events, measuring metrics, and
- * opening, naming and comparing branches. This file is lazy-loaded.
+ * Handles the timeline's requests: counting events, stepping between events, measuring readings
+ * (named numbers from the run), and opening, naming and comparing branches. This file is
+ * lazy-loaded.
  *
  * Most requests become queries to the run's worker, and the replies are stored in
  * `State.timelineResults`. Subscriptions are queried again as the playhead moves, with throttling
@@ -73,8 +74,8 @@ export class TimelineController {
   private countedUntil: Micros = -1;
   private readonly wantedReadings = new ReadingSubscriptions();
   /**
-   * The seek that cannot end until its metrics (readings) have been measured. `results` is set once
-   * the worker has replied.
+   * A seek that cannot end until the readings at its target `time` have been measured. `results` is
+   * set once the worker has replied.
    */
   private heldSeek: {
     readonly seek: PendingSeek;
@@ -171,8 +172,8 @@ export class TimelineController {
   }
 
   /**
-   * Discards the previous run's timeline results. If only the interventions changed (`isSameSystem`), keeps the old
-   * metric values until they are remeasured.
+   * Discards the previous run's timeline results. If only the interventions changed
+   * (`isSameSystem`), keeps the old readings until they are measured again.
    */
   private reset(isSameSystem: boolean): void {
     this.cancelSteps();
@@ -238,9 +239,9 @@ export class TimelineController {
   }
 
   /**
-   * Returns true if the seek may end. While a script shows captions, a seek ends only once the
-   * subscribed metrics have been measured at the target time. Otherwise the map and the metrics
-   * would briefly show different times.
+   * Returns true if the seek may end. In a narrated script, a seek ends only once the subscribed
+   * readings have been measured at the target time. Otherwise the map and the readings would
+   * briefly show different times.
    */
   private mayEndSeek(seek: PendingSeek, time: Micros): boolean {
     const query = isNarrated(this.state) && this.wantedReadings.queryAt(time);
@@ -262,9 +263,8 @@ export class TimelineController {
   }
 
   /**
-   * Clears the metric values if nothing subscribes to them. Without a subscriber, the values are no
-   * longer refreshed. If they were kept, a view that opens later would show stale values as
-   * current.
+   * Clears the readings once nothing subscribes to them. They are no longer refreshed, so a view
+   * that opens later would show stale values as current.
    */
   private dropUnwatchedReadings(): void {
     if (this.wantedReadings.isEmpty && this.state.timelineResults?.readings)
@@ -273,9 +273,8 @@ export class TimelineController {
 
   private requestReadings(state: State): void {
     if (this.heldSeek?.seek !== this.ports.session.view.seek) this.heldSeek = null;
-    // Clear the metrics during a seek, or the old values would appear to belong to the new time.
-    // But keep them in a narrated script. There the old caption also stays on screen until the seek
-    // ends, so the caption and the metrics still match.
+    // Clear the readings during a seek, or they would seem to describe the new time. A narrated
+    // script keeps them, because its old caption also stays on screen until the seek ends.
     if (state.seekStatus !== null && !isNarrated(state)) {
       this.wantedReadings.invalidate();
       if (this.state.timelineResults?.readings) this.updateResults({ readings: null });
@@ -286,7 +285,7 @@ export class TimelineController {
     if (this.ports.session.busy) return this.wantedReadings.invalidate();
     const { summary, speed, guided } = state;
     // Do not throttle the queries during a script. A script plays slowly enough to measure the
-    // metrics on every update.
+    // readings on every update.
     const playing = state.playing && guided === null;
     const query = this.wantedReadings.dueQuery({ playhead: summary.time, playing, speed });
     if (query) this.ports.session.client.query(query);

@@ -25,7 +25,8 @@ export function applyUndoStep(
     const { ownRunId = null, title = null, branches } = targetVersion;
     const isSame = ownRunId === store.getState().ownRunId;
     ownRun.switchTo(ownRunId, () => {
-      // Clear what a share link or lesson set for the old run, such as its title.
+      // A lesson or share link may have opened the outgoing run. Stop its script, and reset its
+      // title and lock.
       player.stop();
       store.setState({ ...UNSHARED_RUN_STATE, title });
       load(isSame ? undefined : branches);

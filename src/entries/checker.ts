@@ -1,6 +1,6 @@
 /**
- * Lists the requests that the checker worker handles: the core's requests about the current run,
- * and those that the optional products add.
+ * Lists the requests that the checker worker handles: those about the current run, and those added
+ * by optional parts of the app.
  */
 import { judgeFile } from '../tools/histories/worker/judge-file.ts';
 import type { CheckFileResponse, CheckFileRequest } from '../tools/histories/worker/messages.ts';

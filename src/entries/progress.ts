@@ -1,7 +1,7 @@
 /**
- * Lists the progress that the optional products store about the user, apart from the items of My
- * work. The "Export everything" command saves each record in the exported file under the record's
- * `field`.
+ * Lists the records of the user's progress, such as practice results, that optional parts of the
+ * app store outside My work. "Export everything" writes each record to the exported file under the
+ * key `field`.
  */
 import { exportProgressMarks, importProgressMarks } from '../course/path/backup.ts';
 import { mergePracticeRecord, readPracticeRecord } from '../course/lesson/practice-record.ts';

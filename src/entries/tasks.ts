@@ -15,4 +15,5 @@ export const TASK_LOADERS = {
   ...WHITEBOARD_TASK_LOADERS,
 };
 
+/** The type of each background task that the page can run, by name. */
 export type PageTasks = TasksOf<typeof TASK_LOADERS>;

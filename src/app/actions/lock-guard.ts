@@ -13,8 +13,8 @@ interface Parts extends Pick<App, 'store'> {
 }
 
 /**
- * The actions that add an intervention. A lesson's prompt may be waiting for such an action, so
- * they are allowed while a prompt is open.
+ * The actions that add an intervention (a fault, a repair or a client request) to the run. A lesson
+ * may prompt the user to take such an action, so these are allowed while a prompt is open.
  */
 const INTERVENING: ReadonlySet<string> = new Set<keyof Actions>([
   'cut',

@@ -28,8 +28,9 @@ export function createOpenActions(app: Parts) {
   return {
     openScenario: (scenario) => {
       if (typeof scenario === 'string') opener.openScenario(scenario);
-      // The scenario contains a user's protocol code, which the topology editor does not show. Open
-      // the scenario as a file, so that the user is asked before the code runs.
+      // If the scenario contains a user's protocol code, open it as a file, so that the user is
+      // asked before the code runs. The user may not have seen that code, since the topology editor
+      // does not show it.
       else if (protocolSourcesIn(scenario).length > 0)
         app.actions.openFile(JSON.stringify(scenario));
       else opener.openScenario(scenario.name, { scenario, settings: [] });
@@ -44,8 +45,8 @@ export function createOpenActions(app: Parts) {
       ports.address.pushEntry?.();
       app.receivedAddress.release();
       if (kind === 'step') return;
-      // Record what is on screen now. When the user closes whatever opens next, the app returns to
-      // this screen.
+      // Save the current screen as `origin`. The app returns to that screen when the user closes
+      // the page or run that opens next.
       const { page, panel, origin, ownRunId } = state;
       const fragment = ownRunId === null && !inOpening(state) ? ports.address.read() : '';
       const outer = origin && { ...origin, outer: null };

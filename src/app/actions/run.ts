@@ -62,8 +62,8 @@ export function createRunActions(app: Parts) {
       if (page !== null || ownRunId !== null) app.actions.pushHistoryEntry();
       app.ownRun.switchTo(null, () => {
         if (page !== null) store.setState({ panel: null });
-        // Stop a lesson that is paused behind the open page. Otherwise the lesson would resume and
-        // replace the new run with its own.
+        // A page is a view that covers the map, and a lesson may be paused behind it. Stop that
+        // lesson, or it would resume when the page closes and replace the new run.
         if (page !== null && inLesson({ guided })) opener.leaveScript();
         if (protocolSourceOf(run) === undefined) store.setState({ codeEditor: null });
         const branches = ownRunId === null ? undefined : [];

@@ -15,9 +15,9 @@ interface Parts extends TimeMachineDeps, Pick<App, 'player'> {
 }
 
 /**
- * The kinds of request that start or end a subscription. The code that handles timeline requests is
- * lazy-loaded, and most requests are dropped if the run is replaced during the download. These
- * kinds are never dropped, because a component sends them only once.
+ * The kinds of timeline request that start or end a subscription. A request may have to wait for
+ * its handler's code to download, and is normally dropped if the run is replaced in the meantime.
+ * These kinds are never dropped, because a component sends them only once.
  */
 const SUBSCRIPTIONS: ReadonlySet<TimelineRequest['kind']> = new Set([
   'readings',
@@ -30,8 +30,8 @@ export function createTimeActions(app: Parts) {
   let timeMachine: TimelineController | undefined;
   return {
     play: (playing) => {
-      // The opening (the introductory script) can rewind the run to show a violation. In that
-      // state, pressing Play first undoes the rewind.
+      // The opening (the guided introduction) can rewind the run to show a consistency violation.
+      // If it has done so, pressing Play undoes the rewind.
       const resumesOpening = playing && inOpening(store.getState());
       if (!resumesOpening || !leaveViolationView(store, session)) store.setState({ playing });
     },

@@ -21,8 +21,8 @@ export interface AlternativesInput extends RunWithSavedSettings {
 }
 
 /**
- * The modes to compare if the service has longest-chain (Nakamoto) settings. For such a service, CP
- * is compared with the longest-chain mode rather than with AP.
+ * The modes to compare if the service has `nakamoto` settings, which configure longest-chain
+ * consensus. Such a service compares CP with longest-chain mode instead of AP.
  */
 const CHAIN_MODES: readonly Mode[] = ['cp', 'longest-chain'];
 
@@ -33,7 +33,8 @@ function comparableServiceOf(run: Run, shown: AlternativesInput['focus']): Displ
   const resolved = resolveScenario(run);
   if (!resolved.ok) return null;
   const focus = displayedDataOf(withFocus(resolved.value, shown));
-  // A run that scripts a mode switch or a Raft leadership transfer cannot be meaningfully replayed in another mode.
+  // If the scenario's timeline switches the service's mode or transfers its Raft leadership, the
+  // run cannot be meaningfully replayed in another mode.
   const isSwitched = resolved.value.timeline.some(
     (intervention) =>
       (intervention.kind === 'switch' || intervention.kind === 'transfer') &&

@@ -61,6 +61,7 @@ function perRunStateOf(state: State): PerRunState {
   return Object.fromEntries(PER_RUN_FIELDS.map((key) => [key, state[key]])) as PerRunState;
 }
 
+/** What a `ComparisonRun` needs from the rest of the app. */
 export interface ComparisonRunPorts {
   readonly mainApp: App;
   readonly openChannel: OpenWorkerChannel;
@@ -124,8 +125,9 @@ export class ComparisonRun implements App {
         this.lastFrameTime = frame.time;
         this.seekMs = 0;
         this.view.frames.latest = frame;
-        // `ended` is set if this frame completes a seek, such as the loading of a new run. State
-        // updates were held back during the seek, so publish them now, together with the frame.
+        // `ended` is the seek that this frame completes, if any. Loading a new run counts as a
+        // seek. State updates are deferred during a seek, so show them now, together with the
+        // frame.
         if (ended) this.showResults(ended.deferredState);
         this.view.frames.notify(frame);
         this.requestReadings();
@@ -151,9 +153,9 @@ export class ComparisonRun implements App {
     this.view.client.setFocus(mainState.scenario.shown ?? null);
     this.view.startSeek(null, true);
     this.view.client.load(checkpointOf(run, this.ports.playhead()));
-    // The metrics of all side-by-side runs must cover the same time window. An anomaly in one of
-    // the user's requests can widen this run's window to the whole run. When that happens, widen
-    // the window of the other runs too.
+    // Metrics normally cover a recent time window. If one of the user's requests shows an anomaly
+    // in this run, they cover the whole run instead. Set `showWholeRun` in the main store, so that
+    // all side-by-side runs measure the same window.
     this.store.subscribe((now, before) => {
       if (!now.showWholeRun && shouldMeasureWholeRun(now, before))
         mainApp.store.setState({ showWholeRun: true });

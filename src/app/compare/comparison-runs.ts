@@ -21,6 +21,7 @@ import { switchRunMode, applySettingChanges } from '../run/tuning.ts';
 import { inOpening } from '../player/guided.ts';
 import type { RunSession } from '../run/session.ts';
 
+/** What `ComparisonRuns` needs from the rest of the app. */
 export interface ComparisonRunsPorts {
   readonly mainApp: App;
   readonly openChannel: OpenWorkerChannel;
@@ -30,9 +31,9 @@ export interface ComparisonRunsPorts {
 }
 
 /**
- * The state fields that change continually during playback. If nothing else changed, these fields
- * are not copied to the compared runs at once. Each compared run copies them later, together with
- * its own results, and so renders once per update instead of twice.
+ * The state fields that change continually during playback. A change to only these fields is not
+ * copied to the compared runs at once. Each compared run copies it later, along with its own
+ * results, so that the run renders once instead of twice.
  */
 const PLAYBACK_FIELDS = new Set<keyof State>([
   'playhead',
@@ -47,7 +48,10 @@ const keysOf = (state: State) => Object.keys(state) as (keyof State)[];
 const earliest = (a: Micros | null, b: Micros | null): Micros | null =>
   a !== null && b !== null ? Math.min(a, b) : (a ?? b);
 
-/** Merges two runs' upcoming activity, so that automatic playback speed suits the busier run. */
+/**
+ * Merges two runs' lookaheads (summaries of their upcoming activity), so that the automatic
+ * playback speed suits the busier run.
+ */
 const combineLookaheads = (a: Lookahead, b: Lookahead): Lookahead => ({
   until: Math.min(a.until, b.until),
   userOperationOpen: a.userOperationOpen || b.userOperationOpen,
@@ -146,12 +150,11 @@ export class ComparisonRuns {
   }
 
   /**
-   * Call when an intervention had no effect on the main run. Tries the intervention on each
-   * side-by-side run in turn. If it affects one of them, it is added to all runs. If it affects
-   * none, `otherwise` is called.
+   * Call when an intervention had no effect on the main run. Tries it on each compared run in turn.
+   * If it affects one, it is added to all runs. If it affects none, `otherwise` is called.
    *
-   * Returns false, and tries nothing, if the intervention is a client request or if there are no
-   * side-by-side runs.
+   * Returns false, and tries nothing, if the intervention is a client request (`invoke`) or there
+   * are no compared runs.
    */
   tryIntervention(intervention: UntimedIntervention | null, otherwise: () => void): boolean {
     if (this.compared.length === 0 || intervention?.kind === 'invoke') return false;

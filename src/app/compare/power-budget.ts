@@ -28,11 +28,11 @@ const WEIGHT = 0.1;
  * stutter.
  */
 const STUTTER_MS = 40;
-/** The time constant with which the count of recent stutters decays. */
+/** The time constant for the exponential decay of `recentJerks`, the count of recent stutters. */
 const STUTTER_DECAY_MS = 3000;
 /**
- * The highest count of recent stutters that is still normal. A single cut or mode switch causes
- * fewer.
+ * The device counts as jerky above this number of recent stutters. A single cut or mode switch
+ * causes fewer.
  */
 const MAX_STUTTERS = 4;
 /**
@@ -99,7 +99,10 @@ export class PowerBudget {
     return this.averageFrameMs > SLOW_FRAME_MS;
   }
 
-  /** True while long frames occur repeatedly, even if the frames between them are quick. */
+  /**
+   * True while stutters (single long frames) keep occurring, even if the frames between them are
+   * quick.
+   */
   get isJerky(): boolean {
     return this.recentJerks > MAX_STUTTERS;
   }

@@ -33,8 +33,8 @@ const MIN_REPLAY_MS = 200;
  */
 const BATCH_OPERATIONS = 2500;
 /**
- * If the dashboard does not chart a background run, the interval between the run's summaries is
- * multiplied by this factor. Such a run only needs to stay near the playhead.
+ * A background run that the dashboard does not chart sends its summaries this many times less
+ * often. Such a run only needs to stay near the playhead.
  */
 const UNDRAWN_SLOWDOWN = 3;
 /**
@@ -148,9 +148,9 @@ export class ModePrefetcher {
       budget.affordableRuns(simulationCost.operationCount, rate),
       mayChangeMode(state) ? 2 : drawn,
     );
-    // Count dropped frames (`isJerky`) as overload only during playback. The count of dropped
-    // frames decays on animation frames, and a paused app requests none. So after a pause,
-    // `isJerky` would stay true indefinitely.
+    // Ignore `isJerky` (repeated dropped frames) while paused. The flag clears only as new
+    // animation frames are measured. A paused app requests no frames, so the flag would stay true
+    // indefinitely.
     const isOverloaded = budget.isOverloaded || (state.playing && budget.isJerky);
     const expected = this.expectedRun(state, isOverloaded, elapsedMs);
     const wanted = Array.from({ length: ranks }, (_, rank) => rank).flatMap((rank) => {
@@ -242,9 +242,9 @@ export class ModePrefetcher {
     const matching = healthy.find((prefetched) => prefetched.hasLoaded(checkpoint.run));
     const last = healthy.at(-1);
     if (matching || !last || this.session.view.previousCheckpoint) return matching;
-    // No worker has prefetched the new run, but swapping workers may still help. If the previous
-    // run is the next one to prefetch anyway, its worker should keep it. In that case, load the new
-    // run in a background worker.
+    // No worker has the new run. If `previousRun` is the first run to prefetch after this switch,
+    // swap workers anyway: the display's worker keeps `previousRun` and moves to the background,
+    // and a background worker loads the new run.
     const next = this.alternativesOf(checkpoint.run).runForModeAt(0);
     if (!next || !isSameExceptInterventions(next.run, previousRun)) return undefined;
     last.follow(checkpoint.run, this.session.client.focus);
@@ -272,6 +272,9 @@ export class ModePrefetcher {
   }
 }
 
+/**
+ * Creates a `ModePrefetcher`, which simulates the current run in other modes in background workers.
+ */
 export const createPrefetcher = (
   store: StoreApi<State>,
   session: RunSession,

@@ -15,8 +15,9 @@ import { countReplies } from '../run/recounts.ts';
 import type { PrefetchedSnapshot, SummaryOfRun } from '../run/run-view.ts';
 
 /**
- * The real time between updates of a prefetched run during playback. The worker sends a run summary
- * at most every 200 ms. This interval is just longer, so that each update can bring a new summary.
+ * How often a prefetched run catches up with the playhead during playback, in real time. The worker
+ * sends a run summary at most every 200 ms, so a slightly longer interval lets every update bring a
+ * new summary.
  */
 const FOLLOW_MS = 215;
 
@@ -100,8 +101,8 @@ export class PrefetchedRun {
     client.focus = shown;
     if (isHosted) client.reload(checkpoint);
     else client.load(checkpoint);
-    // On a device with few cores, do not simulate ahead. The worker then does one slice of work per
-    // frame, and leaves the rest of its core to the displayed run.
+    // On a device with few cores, stop the worker from simulating past the playhead. It then does
+    // one slice of work per frame, which leaves CPU time for the displayed run.
     if (this.sharesCores) client.stopLookahead();
   }
 

@@ -9,7 +9,10 @@ import type { Intervention, Run } from '../../engine/internal.ts';
 
 type Settings = Run['settings'];
 
-/** True if a setting may differ between side-by-side runs. They always share `serviceMicros` (host speed). */
+/**
+ * True if side-by-side runs may differ in this setting. That covers `asShipped` and every service
+ * setting except `serviceMicros` (host speed).
+ */
 const isPerRunSetting = (path: string): boolean =>
   /^(?:asShipped$|services\.[^.]+\.(?!serviceMicros$))/.test(path);
 
@@ -23,9 +26,9 @@ const valueOf = (settings: Settings, path: string): unknown =>
 export const hasSameScenario = (a: Run, b: Run): boolean => isSameRunPart(a.scenario, b.scenario);
 
 function syncSettings(own: Settings, before: Settings, now: Settings): Settings {
-  // Returns true if the setting is the strategy or the replica layout, and the runs already differ
-  // in it. The user is then comparing the two values. A change to such a setting is not copied,
-  // because copying would make the runs equal.
+  // Returns true if the user is comparing two values of this setting: it is the strategy or the
+  // replica layout, and the runs already differ in it. Copying a change to it would make the runs
+  // equal, so it is not copied.
   const isCompared = (path: string): boolean =>
     path === FIRST_LEADER_SETTING_PATH
       ? isCompared(REPLICAS_SETTING_PATH)
@@ -57,10 +60,9 @@ const without = (
   );
 
 /**
- * Copies a change of the main run's interventions to a side-by-side run. `before` and `now` are the
- * main run's interventions before and after the change. Returns the updated version of `own`, the
- * side-by-side run's interventions. If the change adds an intervention, those in `own` from that
- * time on are discarded.
+ * Applies a change in the main run's interventions, from `before` to `now`, to a side-by-side run's
+ * interventions (`own`). If the change adds an intervention at time T, the interventions in `own`
+ * at T or later are discarded.
  */
 export function syncInterventions(
   own: readonly Intervention[],

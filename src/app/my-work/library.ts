@@ -57,6 +57,7 @@ function parseItem(id: string, text: string | null): WorkItem | null {
 // as on a classroom network.
 export const newWorkItemId = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');
 
+/** Creates an unnamed item of My work with a new id. Does not store it. */
 export const newWorkItem = (content: WorkContent): WorkItem => ({
   ...content,
   id: newWorkItemId(),

@@ -11,8 +11,9 @@ import { setLastOpenedItem } from './resume.ts';
 import { scenarioToWorkContent } from './scenario-content.ts';
 
 /**
- * Converts an old lesson draft to an item of My work. An item needs a run, but old drafts had none.
- * The last saved run is used, since the lesson was usually written for that run.
+ * Converts an old lesson draft to an item of My work. A lesson item includes the run that it is
+ * about, but old drafts stored no run. Use the last saved run, since the lesson was usually written
+ * for it.
  */
 function lessonContent(text: string, storage: Storage): WorkContent {
   const lesson = JSON.parse(text) as { draft: { title: string } };

@@ -1,7 +1,7 @@
 /**
  * Remembers which item of My work (the user's library) each editor last had open, so that the
- * editor can reopen the item. A `Form` names an editor. With `App.storage`, a tab reopens its own
- * last item. If it has none, it reopens the last item of any tab.
+ * editor can reopen it. Editors are identified by a `Form`. A tab reopens its own last item or, if
+ * it has none, the last item of any tab.
  */
 import type { App } from '../state/app.ts';
 import type { Storage } from '../state/storage.ts';

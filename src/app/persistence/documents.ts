@@ -32,6 +32,7 @@ export interface OpenFailure {
   readonly ok: false;
   readonly notice: Notice;
 }
+/** The result of decoding a share link or a run file. */
 export type OpenResult =
   | {
       readonly ok: true;
@@ -82,6 +83,7 @@ function nameAt(data: unknown, path: string): string | null {
 /** The longest id that an error message will quote. Longer ids are left out of the message. */
 const NAME_LENGTH_MAX = 40;
 
+/** Decodes the URL fragment of a share link. A run that exceeds the app's limits is truncated. */
 export function decodeFragment(fragment: string, limits?: LinkLimits): OpenResult {
   const link = readShortFragment(fragment);
   if (link) return { ok: true, link };
@@ -128,6 +130,7 @@ export async function readFileText(file: TextFile): Promise<string | OpenFailure
   }
 }
 
+/** Serializes a run as the JSON text of a run file. */
 export function runFileText(run: Run, playhead?: Micros): string {
   return JSON.stringify(playhead === undefined ? run : { ...run, playhead });
 }

@@ -1,6 +1,7 @@
 /**
- * Stores marks: small facts about what the user has done, such as finishing the introduction. Each
- * mark has its own storage key, so that two tabs never overwrite each other's marks.
+ * Stores progress marks: small facts about what the user has done, such as finishing the
+ * introduction. Each mark has its own storage key, so that two tabs never overwrite each other's
+ * marks.
  */
 import { tryOrNull } from '../my-work/library.ts';
 import type { Storage } from '../state/storage.ts';

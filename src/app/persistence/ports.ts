@@ -20,8 +20,8 @@ export interface PersistencePorts {
      */
     readonly readOwnRunId?: () => State['ownRunId'] | undefined;
     /**
-     * Returns the URL's query and the open page's view state, such as its scroll position, so that
-     * both can be restored later.
+     * Returns the user's place in the open page: the URL's query and view state such as the scroll
+     * position.
      */
     readonly readPlace?: () => VisitOrigin['place'];
     /** Starts a new entry in the browser's history, so that the Back button returns to the current run. */

@@ -37,8 +37,8 @@ export interface SavedPreferences {
   readonly sound: boolean;
   readonly singleKeys: boolean;
   /**
-   * The panels that were opened last, as written by an earlier release. The field is unused, but is
-   * preserved because stored formats never lose a field.
+   * The most recently opened panels, as stored by an earlier release. Nothing reads this field, but
+   * fields are never removed from a stored format.
    */
   readonly used?: string;
   readonly showOtherMode: boolean;
@@ -49,8 +49,8 @@ export interface SavedPreferences {
    */
   readonly speed: number | null;
   /**
-   * The `ownRunId` of the run in `fragment`. The fields `runId`, `fragment` and `playhead` were
-   * written only by version 0.1.0. `released-runs.ts` migrates them.
+   * The `ownRunId` of the run stored in `fragment`. This field, `fragment` and `playhead` are
+   * legacy fields of version 0.1.0, which `released-runs.ts` migrates.
    */
   readonly runId: number;
   /**
@@ -62,6 +62,7 @@ export interface SavedPreferences {
   readonly playhead: Micros;
 }
 
+/** The storage key of the user's own run, the one that a reload or a new tab returns to. */
 export const OWN_RUN_KEY = 'cap-local-own-run';
 export const UNFINISHED_LESSON_KEY = 'cap-local-left-lesson';
 const KEY = 'cap-local';
@@ -155,6 +156,7 @@ export function writeStoredText(storage: Storage, text: string, key: string): bo
   }
 }
 
+/** The storage key of the background traffic level that was last chosen in this tab. */
 export const TRAFFIC_KEY = 'cap-local-traffic';
 
 /**

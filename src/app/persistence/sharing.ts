@@ -90,12 +90,12 @@ export function buildShareLink(
   const link = {
     run,
     playhead,
-    // `playedUntil` records how far the run was played. Leave it at 0 in two cases:
-    // - A script is playing. The script decides how much of its run is shown.
-    // - The link starts before the sender's playhead. The timeline must not reveal the ending.
+    // `playedUntil` is how much of the run the recipient's timeline shows as already played. Use 0
+    // while a script is playing, since the script decides how much to show. Also use 0 if the link
+    // starts before the sender's playhead, so that the timeline does not reveal the ending.
     playedUntil: state.guided || start !== 'here' ? 0 : state.playedUntil,
-    // The trace hash covers the run up to the time on screen (`shown`). Omit the hash if the link
-    // opens at another time, where it would not match.
+    // The trace hash is a checksum of the run up to the time on screen (`shown`). Omit it if the
+    // link opens at another time, where the recipient's hash would differ.
     prefixHash: playhead === shown ? hash : null,
     firstContradiction:
       firstViolationAt !== null && firstViolationAt <= playhead ? firstViolationAt : null,

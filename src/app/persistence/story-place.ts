@@ -1,7 +1,7 @@
 /**
- * Saves the reader's position in a story, which is the step-by-step narration of a run. The URL
- * cannot restore the position, because it always points to the end of the story. To survive a
- * reload, the position is kept in the tab's storage.
+ * Saves the reader's position in a story (a captioned, step-by-step replay of a run) in the tab's
+ * storage, so that it survives a reload. The URL does not record the position, because it always
+ * links to the end of the story.
  */
 import type { Storage } from '../state/storage.ts';
 import { readStoredText, writeStoredText } from './saved.ts';

@@ -1,15 +1,16 @@
 /**
- * Lets a presenter operate a step's dial (a slider) with a presentation remote. A remote cannot
- * drag, so Next and Back move through fixed positions of the dial, called stops.
+ * Lets a presenter operate a dial (an interactive figure with sliders) with a presentation remote.
+ * A remote cannot drag, so Next and Back move the slider through fixed positions, called stops.
  */
 import type { State, StoreAndActions } from '../state/state.ts';
 import type { ScriptStep } from './script.ts';
 
+/** Moves the dial's slider to the stop with index `dialStop`. */
 export const setSliderStop = ({ store }: Pick<StoreAndActions, 'store'>, dialStop: number): void =>
   store.setState(({ guided }) => ({ guided: guided && { ...guided, dialStop } }));
 
 /**
- * Moves the dial to its next or previous stop. Returns false if there is no further stop in that
+ * Moves the slider to its next or previous stop. Returns false if there is no further stop in that
  * direction, or the app is not in presenter view.
  */
 export function moveToAdjacentSliderStop(
@@ -24,8 +25,8 @@ export function moveToAdjacentSliderStop(
 }
 
 /**
- * Returns the dial's stop on entering a step. The dial starts at its last stop if a presenter is
- * going backwards through the script, and otherwise at its first stop.
+ * Returns the slider's stop on entering a step: the last stop if a presenter is going backwards
+ * through the script, and otherwise the first.
  */
 export const initialSliderStop = (
   { isPresenterPaced }: State,

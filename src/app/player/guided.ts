@@ -7,6 +7,7 @@ import { areAllConditionsMet } from '../../engine/internal.ts';
 import type { LessonPosition } from '../../formats/link/link.ts';
 import type { RevealableControl, GuidedState, PlayerState, Prompt, Script } from './script.ts';
 
+/** Returns true while the opening, the guided introduction for a first visit, is playing. */
 export const inOpening = ({ guided }: PlayerState): boolean => guided?.script.kind === 'opening';
 export const inLesson = ({ guided }: PlayerState): boolean => guided?.script.kind === 'lesson';
 export const isPlayingRecording = ({ guided }: PlayerState): boolean =>
@@ -30,8 +31,8 @@ export const currentLessonPosition = ({ guided }: PlayerState): LessonPosition |
   guided?.step.lessonPlace ?? null;
 
 /**
- * Returns true while the app plays a scripted answer. This is a lesson that answers a question, or
- * that explains a safeguard, a bug or a database.
+ * Returns true while the app plays an answer, which is a lesson that answers one question or
+ * explains one safeguard, bug or database.
  */
 export function isPlayingAnswer(state: PlayerState): boolean {
   const source = currentLessonPosition(state)?.source;
@@ -59,8 +60,8 @@ export const isActionAwaited = ({ guided }: PlayerState): boolean =>
   (guided.prompt !== 'answer' || guided.chosenOption !== null);
 
 /**
- * Returns true while the captions narrate events at fixed times in the run. They do so in a demo,
- * and in a lesson except during its exercises.
+ * Returns true while the script narrates events at fixed times in the run. This holds in a demo,
+ * and in a lesson outside its exercises.
  */
 export const isNarrated = ({ guided }: PlayerState): boolean =>
   guided !== null && guided.script.inputMode !== 'prompted' && guided.stopAt !== null;

@@ -32,14 +32,14 @@ import type { GuidedState, Prompt, Script, ScriptStep, StepAction, StepStart } f
 const DEFAULT_CHECK_INTERVAL: Micros = 100_000;
 const DEFAULT_TIMEOUT: Micros = 3_000_000;
 /**
- * A verdict is an important result of a step. After one appears, presses of the main button are
- * ignored for this long. The time is long enough for a user who is tapping quickly to notice the
- * verdict and stop. It is too short to delay a user who reads the verdict.
+ * How long the main button ignores presses after a verdict (an important result of a step) appears.
+ * This is long enough for a user who is tapping quickly to notice the verdict, but shorter than it
+ * takes to read it.
  */
 const VERDICT_MS = 1200;
 /**
- * The longest wait for the worker to measure the metrics at the end of a step. After this time, the
- * step ends without them.
+ * The longest wait at the end of a step for the worker's readings (named numbers measured from the
+ * run). After this time, the step ends without them.
  */
 const READINGS_WAIT_MS = 1000;
 
@@ -75,8 +75,8 @@ export class Player {
   private stepExtension: Micros = 0;
   private hasPendingPress = false;
   /**
-   * True while the player loads a step's start or exits a script. The script's `onStateChange` is
-   * not called for those state changes.
+   * True while the player loads the run for a step, or exits a script. State changes made meanwhile
+   * are not reported to the script's `onStateChange`.
    */
   private isLoading = false;
 
@@ -319,8 +319,8 @@ export class Player {
     const { step, stopAt: previousStop, stepGeneration } = this.state.guided!;
     const { until } = step;
     const from = previousStop ?? this.session.playhead;
-    // Compute the time at which the last action takes effect. Each intervention takes effect one
-    // microsecond after the playhead, so add one for every action except a replay.
+    // Compute the simulated time at which the last action takes effect. Successive interventions
+    // take effect one microsecond apart. Every action except `replay` counts as one intervention.
     const actedAt = from + actions.filter(({ kind }) => kind !== 'replay').length;
     const stopAt = until?.at ?? actedAt + (until?.after ?? 0);
     this.update({ phase: 'playing', stopAt });
@@ -349,13 +349,12 @@ export class Player {
   private skipWaiting(guided: GuidedState): void {
     const { stopAt, step, script } = guided;
     const isPrompted = script.inputMode === 'prompted';
-    // Do nothing if the step stops at the time where it starts, and so only loads its run. It has
-    // no wait to skip, and the second click of a double click on Next would skip the following step
-    // instead.
+    // A step that starts and stops at the same time only loads a run, so there is no wait to skip.
+    // Ignore the press, or a double click on Next would skip the following step.
     if (!isPrompted && stopAt === step.start?.at) return;
-    // If the worker is busy or the step is about to end, remember the press and handle it later.
-    // The step's actions may still be queued. If the playhead moved now, they would take effect at
-    // the new, later time.
+    // If the worker is busy or the step is about to end, handle the press later. The step's actions
+    // may still be queued, and moving the playhead now would make them take effect too late in the
+    // run.
     if (this.isBusy() || this.isAtStop(guided)) this.hasPendingPress = true;
     else if (isHopByHop(this.state)) this.session.jumpToNextEvent(stopAt!);
     else if (!isPrompted) {
@@ -365,8 +364,8 @@ export class Player {
   }
 
   /**
-   * Returns true while the metrics on screen are still from an earlier time. The step must not end
-   * then, or its caption would appear beside outdated metrics.
+   * Returns true while the readings on screen were measured at an earlier time than the playhead.
+   * The step must not end yet, or its caption would appear beside outdated numbers.
    */
   private awaitsReadings(): boolean {
     const { readings, readingsAt } = this.state.timelineResults ?? {};
@@ -442,9 +441,8 @@ export class Player {
   }
 
   /**
-   * Returns true if the player can handle input now. To explain a violation, the map may be showing
-   * an earlier time. In that case, this method moves the playhead back to the present and returns
-   * false.
+   * Returns true if the player can handle input now. If the run was rewound to show a consistency
+   * violation, undoes that rewind and returns false.
    */
   private takesInput(): boolean {
     return !this.isBusy() && !leaveViolationView(this.app.store, this.session);

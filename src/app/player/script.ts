@@ -18,6 +18,7 @@ import type { TimeState } from '../state/time.ts';
 import type { Frame } from '../../worker/shared/frame.ts';
 import type { Messages } from '../../ui/text/en.ts';
 
+/** An action that a step of a script performs. */
 export type StepAction =
   | DemoAction
   /**
@@ -36,8 +37,8 @@ export type RevealableControl =
   | 'verdict'
   | 'refusals'
   /**
-   * The response count shown at a replica that failed to reach a quorum. The count comes from the
-   * script's `missedQuorum.*` readings.
+   * The number of responses that a replica received when it failed to reach a quorum. The map reads
+   * it from the script's `missedQuorum.*` readings.
    */
   | 'missedQuorum'
   | 'convergence';
@@ -86,8 +87,8 @@ export interface ScriptStep {
   /** What the user must do before the step performs its actions. */
   readonly prompt?: Prompt;
   /**
-   * The run and time to show while the prompt is open. Set this if showing `start` would reveal the
-   * answer.
+   * The run and time to show while the step waits at its prompt. Set this if the view at `start`
+   * would give away the answer.
    */
   readonly promptOver?: StepStart;
   /**
@@ -135,8 +136,8 @@ export interface ScriptStep {
   /** True if the user may change the run and keep playing it once the step is done. */
   readonly isExercise?: boolean;
   /**
-   * During an exercise, returns the next simulated time that playback must not skip over. Playback
-   * stops at exactly that time, and then continues.
+   * During an exercise, returns the next simulated time that playback must hit exactly, instead of
+   * passing it between two frames. Playback then continues.
    */
   readonly nextPause?: (state: ScriptState) => Micros;
   /** Called before any action of the user is handled during this step. */
@@ -144,7 +145,8 @@ export interface ScriptStep {
   /** True if the step's diagram is shown in place of the map. */
   readonly hidesMap?: boolean;
   /**
-   * The number of positions of the step's dial (a slider) that a presentation remote steps through.
+   * The number of fixed slider positions in the step's dial (an interactive figure). Next and Back
+   * on a presentation remote move through them.
    */
   readonly dialStops?: number;
   /**
@@ -235,11 +237,11 @@ export interface GuidedState {
   readonly caption: string | null;
   readonly readings: ReadingValues;
   readonly chosenOption: number | null;
-  /** The dial's current position, as an index below the step's `dialStops`. */
+  /** The current position of the dial's slider, from 0 to the step's `dialStops` - 1. */
   readonly dialStop?: number;
   /**
-   * True from the start of a step with `isVerdict` until the step's result has been on screen for a
-   * moment.
+   * True from the start of an `isVerdict` step until its result has been on screen long enough to
+   * be noticed. The main button ignores presses on the finished step until then.
    */
   readonly isVerdictUnread: boolean;
   /**

@@ -7,8 +7,9 @@
 import type { VisitOrigin, PageViewState } from '../state/page.ts';
 
 /**
- * The state stored in a browser history entry. `visit` identifies the page view, and stays the same when an overlay
- * opens. `run` identifies the loaded run. Back and Forward reload the run only if `run` differs.
+ * The state stored in a browser history entry. `visit` is an id for the page view, shared by the
+ * entries that overlays add on top of it. `run` is an id for the loaded run. Back and Forward
+ * reload the run only if `run` changes.
  */
 interface HistoryEntryState {
   readonly visit?: number;
@@ -21,8 +22,8 @@ interface HistoryEntryState {
    */
   readonly opening?: boolean;
   /**
-   * The number of open overlays that stay open when the user goes to another page. Presenter view
-   * is one such overlay.
+   * How many of the open overlays, such as presenter view, stay open when the user goes to another
+   * page.
    */
   readonly lasting?: number;
   /** The screen to return to when the user closes the lesson, system or link of this entry. */
@@ -41,6 +42,10 @@ const entry = (): HistoryEntryState => (history.state as HistoryEntryState | nul
 export const updateHistoryEntry = (fields: HistoryEntryState, address?: string): void =>
   history.replaceState({ ...entry(), ...fields }, '', address);
 
+/**
+ * Returns true if the current history entry is a puzzle that was opened from another page of the
+ * app.
+ */
 export const isOpenedFromPage = (): boolean => entry().isOpenedFromPage === true;
 
 let shown: HistoryEntryState = {};
@@ -53,9 +58,12 @@ function nextNumber(): number {
 }
 
 /**
- * Call after the browser has navigated. Remembers the current history entry, and returns how it
- * differs from the previous one. The result is 'link' for a new entry, such as a pasted share link.
- * It is 'opening' for a return to the introductory script.
+ * Call after the browser has navigated. Remembers the current history entry, and returns what
+ * changed:
+ * - 'link': the entry is new, as for a pasted share link.
+ * - 'opening': the user returned to the introduction.
+ * - 'run' or 'page': the entry has another run, or another page of the same run.
+ * - 'nothing': the run and the page are the same.
  */
 export function syncHistoryEntry(): 'link' | 'run' | 'opening' | 'page' | 'nothing' {
   const before = shown;
@@ -92,5 +100,9 @@ export function replaceEntryUrl(address: string, ownRunId = entry().ownRunId): v
 }
 
 export const historyEntryRunId = (): HistoryEntryState['ownRunId'] => entry().ownRunId;
+/**
+ * Returns the screen to go back to when the user closes the lesson, system or link of the current
+ * history entry.
+ */
 export const historyEntryOrigin = (): VisitOrigin | null => entry().origin ?? null;
 export const historyEntryPageView = (): PageViewState | undefined => entry().view;

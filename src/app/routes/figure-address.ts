@@ -5,12 +5,13 @@
 import { queryIn } from '../../formats/link/address.ts';
 
 /**
- * The views that a figure can show. `scene` means the view that the lesson's step uses, or the map
- * if the link is not a lesson.
+ * The views that a figure can show. With `scene`, a lesson link shows the view of its current step,
+ * and any other link shows the map.
  */
 const FIGURE_VIEWS = ['scene', 'map', 'mechanism', 'sequence'] as const;
 export type FigureView = (typeof FIGURE_VIEWS)[number];
 
+/** A control that the query adds to a figure. */
 export type FigureControl =
   | { readonly kind: 'mode' | 'repair' | 'play' | 'reset' }
   | { readonly kind: 'read'; readonly client: string }
@@ -38,6 +39,7 @@ function controlOf(text: string): FigureControl | null {
   return client ? { kind: 'pay', client, amount: Number(amount) } : null;
 }
 
+/** An error in a figure's query: an unknown view or control, or too many buttons. */
 export type FigureProblem =
   | { readonly kind: 'unknown'; readonly text: string }
   | { readonly kind: 'tooMany' };
@@ -58,5 +60,6 @@ export function parseFigureQuery(search: string): FigureOptions | FigureProblem 
   return buttons > MAX_FIGURE_BUTTONS ? { kind: 'tooMany' } : { view, controls };
 }
 
+/** Builds the URL query that shows a run as an embeddable figure. */
 export const figureQuery = (view: FigureView, controls?: string): string =>
   `?figure${view === 'scene' ? '' : `=${view}`}${controls === undefined ? '' : `&controls=${controls}`}`;

@@ -3,8 +3,8 @@ import { pageAfterOpening } from '../state/destinations.ts';
 import type { State } from '../state/state.ts';
 
 /**
- * Keeps the store's `page` in step with `panel`. A page is a panel that is shown instead of the
- * run. Code that sets `panel` to null therefore also closes the page, and the run is shown again.
+ * Updates the store's `page` whenever `panel` changes. A page is a full-screen panel that is shown
+ * instead of the run. Setting `panel` to null thus closes the page too, and shows the run again.
  */
 export function syncPageWithPanel(store: StoreApi<State>): void {
   store.subscribe((state) => {

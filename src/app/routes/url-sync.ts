@@ -50,8 +50,8 @@ export function cleanUpUrl(): string | undefined {
   const { page, query, fragment } = readAddress(location.href);
   const address = `${page}${query && `?${query}`}${fragment ? `#${fragment}` : ''}`;
   history.replaceState(history.state, '', address);
-  // Report only parameters without a value. A parameter with a value may have been added by another
-  // site, so it does not indicate a mistake in the URL.
+  // Only a parameter without a value can be a mistyped page name. One with a value may have been
+  // added by another site, so it is not reported.
   return query
     .split('&')
     .find(

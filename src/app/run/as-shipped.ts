@@ -25,6 +25,7 @@ export interface ServiceDefaults {
   readonly quorums: { readonly n: number; readonly read: number; readonly write: number } | null;
 }
 
+/** One service's settings under this app's defaults and under the real database's defaults. */
 export interface DefaultsComparison {
   readonly serviceId: string;
   /** The settings with this app's defaults. */

@@ -55,9 +55,9 @@ export function divergenceTime(a: Run, b: Run): Micros {
 }
 
 /**
- * A node that has not been placed in the tree yet. Its `number` may be Infinity, which means that
- * it has none yet. If a numbered branch is merged into such a node, the node takes that branch's
- * number. The remaining nodes are numbered in order of age.
+ * A node that has no place in the tree yet. A `number` of Infinity means that the node is not
+ * numbered yet. It then takes the number of a branch that is merged into it, or else gets a new
+ * number in order of age.
  */
 type UnplacedBranch = Omit<BranchNode, 'forkPoint'>;
 
@@ -91,8 +91,8 @@ function distinct(
     const { id, name, shownUntil, number = Infinity } = branch;
     // A node has only one name, so do not merge this branch into a node with a different name.
     const candidates = nodes.filter((node) => name === null || [null, name].includes(node.name));
-    // Find a node that this branch duplicates. Prefer a node with an identical run. Otherwise take
-    // the oldest node that has played through everything that this branch has shown.
+    // Find the node to merge this branch into. Prefer a node with an identical run. Otherwise take
+    // the oldest node that contains this branch as a prefix, up to the branch's `shownUntil`.
     const match =
       candidates.find((node) => divergenceTime(node.run, branch.run) === Infinity) ??
       candidates
@@ -127,8 +127,8 @@ function distinct(
 }
 
 /**
- * Returns the smallest set of saved branches that produces the same list on screen, oldest first.
- * Each returned branch has its number stored in it.
+ * Returns the fewest saved branches that still give the same branch list on screen, oldest first.
+ * Each one stores its `number`, so that dropping the others does not renumber it.
  */
 export function compactBranches(
   run: Run,
@@ -144,8 +144,8 @@ export function compactBranches(
   }));
   const { number, name } = shown!;
   if (others.length === 0 && name === null) return [];
-  // Add an entry for the run on screen, to keep its number and name. The entry does not depend on
-  // the playhead, so it stays the same during playback.
+  // Also return the run on screen as a branch, to preserve its number and name. Its fields ignore
+  // the playhead, so that the result does not change during playback.
   const id = Math.max(...branches.map((branch) => branch.id)) + 1;
   const own = { id, number, name, run, leftAt: 0, shownUntil: run.interventions.at(-1)?.at ?? 0 };
   return [...listed, own].toSorted((a, b) => a.number - b.number);
@@ -221,7 +221,7 @@ export interface RunDifference {
 
 /**
  * Returns a key for comparing interventions. The key ignores the intervention's time, the order of
- * its links and where each link is cut.
+ * its fibres and the position of each cut.
  */
 const untimedKey = (intervention: Intervention): string =>
   intervention.kind === 'cut' || intervention.kind === 'heal'

@@ -29,6 +29,7 @@ import type { SettingChange } from '../state/state.ts';
 export type InjectedBugName = Bug['name'];
 export type BugProtocol = Bug['protocol'];
 
+/** The bugs that can be injected into one protocol. */
 export interface InjectedBugGroup {
   readonly protocol: BugProtocol;
   readonly modes: readonly Mode[];
@@ -193,9 +194,9 @@ export function changesToDisableBugs(run: Run): SettingChange[] {
 }
 
 /**
- * Call when disabling bugs. A run can have a strategy, which is a named group of settings. If the
- * strategy enables one of those bugs, the bug would stay on. In that case, returns changes that
- * deselect the strategy and apply its other settings one by one.
+ * Call when disabling bugs. A run can select a strategy, which is a named group of settings, and a
+ * bug that the strategy enables would stay on. If so, returns changes that deselect the strategy
+ * and apply its remaining settings individually.
  */
 function replacementOfStrategy(
   run: Run,

@@ -57,6 +57,7 @@ function strategyOf({ run, scenario }: Pick<State, 'run' | 'scenario'>): readonl
   return (name !== undefined && strategyIn(scenario, String(name))) || [];
 }
 
+/** Returns the system's view for the service and key on display, if it defines one. */
 export const currentSystemView = (
   record: SystemRecord,
   scenario: Scenario,
@@ -79,6 +80,7 @@ function choicesOf(
   return { sliderId: null, options, baseScenario, original: record?.original };
 }
 
+/** Returns the row of mode or preset buttons for the service and key on display. */
 export const choiceControlForView = (record: SystemRecord, scenario: Scenario): ChoiceControl =>
   choicesOf(
     record,
@@ -132,9 +134,9 @@ const pathsOf = ({ options }: ChoiceControl): string[] => [
 ];
 
 /**
- * True if the base scenario's value at `path` may have come from one of the control's options. That
- * is possible if an option sets `path` to the same value: the user may have saved the scenario
- * while that option was selected. The value then cannot be trusted to be the default.
+ * True if one of the control's options sets `path` to the value that the base scenario already has.
+ * That value may not be the real default, since the user may have saved the scenario with the
+ * option selected.
  */
 const isWrittenIn = ({ baseScenario, options }: ChoiceControl, path: string): boolean =>
   options.some(({ settings }) =>
@@ -177,8 +179,8 @@ export function selectedOption(
   const paths = pathsOf(control);
   const exact = options.find((option) => paths.every((path) => holds(option, path)));
   if (exact) return exact;
-  // No option matches exactly. Look for an option with a setting that matches the run while no
-  // other option matches on that setting. An injected bug is an example of such a setting.
+  // No option matches on every setting. Fall back to an option that is the only one to match the
+  // run on one of its own settings, such as the only option that enables an injected bug.
   const marked = options.filter((option) =>
     option.settings.some(({ path }) =>
       options.every((other) => holds(other, path) === (other === option)),
@@ -196,9 +198,8 @@ export function changesForOption(
 ): [changes: SettingChange[], mode: Mode | undefined] {
   const paths = pathsOf(control);
   const ofMode = modePath(scenario);
-  // True if picking the option must set the run's `mode`. That is so if the option names a mode. It
-  // is also so if the run has an explicit `mode`, which would otherwise override the option's
-  // settings.
+  // True if picking the option must set the run's `mode`: either the option names a mode, or the
+  // run has an explicit `mode` that would override the option's settings.
   const setsMode = paths.includes(ofMode) && (option.mode ?? run.mode) !== undefined;
   const before = strategyOf({ run, scenario });
   // The settings of the strategy that this option selects, or undefined if the scenario has no such

@@ -25,8 +25,9 @@ const drawingSlowdown = (runCount: number, isHeavy: boolean, isJerky: boolean): 
   Math.max((1 + 0.6 * (runCount - 1)) * (isHeavy ? 2.25 : 1), isJerky ? 2.1 : 1);
 
 /**
- * The minimum time between ticks of a run at full speed, on a device that drops frames. This is
- * every third frame at 60 Hz. The map keeps animating its messages in the frames between.
+ * The minimum time between ticks while a run plays at full speed on a device that drops frames
+ * (`isJerky`). At 60 Hz this allows a tick every third frame. The map still animates its messages
+ * on every frame.
  */
 const JERKY_TICK_MS = 45;
 

@@ -13,13 +13,13 @@ const leaderAtFirstFault = ({ interventions }: Run): string | undefined =>
   interventions.find(({ meant }) => meant?.ledBy)?.meant?.ledBy?.host;
 
 /**
- * Returns the changes that set the election timeout to a range from `min` to twice `min`, as in the
- * Raft paper and etcd.
+ * Returns the setting changes for an election timeout between `min` and twice `min`, as in the Raft
+ * paper and etcd.
  *
- * The run is then replayed, and other timeouts could elect another leader. But the first fault must
- * meet the same leader as before. The changes therefore also make that host the initial leader.
- * Transferring leadership to the host instead would not be reliable: with a long timeout, the first
- * election can end too late for a transfer before the fault.
+ * The changes cause a replay, in which the new timeouts could elect another leader. The first fault
+ * must still find the same leader, so the changes also make that host the initial leader. A
+ * leadership transfer would be unreliable: with a long timeout, the first election can end too late
+ * for a transfer before the fault.
  */
 export function electionTimeoutChanges(run: Run, service: string, min: Micros): SettingChange[] {
   const leader = leaderAtFirstFault(run);

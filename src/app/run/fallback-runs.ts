@@ -28,10 +28,9 @@ export class FallbackRuns {
   }
 
   /**
-   * Removes and returns the next run to try, or null if none is left. The last resort is the fresh
-   * run that was passed to the constructor, and it is normally offered only once. If user-written
-   * code failed (`isUserCode`), the fresh run stays available, because such code may fail any
-   * number of times.
+   * Removes and returns the next run to try, or null if none is left. The last resort is
+   * `freshCheckpoint`, which is normally offered only once. It is not used up if the crash was in
+   * user-written code (`isUserCode`), because such code may fail repeatedly.
    */
   next(
     isUserCode = false,

@@ -24,7 +24,7 @@ export function buildSetIntervention(
   return { kind: 'set', path: formatSetPath({ what, id }), value: rounded };
 }
 
-/** Returns the link's typical one-way latency, including the delay added by active faults. */
+/** Returns the fibre's typical one-way latency, including the delay added by active faults. */
 export function currentLatency({ latency }: Fibre, fault: FibreFault | undefined): Micros {
   const usual = typicalLatency(latency);
   if (!fault) return usual;
@@ -32,12 +32,16 @@ export function currentLatency({ latency }: Fibre, fault: FibreFault | undefined
 }
 
 /**
- * Returns the link's current loss probability, including the extra loss during a storm (a temporary
- * fault).
+ * Returns the fibre's current loss probability, including the extra loss during a storm (a
+ * temporary fault).
  */
 export function currentLossRate({ loss: usual = 0 }: Fibre, fault: FibreFault | undefined): number {
   if (!fault) return usual;
   return fault.stormUntil === null ? fault.loss : Math.min(1, fault.loss + STORM_EXTRA_LOSS_RATE);
 }
 
+/**
+ * Parses the path of a `set` intervention into what it changes. Returns null if the path is
+ * invalid.
+ */
 export const setTargetOfPath = (path: string): SetInterventionTarget | null => parseSetPath(path);

@@ -5,11 +5,11 @@ import { playedInterventions } from '../../engine/internal.ts';
 export { enabledBugs } from '../../worker/shared/groups.ts';
 export { crashedHostIds } from '../../engine/internal.ts';
 
-/** Returns true if any link is in a storm, a temporary fault that adds delay and loss. */
+/** Returns true if any fibre is in a storm, a temporary fault that adds delay and loss. */
 export const hasActiveStorm = ({ faults }: Pick<RunSummary, 'faults'>): boolean =>
   Object.values(faults.fibres).some(({ stormUntil }) => stormUntil !== null);
 
-/** True if any link or host may have a fault to repair. */
+/** True if any fibre or host may have a fault to repair. */
 export const hasAnyFault = ({
   cutPositions,
   faults,

@@ -18,7 +18,7 @@ export const PLAYBACK_START_TIME: Micros = 1_000_000;
 export const OPENING_SCENARIO = 'mumbai';
 
 /**
- * The simulated time at which the other built-in scenarios start. By this time each of them has
- * elected a leader.
+ * The simulated time at which playback starts in built-in scenarios other than `OPENING_SCENARIO`.
+ * Each of them has elected a leader by then.
  */
 export const SCENARIO_START_TIME = 2_000_000;

@@ -12,10 +12,9 @@ function hiddenAnomalyAt({ summary: { outcomes, wholeRun } }: State): number | n
 }
 
 /**
- * Returns the new value of `showWholeRun` after a state change, so that the metrics follow the
- * user's latest experiment. After a new fault, the metrics cover only that fault's time window. But
- * one of the user's own requests may show an anomaly after the repair, outside that window. The
- * metrics then switch to the whole run, so that they include the anomaly.
+ * Returns the new value of `showWholeRun` after a state change. The metrics normally cover only the
+ * time window of the latest fault. If one of the user's requests shows an anomaly after that
+ * window, they switch to the whole run to include it. They switch back when a new window begins.
  */
 export function shouldMeasureWholeRun(now: State, before: State): boolean {
   if (now.summary === before.summary) return now.showWholeRun;

@@ -11,10 +11,14 @@ export const inFlightMessages = ({ flights }: Pick<Frame, 'flights'>): readonly 
     .filter(({ isDropped }) => !isDropped)
     .toSorted((a, b) => ORDER.indexOf(a.prominence) - ORDER.indexOf(b.prominence));
 
+/** Returns the selector by which an intervention refers to this in-flight message. */
 export const messageNameOf = (scenario: Scenario, flight: FlightFrame): MessageSelector =>
   toMessageSelector(scenario, flight);
 
-/** Builds an intervention that targets this one message. A held message is released after `duration`. */
+/**
+ * Builds an intervention that applies `action` to the in-flight message `flight`. If the action
+ * holds the message back, `duration` says for how long.
+ */
 export function messageIntervention(
   action: MessageAction,
   flight: FlightFrame,

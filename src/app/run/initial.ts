@@ -21,6 +21,7 @@ export const STANDARD_SETTINGS: Run['settings'] = [
   { path: HEDGED_REQUESTS_SETTING_PATH, value: true },
 ];
 
+/** Returns a run of a built-in scenario with no settings and no interventions. */
 export function blankRun(scenario: string, seed: number, mode?: Mode): Run {
   return {
     scenario,

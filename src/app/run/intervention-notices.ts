@@ -6,6 +6,10 @@ import type { Notice } from '../state/state.ts';
 export type VisibleInterventionKind = 'cut' | 'heal' | 'invoke';
 const SHOWN: readonly string[] = ['cut', 'heal', 'invoke'] satisfies VisibleInterventionKind[];
 
+/**
+ * Returns true if the intervention's effect is not visible on screen, so that a notice must confirm
+ * it.
+ */
 export const needsFaultNotice = <Act extends UntimedIntervention | Intervention>(
   intervention: Act,
 ): intervention is Exclude<Act, { readonly kind: VisibleInterventionKind }> =>

@@ -33,9 +33,9 @@ export function offeredLayouts({ map, counts }: ReplicaLayout): ReplicaLayout[] 
 }
 
 /**
- * Returns the setting changes that apply `layout`. The changes also pin the initial leader. Each
- * layout draws different random election timeouts, so it could otherwise elect a different leader,
- * and the layouts' latencies would differ by chance.
+ * Returns the setting changes that apply `layout` and pin the initial leader. Random election
+ * timeouts differ between layouts, so each layout could otherwise elect a different leader, which
+ * would distort a comparison of their latencies.
  */
 export const layoutChanges = (run: Run, layout: ReplicaLayout): SettingChange[] => [
   ...run.settings.flatMap(({ path }) => (isReplicationFactor(path) ? { path, value: null } : [])),

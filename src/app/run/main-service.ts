@@ -10,6 +10,7 @@ export const isConsensusMode = (mode: Mode): boolean => modePreset(mode).agreesB
 /** True if the mode has read and write consistency levels (such as ONE or QUORUM), whether fixed or user-chosen. */
 export const hasConsistencyLevels = (mode: Mode): boolean => modePreset(mode).numbers !== 'none';
 
+/** Returns the service that is on display. */
 export function mainServiceOf(scenario: Scenario): {
   readonly id: string;
   readonly settings: ServiceSettings;
@@ -18,6 +19,7 @@ export function mainServiceOf(scenario: Scenario): {
   return { id, settings };
 }
 
+/** The mode that the opening (the guided introduction) replays its run in, after starting in CP. */
 export const OPENING_SECOND_MODE: Mode = 'ap';
 
 /**
@@ -35,9 +37,9 @@ export function isWeakenedCp(state: State): boolean {
   const { scenario, run, summary, isSeeking } = state;
   if (!isConsensusMode(currentMode(state))) return false;
   const { raft } = mainServiceOf(scenario).settings;
-  // Trust `summary` only when no seek is in progress, because during a seek it may belong to
-  // another run. Look for a takeover in the run's interventions, because `summary` shows a takeover
-  // only after it has happened.
+  // During a seek, `summary` may belong to another run, so do not trust it then. It also reports a
+  // leader takeover only once playback has reached it, so check the interventions for a takeover
+  // too.
   const isMeasured = !isSeeking && summary.traceHash !== '';
   return (
     raft?.reads === 'local' ||

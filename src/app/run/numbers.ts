@@ -6,7 +6,7 @@ import { mainServiceOf } from './main-service.ts';
 /** A run's consistency levels and its number of background clients. */
 export interface TunableValues {
   readonly levels: ReturnType<typeof quorumSizesOf>;
-  /** The number of background clients. */
+  /** The number of background clients, which send requests automatically. */
   readonly customers: number;
 }
 

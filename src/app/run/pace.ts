@@ -20,8 +20,8 @@ const AFTER_CHANGE_DURATION: Micros = 1_000_000;
 /** An idle period is fast-forwarded so that it takes at most this many real seconds. */
 const LONGEST_WAIT_SECONDS = 2.5;
 /**
- * The playback speed while one of the user's slow requests (see `hasSlowRequests`) is waiting with
- * no message in flight.
+ * The playback speed while a user's request is open but has no message in flight. Applies only if
+ * the scenario `hasSlowRequests`.
  */
 const SLOW_REQUEST_SPEED = 2;
 /** The real time in which the playback speed can rise by a factor of 25. */
@@ -88,7 +88,10 @@ export function typicalLatency(latency: LatencySpec): Micros {
   }
 }
 
-/** When choosing the slow-motion speed, ignore links whose latency is below this fraction of the slowest link's. */
+/**
+ * When choosing the slow-motion speed, ignore fibres whose latency is below this fraction of the
+ * slowest fibre's latency.
+ */
 const MIN_LATENCY_SHARE = 0.1;
 
 /**

@@ -68,9 +68,9 @@ export class PlaybackClock {
   private unplayedMs = 0;
   private modeChangedAt: Micros | null = null;
   /**
-   * Tracks the time spent on elections since an intervention. `ms` is the real time that playback
-   * has spent on them. `change` is the simulated time of the intervention, and `playhead` is the
-   * simulated time of the last update.
+   * How long playback has been slowed for elections since the last intervention. `ms` is that
+   * duration in real time, `change` is the intervention's simulated time, and `playhead` is the
+   * playhead when `ms` was last updated.
    */
   private electionSlowdown = { change: null as Micros | null, playhead: 0, ms: 0 };
 
@@ -130,9 +130,9 @@ export class PlaybackClock {
     const latest = modeChangedAt === null ? change : Math.max(change ?? 0, modeChangedAt);
     // Cache the scenario's pacing, because this runs every frame and the scenario rarely changes.
     if (this.tempo?.scenario !== scenario) this.tempo = { scenario, ...scenarioPacingOf(scenario) };
-    // Playback normally slows down after a cut, repair or mode change, whose time is `changedAt`.
-    // Turn that off if there is background traffic, because too few requests would finish in slow
-    // motion to show the change's effect. In a lesson, always slow down.
+    // Playback normally slows down after the cut, repair or mode change at `changedAt`. With
+    // background traffic, skip this outside lessons: too few requests would finish in slow motion
+    // to show the change's effect.
     const hasTraffic = this.tempo.hasBackgroundTraffic && scenario.crowd !== undefined;
     const changedAt = hasTraffic && !inLesson ? null : latest;
     const input = {

@@ -36,8 +36,8 @@ export class InterventionRetrier {
   }
 
   /**
-   * Resends the intervention that was lost when the worker died. This requires the playhead to be
-   * back at the intervention's time. If it is elsewhere, the intervention is dropped.
+   * Resends the intervention that was lost when the worker died, if the playhead (`now`) is at the
+   * intervention's time. Otherwise drops the intervention.
    */
   retryIfDue(now: Micros): void {
     const { lostAction } = this;

@@ -5,9 +5,8 @@ import type { State } from '../state/state.ts';
 const cache = new WeakMap<Run, { readonly resolution: string; readonly played: Run }>();
 
 /**
- * Returns the displayed run as it actually played out. Each fault gets the host that it actually
- * hit and the time at which it took effect. The result is cached until the run or those values
- * change.
+ * Returns the displayed run with each fault resolved to the host that it actually hit and the time
+ * when it took effect. The result is cached until the run or `summary.resolution` changes.
  */
 export function runAsPlayed({ run, summary }: Pick<State, 'run' | 'summary'>): Run {
   const resolution = JSON.stringify(summary.resolution ?? null);

@@ -37,6 +37,7 @@ export function availableQuorumPresets({
   return PRESETS.filter(({ write }) => typeof write === 'number' || levels.includes(write));
 }
 
+/** Returns the setting changes that apply a quorum preset to the service. */
 export const presetChanges = (tunable: TunableService, preset: QuorumPreset): SettingChange[] => [
   { path: modeFieldPath(tunable.serviceId, 'dynamo.n'), value: REPLICAS },
   tunableFieldChange(tunable, 'read', preset.read),

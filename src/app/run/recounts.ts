@@ -8,6 +8,10 @@ import { IncrementalCounterCache } from './running-count.ts';
 
 type Operations = readonly OperationRecord[];
 
+/**
+ * Counts of operations: all that have finished (`closed`), those that were served (`answered`), and
+ * those with an `unknown` outcome.
+ */
 export interface ReplyCounts {
   readonly closed: number;
   readonly answered: number;

@@ -38,8 +38,8 @@ function quickestRoute(
 }
 
 /**
- * Finds a predefined partition that one more cut would complete. Returns the link still to be cut (`fibre`), and the
- * name of the side that would then be isolated (`joins`).
+ * Finds a predefined partition that one more cut would complete. Returns the `fibre` that is still
+ * uncut, and in `joins` the name of the group of sites that the cut would isolate.
  */
 function partitionOneCutAway(
   scenario: Scenario,

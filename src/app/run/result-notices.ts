@@ -7,7 +7,10 @@ import type { Notice } from '../state/state.ts';
 
 export { runChangeUndoneNotice, interventionsUndoneNotice } from './undone.ts';
 
-/** A submitted intervention (null for "repair all"), and the links that were already cut before it. */
+/**
+ * A submitted intervention (null for "Repair all"). `cuts` lists the fibres that were already cut
+ * before it.
+ */
 export interface SubmittedIntervention {
   readonly intervention: UntimedIntervention | null;
   readonly cuts: readonly string[];

@@ -44,6 +44,9 @@ export interface SummaryOfRun {
   readonly summary: RunSummary;
 }
 
+/**
+ * What a background worker has already computed for a run, so that the run can be shown at once.
+ */
 export interface PrefetchedSnapshot {
   readonly scenario: Scenario;
   readonly summary: RunSummary;
@@ -161,9 +164,9 @@ export class RunView {
   }
 
   /**
-   * Starts a seek within the same run, replacing any seek in progress. The old seek may be holding
-   * back updates from the worker, and the new seek takes them over. They could otherwise be lost:
-   * if both seeks have the same target time, the worker does not send them again.
+   * Starts a seek within the same run, replacing any seek in progress. The new seek inherits the
+   * old one's `deferredState`, because the worker does not resend those updates if both seeks have
+   * the same target time.
    */
   startSeekInRun(to: Micros): void {
     const { loadsNewRun = false, deferredState = {} } = this.seek ?? {};

@@ -54,6 +54,10 @@ class CounterCursor<C extends HistoryCounter> {
   }
 }
 
+/**
+ * Keeps a `HistoryCounter` for each run, and feeds it only the operations that it has not counted
+ * yet.
+ */
 export class IncrementalCounterCache<C extends HistoryCounter> {
   /** One counter per run. A run is identified by its first operation object, which no other run shares. */
   private readonly cursorsByRun = new WeakMap<OperationRecord, CounterCursor<C>>();

@@ -8,7 +8,7 @@ export interface PlaybackLimits {
   readonly isSuspended: boolean;
   /** True if a compared run has not reached the playhead, so playback must wait. */
   readonly isComparedRunBehind?: boolean;
-  /** The factor by which the metrics on screen are updated less often than usual. */
+  /** Multiplies the interval between updates of the metrics on screen. */
   readonly slowdown?: number;
   /** Merges this run's upcoming events (`own`) with those of the runs shown beside it. */
   readonly mergeLookahead?: (own: Lookahead) => Lookahead;

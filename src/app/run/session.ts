@@ -141,7 +141,10 @@ export class RunSession {
     );
   }
 
-  /** The run's trace hash up to the playhead, or null until a current frame provides it. */
+  /**
+   * The trace hash (a checksum of the run up to the playhead), or null until the frame at the
+   * playhead has arrived.
+   */
   get traceHash(): number | null {
     const { frame } = this;
     const isKnown = !this.busy && !this.view.isFrameOutdated && frame?.time === this.playhead;
@@ -287,9 +290,8 @@ export class RunSession {
   }
 
   /**
-   * Tells whether a new run is loading, and which run it replaces. Returns null if no run is
-   * loading. Otherwise `run` is the run being replaced, or null on the first load, when there is
-   * nothing to replace.
+   * Null unless a new run is loading. During a load, `run` is the run being replaced, or null if
+   * this is the first load.
    */
   get outgoingRun(): { readonly run: Run | null } | null {
     return this.view.seek?.loadsNewRun === true
@@ -353,8 +355,8 @@ export class RunSession {
    * once per animation frame.
    */
   tick(elapsedMs: number, limits: PlaybackLimits): void {
-    // Do nothing until a run is loaded. No reply is expected from the worker before then, so
-    // `client.tick` must not check for a timeout.
+    // Do nothing until a run is loaded. Before then the worker owes no reply, so `client.tick` must
+    // not time it out.
     if (!this.checkpoint) return;
     const { slowdown = 1 } = limits;
     this.client.slowdown = slowdown;
@@ -411,14 +413,15 @@ export class RunSession {
       inPlayground: currentPlayground(this.store.getState()) !== null,
     });
     const stop = nextPaymentStop(this.store, this.view.lookahead);
-    // While the user steps through a payment, playback must pause at each stage, and `stop` is the
-    // time of the next one. If `stop` is null, the worker has not simulated that stage yet. To
-    // avoid passing the stage, play only as far as the worker has simulated.
+    // While the user steps through a payment, playback pauses at each stage. `stop` is the time of
+    // the next stage, or null if the worker has not simulated that far. In that case play only what
+    // has been simulated, so as not to pass the stage.
     const safeUntil = stop ?? Math.max(this.time, this.view.lookahead.until);
     this.time = Math.min(stopAt, safeUntil, MAX_RUN_TIME, this.time + moved);
     if (this.time === stop) this.commit({ playing: false });
-    // Playback has reached the time that a script's caption describes. Seek to that same time,
-    // because a seek updates the map, the metrics and the caption together.
+    // A narrated script has reached the time that its caption describes. Seek to it although the
+    // playhead is already there, because a seek updates the map, the metrics and the caption
+    // together.
     if (this.time === stopAt && isNarrated(this.store.getState())) this.seek(stopAt);
     if (this.time < MAX_RUN_TIME) return;
     this.store.setState({ playing: false });

@@ -1,5 +1,6 @@
 /**
- * Supports stepping through a payment, where playback pauses at each stage (stop) of the payment.
+ * Supports stepping through a payment: playback pauses at each stage of the payment. Each pause is
+ * called a stop.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Micros } from '../../engine/internal.ts';
@@ -17,18 +18,17 @@ export function playKindOf(state: State): PlayKind | undefined {
 }
 
 /**
- * Returns the simulated time of the next pause in the payment that the user is stepping through.
- * Returns null if that time is not known yet, and Infinity if playback should not pause.
+ * Returns the simulated time of the next stop (pause) in the payment that the user is stepping
+ * through. Returns null if that time is not known yet, and Infinity if playback should not pause.
  *
- * As a side effect, turns stepping off once the last pause has passed and the payment's outcome is
- * known.
+ * Also turns stepping off once the last stop has passed and the payment's outcome is known.
  */
 export function nextPaymentStop(store: StoreApi<State>, { payment }: Lookahead): Micros | null {
   const { steppedPaymentAt, summary, run } = store.getState();
   if (steppedPaymentAt === null) return Infinity;
   if (payment?.sentAt === steppedPaymentAt) {
-    // A crash with `losesMessages` is one that the user caused from the stepping panel. After such
-    // a crash, do not pause again, so that playback continues to the payment's result.
+    // `losesMessages` marks a crash that the user caused from the stepping panel. After such a
+    // crash, skip the remaining stops and play on to the payment's result.
     const last = run.interventions.at(-1);
     const playsOn = last?.kind === 'crash' && last.losesMessages === true;
     if (payment.nextStop !== Infinity && !playsOn) return payment.nextStop;

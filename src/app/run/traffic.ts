@@ -15,9 +15,9 @@ export const TRAFFIC_LEVELS: readonly TrafficLevel[] = ['off', 'light', 'heavy']
 const CLIENTS: Readonly<Record<TrafficLevel, number>> = { off: 0, light: 12, heavy: 200 };
 
 /**
- * The value that a new run's `traffic` setting gets at each level. Light traffic is stored as
- * `round`, since its clients pay round amounts. Older links store `light` instead, which makes the
- * clients pay odd amounts.
+ * The value of a new run's `traffic` setting at each level. Light traffic is stored as `round`,
+ * meaning that clients pay round amounts. The value `light` appears only in older links, where
+ * clients pay uneven amounts.
  */
 const NAMES = { light: 'round', heavy: 'heavy' } as const;
 
@@ -80,5 +80,6 @@ export function trafficSettingsOf(run: Run): Run['settings'] {
     : run.settings.filter(({ path }) => [TRAFFIC_SETTING_PATH, SIZE, BALANCE].includes(path));
 }
 
+/** Returns true if any client sends requests automatically. */
 export const hasTraffic = ({ scenario }: { readonly scenario: Scenario }): boolean =>
   scenario.clients.some(({ workload }) => workload !== undefined);

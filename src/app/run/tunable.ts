@@ -40,6 +40,7 @@ export interface QuorumSettings {
  */
 type SettingOrigin = 'rule' | 'shipped' | 'service' | 'hand';
 
+/** What the quorum panel shows for one service. */
 export interface TunableService {
   readonly serviceId: string;
   /** The key whose replicas are shown, since placement can differ by key. */
@@ -51,7 +52,7 @@ export interface TunableService {
   readonly mode: Mode;
   readonly editedMode: Mode;
   readonly values: QuorumSettings;
-  /** The displayed mode's default settings, before any overrides. */
+  /** The default settings of `editedMode`, before any overrides. */
   readonly modeDefaults: QuorumSettings;
   readonly origin: Readonly<Record<ModeField, SettingOrigin>>;
   readonly isReplicaCountSetByUser: boolean;
@@ -229,6 +230,7 @@ export function changesToResetTunable({
   ].map((path) => ({ path, value: null }));
 }
 
+/** Returns the setting change that sets one of the service's quorum fields. */
 export function tunableFieldChange<F extends ModeField>(
   { serviceId }: TunableService,
   field: F,

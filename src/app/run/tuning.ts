@@ -29,6 +29,7 @@ export type ModeField = (typeof MODE_FIELDS)[number];
 export const REPLICA_COUNT_FIELDS = ['dynamo.n', 'dynamo.perRegion'] as const;
 export type ReplicaCountField = (typeof REPLICA_COUNT_FIELDS)[number];
 
+/** Returns the path of the run setting for `field` of `service`. */
 export const modeFieldPath = (service: string, field: ModeField | ReplicaCountField): string =>
   `services.${service}.${field}`;
 
@@ -52,9 +53,8 @@ function applyChanges(settings: Settings, changes: readonly SettingChange[]): Se
 const BUG_PATH = /^services\.([^.]+)\.(raft|dynamo)\.bug$/;
 
 /**
- * Removes the scenario's `bug` fields if `changes` turn off an injected bug. Turning off a bug only
- * clears the run's setting. But a custom scenario can have the bug in its own fields, and the bug
- * would then stay active.
+ * If `changes` turn off an injected bug, also removes that bug from the scenario. A custom scenario
+ * can enable a bug in its own `bug` field, so clearing the run's setting is not enough.
  */
 function withoutBugs(
   scenario: Run['scenario'],
@@ -70,7 +70,7 @@ function withoutBugs(
   return fixed;
 }
 
-/** Matches the path of a circuit breaker, capacity or rate limit setting. */
+/** Matches the setting path of a guard: a circuit breaker, a capacity limit or a rate limit. */
 const GUARD = /^services\.([^.]+)\.raft\.(breaker|capacity|limits)(?:\.(.+))?$/;
 
 /**
@@ -94,8 +94,8 @@ function withoutGuards(
 }
 
 /**
- * Compares two runs' injected bugs. Returns null if they are the same, 'putRight' if `after` has
- * none, and otherwise 'mistake'.
+ * Compares the injected bugs of two runs. Returns null if they are the same. Otherwise returns
+ * 'mistake' if `after` has a bug, and 'putRight' if it has none.
  */
 export function bugChangeBetween(before: Run, after: Run): 'mistake' | 'putRight' | null {
   const bugs = ({ settings, scenario }: Run): readonly unknown[] => [

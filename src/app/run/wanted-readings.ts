@@ -1,13 +1,19 @@
-/** Tracks the metrics that UI components subscribe to, and decides when to request them from the worker. */
+/**
+ * Tracks the readings (named numbers measured from a run) that UI components subscribe to, and
+ * decides when to request them from the worker.
+ */
 import type { Micros } from '../../engine/internal.ts';
 import type { RunQuery } from '../../worker/shared/messages.ts';
 import type { State, TimelineRequest } from '../state/state.ts';
 
-/** The minimum real time between metric requests to the worker during playback, in microseconds. */
+/** The minimum real time between queries for readings during playback, in microseconds. */
 const MIN_QUERY_INTERVAL: Micros = 500_000;
 
 export class ReadingSubscriptions {
-  /** The metrics that the UI subscribes to. A metric is listed once per subscriber, as a reference count. */
+  /**
+   * The names of the subscribed readings. A name is listed once per subscriber, as a reference
+   * count.
+   */
   private readonly subscribed: string[] = [];
   private askedAt: Micros | null = null;
 
@@ -29,13 +35,16 @@ export class ReadingSubscriptions {
     this.askedAt = null;
   }
 
-  /** Returns the query for all subscribed metrics at `time`, or null if there are none. */
+  /** Returns the query for all subscribed readings at `time`, or null if there are none. */
   queryAt(time: Micros): RunQuery | null {
     const readings = [...new Set(this.subscribed)];
     return readings.length > 0 ? { kind: 'readings', time, readings } : null;
   }
 
-  /** Returns the metrics query to send now, or null. Queries are throttled during playback only. */
+  /**
+   * Returns the query for readings to send now, or null. Queries are throttled during playback
+   * only.
+   */
   dueQuery({
     playhead,
     playing,

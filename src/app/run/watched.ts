@@ -12,6 +12,7 @@ interface PanelSubscriptions {
   readonly inspector: boolean;
 }
 
+/** Returns which extra data the worker must send with each frame, given what is open on screen. */
 export const panelSubscriptionsOf = (state: State): PanelSubscriptions => ({
   eventLog: state.panel === 'feed' || isHopByHop(state),
   inspector: state.panel === 'inspector',

@@ -20,9 +20,10 @@ const REPLACED_KEY = 'cap-local-replaced';
 const LARGE_RUN_KEY = 'cap-local-run';
 
 /**
- * Migrates the old runs that are in the storage `place`, and returns the user's current run. The
- * runs go to My work (the user's library), and the current run also goes to `OWN_RUN_KEY`. Each old
- * entry is cleared only after its run has been stored in the new location.
+ * Migrates the legacy runs in `place` (a tab's storage or the shared storage), and returns the
+ * user's current run. Every run is added to My work (the user's library), and the current run is
+ * also written to `OWN_RUN_KEY`. An old entry is cleared only once its run is stored in the new
+ * location.
  */
 export function importLegacyRuns(
   work: WorkLibrary,
@@ -43,8 +44,8 @@ export function importLegacyRuns(
   // marks a run that is not the user's own.
   const own = parseStoredRun({ id: runId || 1, fragment, playhead, text: fragment ? '' : large });
   if (!own?.text) return null;
-  // Write the imported run only if no run is stored yet. If an import fails for lack of space, it
-  // is repeated later, and by then the user may have saved a newer run.
+  // Do not overwrite an existing `OWN_RUN_KEY`. An import that fails for lack of space is retried
+  // later, and by then the user may have saved a newer run.
   const isMoved = (): boolean =>
     readStoredText(place, OWN_RUN_KEY) !== '' ||
     writeStoredText(place, JSON.stringify(own), OWN_RUN_KEY);

@@ -34,9 +34,9 @@ export function addWorkAlerts(
 /**
  * Saves `run` as the newest item of My work. Returns true if a new item was added.
  *
- * `earlierText` is the run's text when it was last saved, and the item with that text is replaced.
- * If another tab has changed that item meanwhile, no item has the text any more, so both versions
- * are kept.
+ * `earlierText` is the run's text at its last save, and identifies the item to replace. If another
+ * tab has since changed that item, nothing matches, so a new item is added and both versions
+ * survive.
  */
 export function saveRunItem(work: WorkLibrary, run: StoredRun, earlierText?: string): boolean {
   const items = savedRunItems(work);

@@ -125,9 +125,9 @@ class SavedRuns {
   }
 
   /**
-   * Returns the stored run that a browser history entry refers to. The user may have changed their
-   * run since the entry's `fragment` was written. Their runs are therefore looked up by id, which
-   * gives the latest version.
+   * Returns the stored run for a browser history entry. The user's own runs are looked up by
+   * `ownRunId` rather than by `fragment`, since the user may have changed the run after the entry
+   * was written.
    */
   atEntry(fragment: string, ownRunId: number | null): StoredRun | undefined {
     const { own } = this;
@@ -144,10 +144,9 @@ class SavedRuns {
   /**
    * Returns true if `fragment` is the URL fragment of the user's own run.
    *
-   * After a reload, the run's last few fragments also count. This works around a race in Chromium.
-   * A reload uses the URL as it was when the reload began. But the app may save the run again, with
-   * a new fragment, before the page unloads. Chromium then loads the older URL without the history
-   * state that marks it as the user's. The user's own run would look like a link from someone else.
+   * After a reload, the run's last few fragments also count, because of a race in Chromium. If the
+   * app writes a new fragment after a reload has begun, Chromium loads the older URL without its
+   * history state. The user's own run would then look like a link from someone else.
    */
   isOwnAddress(fragment: string): boolean {
     const isReload = this.app.ports.reloaded === true && !this.app.opener.hasRun;
@@ -188,7 +187,7 @@ class SavedRuns {
         writeStoredText(place, '', OWN_RUN_KEY);
   }
 
-  /** Saves what is on screen, in storage and in the address, so that a reload shows it again. */
+  /** Saves what is on screen to storage and to the URL, so that a reload shows it again. */
   save(): void {
     const { store, session, ports, ownRun } = this.app;
     limitBranches(this.app);
@@ -246,17 +245,17 @@ class SavedRuns {
     const before = this.lastOwn;
     const isChanged = this.texts.get(run.id) !== run.text;
     const isReplacing = before?.id !== run.id;
-    // Undo can bring back an old version of a run that the user had left. That old version must not
-    // overwrite the newer one in My work. `saveItem` finds the item to overwrite through `texts`,
-    // so point `texts` at the old version, which is then saved as a separate item.
+    // Undo can bring back an old version of a run, which must not overwrite the newer version in My
+    // work. `saveItem` overwrites the item whose text is in `texts`. Put the old version's text
+    // there, so that it is saved as a separate item.
     if (isReplacing && this.openedId !== run.id && this.texts.has(run.id))
       this.texts.set(run.id, run.text);
     this.openedId = null;
     if (isReplacing && before && isWorthKeeping(before)) saveRunItem(work, before, before.text);
     const isAdded = this.saveItem(run, hasUserWork(state), state.playing);
-    // The storage that all tabs share decides which run a new tab opens. Write to it only if this
-    // run is new, has changed, or is the run already stored there. Otherwise, merely playing a run
-    // here would displace a run that another tab has changed.
+    // A new tab opens the run in shared storage. Write this run there only if it is new, has
+    // changed, or is already the one stored. Otherwise merely playing a run in this tab would
+    // displace a run that another tab has changed.
     const isShared = isReplacing || isChanged || this.readOwn(ports.storage)?.text === run.text;
     const json = JSON.stringify(run);
     for (const place of isShared ? [ports.storage, ports.tabStorage] : [ports.tabStorage])
@@ -287,8 +286,8 @@ class SavedRuns {
     if (run) writeStoredText(tabStorage, JSON.stringify(run), VISIT_KEY);
     if (run && this.isChangedVisit(state) && this.saveItem(run, true, state.playing))
       this.dropOldest();
-    // Remember an unfinished lesson only if a learner is going through it. That excludes embeds,
-    // answers to questions, and code that steps through a lesson to make slides.
+    // Remember an unfinished lesson only if the user is studying it. Skip lessons that are
+    // embedded, that answer a single question, or that a program steps through to make slides.
     const isStudied = !state.embedded && !isPlayingAnswer(state) && !this.app.player.isStepping;
     if (!isStudied || !currentLessonPosition(state)) return;
     const { index, script } = state.guided!;
@@ -344,8 +343,8 @@ class SavedRuns {
   private reportDamagedItems(): void {
     const { work, ports } = this.app;
     const known = readStoredText(ports.storage, DAMAGED_KEY).split(' ');
-    // Report only damaged items that have no timestamp. A damaged item with a timestamp was created
-    // by `setAside`, and has already been reported.
+    // Damaged items that `setAside` created have already been reported. Only they have a `savedAt`
+    // timestamp, so keep just the items without one.
     const damaged = work.list().filter(({ kind, savedAt }) => kind === 'damaged' && savedAt === 0);
     const unknown = damaged.filter(({ id }) => !known.includes(id));
     if (unknown.length > 0)
@@ -354,4 +353,5 @@ class SavedRuns {
   }
 }
 
+/** Returns the app's `SavedRuns`, creating it on first use. */
 export const savedRunsOf = perApp((app: SavedRunsDeps) => new SavedRuns(app));

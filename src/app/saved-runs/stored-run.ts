@@ -121,8 +121,8 @@ export const hasUserActions = ({ run, branches }: EditableContent): boolean =>
   branches.some((branch) => branch.name !== null || branch.run.interventions.length > 0);
 
 /**
- * Returns true if the run is worth saving. The only run that is not worth saving is a playground
- * run in which the user has chosen at most a mode and a traffic level.
+ * Returns true if the run is worth saving. Every run is, except a playground run in which the user
+ * has changed nothing but the mode and the traffic level.
  */
 export function hasUserWork(content: EditableContent): boolean {
   const { run, comparedRuns, savedTunableSettings = [] } = content;

@@ -22,8 +22,8 @@ export interface App extends StoreAndActions {
   /** One App per compared run in `State.comparedRuns`. */
   readonly comparedApps: () => readonly App[];
   /**
-   * Opens a channel for tasks that replay variants of the run. The tasks execute in the run's
-   * existing worker instead of a new one, because its code is already compiled.
+   * Opens a channel for background tasks that replay variants of the run. They use the run's
+   * existing worker, where the simulation code is already compiled.
    */
   readonly openReplays: TaskWorkerFactory;
   /** Makes the run's worker download the code that panels such as Inspect will need. */

@@ -20,6 +20,7 @@ interface BoardLink {
   readonly fragment: string | null;
 }
 
+/** Returns the app's store for the run that is passed between the URL and the whiteboard. */
 export const boardLinkStoreOf = perApp<StoreApi<BoardLink>, [], App['store']>(() =>
   createStore<BoardLink>(() => ({ received: null, fragment: null })),
 );

@@ -17,8 +17,8 @@ export const PLAYGROUNDS = {
 } as const satisfies Record<Playground, string>;
 
 /**
- * Returns true if the panel is a full page. A page has its own URL query parameter, and gets an
- * entry in the browser's history.
+ * Returns true if the panel is a page, which is shown instead of the run. A page has its own URL
+ * query parameter (`address`) and its own browser history entry.
  */
 export const isPage = (panel: PanelId | null): boolean =>
   panelDescriptorOf(panel).address !== undefined;
@@ -34,8 +34,8 @@ const pageAddresses = (): Record<PanelId, string> =>
   );
 
 /**
- * Returns the page that is on screen after `panel` opens, or null if the run is shown instead of a
- * page. `page` is the page that was on screen before, or null if there was none.
+ * Returns the page that is on screen once `panel` has opened, or null if the run is shown. `page`
+ * is the page that was open before, if any.
  */
 export function pageAfterOpening(panel: PanelId | null, page: PanelId | null): PanelId | null {
   if (panel === null || isPage(panel)) return panel;
@@ -47,6 +47,7 @@ function namedIn<Id extends string>(search: string, all: Readonly<Record<Id, str
   return (Object.keys(all) as Id[]).find((id) => query.has(all[id])) ?? null;
 }
 
+/** Returns the page that the URL query `search` opens, or null. */
 export const pageInQuery = (search: string): PanelId | null => namedIn(search, pageAddresses());
 export const playgroundInQuery = (search: string): Playground | null =>
   namedIn(search, PLAYGROUNDS);

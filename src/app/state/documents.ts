@@ -34,6 +34,7 @@ export interface ShareLinkResult {
   readonly omittedBranchCount: number;
 }
 
+/** State about where the run on screen came from, and whether it is the user's own. */
 export interface DocumentState {
   /**
    * The id of the user's own run, which stays the same through all changes to that run. The id is
@@ -87,7 +88,10 @@ export interface DocumentActions {
   /** Reads and opens a file. An oversized file is rejected without being read. */
   readonly openTextFile: (file: TextFile) => Promise<void>;
   readonly link: (choice: ShareLinkOptions) => ShareLinkResult;
-  /** Dismisses the shared-link banner, and plays the run from its start if `play` is true. */
+  /**
+   * Dismisses the banner of a share link. If `play` is true, also plays the run from just before
+   * its first intervention.
+   */
   readonly dismissSharedBanner: (play: boolean) => void;
   readonly unlock: () => void;
 }

@@ -1,3 +1,4 @@
+/** Actions that control a guided script, such as the introduction or a lesson. */
 export interface GuidedActions {
   /** Acts as a press of the main button in the script that is playing. */
   readonly proceed: () => void;

@@ -5,8 +5,8 @@ import { openPageAt } from './page-place.ts';
 import { perApp } from './per-app.ts';
 
 /**
- * Records whether the user has just chosen the puzzle. A newly chosen puzzle starts from the
- * beginning, whereas after a reload the last attempt continues.
+ * Returns the app's `isNew` flag, which is set when the user has just chosen a puzzle. A newly
+ * chosen puzzle starts from the beginning, whereas a reload continues the last attempt.
  */
 export const puzzleOpenStateOf = perApp(() => ({ isNew: false }));
 

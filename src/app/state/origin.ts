@@ -10,6 +10,7 @@ import type { VisitOrigin } from './page.ts';
 import type { PanelId } from './panels.ts';
 import { isOpenedFromPage, updateHistoryEntry } from '../routes/browser-history.ts';
 
+/** Returns an origin that leads back to `page`, or to the user's own run if `page` is null. */
 export const originForPage = (page: PanelId | null): VisitOrigin => ({
   page,
   panel: page,
@@ -17,9 +18,9 @@ export const originForPage = (page: PanelId | null): VisitOrigin => ({
 });
 
 /**
- * Records whether the current puzzle was opened from another page of the app. If it was, closing
- * the puzzle goes back one history entry, to that page. A puzzle cannot return to an origin
- * instead: origins are recorded only for visits, and a puzzle is a page.
+ * Records whether the current puzzle was opened from another page of the app, in which case closing
+ * it goes back one history entry. Puzzles need this flag because they are pages, and only visits
+ * have an origin.
  */
 export const setOpenedFromPage = (isOpened: boolean): void =>
   updateHistoryEntry({ isOpenedFromPage: isOpened });
@@ -40,8 +41,8 @@ export function returnToOrigin({ store, actions }: App, fallback: PanelId | null
   const { page, panel, place, fragment, outer } =
     store.getState().origin ?? originForPage(fallback);
   if (page !== null) {
-    // Reopen the page that the user came from. The run that they were visiting stays loaded behind
-    // the page, so that the browser's Back button returns to that run.
+    // Reopen the page that the user came from. The visit's run stays loaded behind it, so that the
+    // browser's Back button returns to that run.
     actions.openPanel(page);
     const value = new URLSearchParams(place?.search).get(pageQueryParameter(page));
     if (value) setPageLocationInUrl(page, value);

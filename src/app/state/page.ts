@@ -29,8 +29,8 @@ export interface Notice {
     | 'changelog';
   readonly fibre?: string;
   /**
-   * An offer that an optional feature makes through the notice. `text` is shown to the user, and
-   * `accept` is called when they press the notice's button.
+   * A suggestion that a feature adds to the notice. The notice shows `text`, and its button calls
+   * `accept`.
    */
   readonly offer?: { readonly text: string; readonly accept: () => void };
   /** The intervention that the notice describes, if any. */
@@ -83,16 +83,19 @@ export interface PageViewState {
 export interface VisitOrigin {
   readonly page: PanelId | null;
   readonly panel: PanelId | null;
-  /** The URL's query and the page's view state at that time. */
+  /**
+   * Where the user was within `page`: the URL's query (`search`), and view state such as the scroll
+   * position.
+   */
   readonly place?:
     | { readonly search: string; readonly view: PageViewState | undefined }
     | undefined;
   /**
-   * The URL fragment of the run that was on screen, if that run was itself a visit. The fragment is
-   * empty for the user's own run.
+   * If the user was already on another visit, that visit's URL fragment. Empty if they were on
+   * their own run.
    */
   readonly fragment: string;
-  /** If `fragment` holds a visit, the screen from which that earlier visit was opened. */
+  /** The origin of the earlier visit in `fragment`, if there is one. */
   readonly outer?: VisitOrigin | null;
 }
 
@@ -102,7 +105,10 @@ export interface PageState {
    * directly by its URL.
    */
   readonly origin: VisitOrigin | null;
-  /** The topmost page, sheet or tab. */
+  /**
+   * The id of the topmost open panel, which can be a full page, a sheet over the run or one of a
+   * panel's tabs.
+   */
   readonly panel: PanelId | null;
   /**
    * The full page that is shown instead of the run, or null. Playback is suspended while a page is

@@ -22,7 +22,10 @@ export interface PanelDescriptor {
   readonly ofOneRun?: true;
   /** Set if the panel covers only the side column, leaving the map and toolbar usable. */
   readonly modeless?: true;
-  /** Further ids, which open the panel at one of its tabs. Switching between them adds no browser history entry. */
+  /**
+   * Additional panel ids, each of which opens this panel at one of its tabs. Switching tabs adds no
+   * browser history entry.
+   */
   readonly tabIds?: readonly PanelId[];
   /** The ids of panels from earlier releases that this panel replaced. */
   readonly formerIds?: readonly string[];
@@ -69,4 +72,5 @@ export const panelContainingTab = (id: PanelId): PanelId => panels.get(id)?.id ?
 /** Returns true if the panel shows a single run, rather than all of the compared runs. */
 export const isPerRunPanel = (id: PanelId | null): boolean =>
   panelDescriptorOf(id).ofOneRun === true;
+/** Returns true if the map and toolbar stay usable while the panel is open. */
 export const isModeless = (id: PanelId | null): boolean => panelDescriptorOf(id).modeless === true;

@@ -33,8 +33,8 @@ export interface RunState {
    */
   readonly otherMode: { readonly mode: Mode; readonly metrics: Metrics } | null;
   /**
-   * The run that would result from pressing the hovered or focused control. This run is prefetched
-   * if the device can afford it.
+   * The run that the user would get by pressing the hovered or focused control. It is simulated in
+   * advance if the device can afford it.
    */
   readonly expectedRun?: Run | undefined;
   /**
@@ -92,9 +92,9 @@ export interface RunActions {
   /** Calls `then` once the actions that are waiting for the worker have been carried out. */
   readonly afterActions: (then: () => void) => void;
   /**
-   * Adds a browser history entry, so that Back returns to the current screen. Also records this
-   * screen as the origin: closing the lesson, system or link that opens next will return here. Pass
-   * 'step' when only moving to a script's next step, which leaves the origin unchanged.
+   * Adds a browser history entry, so that Back returns to the current screen. Also saves this
+   * screen as `origin`, to return to when the lesson, system or link that opens next is closed.
+   * Pass 'step' for a move to a script's next step, which leaves `origin` unchanged.
    */
   readonly pushHistoryEntry: (kind?: 'step') => void;
   /** Sets the scenario's field at `path` to `value`, and replays the run from the start to the playhead. */

@@ -15,19 +15,28 @@ import type {
 import type { Metrics } from '../../worker/shared/metrics.ts';
 import type { Branch } from '../../worker/shared/summary-types.ts';
 
+/**
+ * A request to `TimelineController`, which answers queries about the run and manages its branches.
+ */
 export type TimelineRequest =
-  /** Subscribes to the timeline's event counts. `columnEdges` holds the time boundaries of the buckets. */
+  /**
+   * Subscribes to the timeline's event counts. Events are counted per column, and `columnEdges`
+   * holds the times at which the columns meet.
+   */
   | { readonly kind: 'marks'; readonly columnEdges: readonly Micros[] }
   | { readonly kind: 'no-marks' }
   /** Requests `TimelineResults.played` once, without subscribing. */
   | { readonly kind: 'played' }
-  /** Subscribes to metrics (`Reading`), each given as JSON, or unsubscribes if `isSubscribed` is false. */
+  /**
+   * Subscribes to readings (named numbers measured from the run), each given as the JSON of a
+   * `Reading`. Unsubscribes if `isSubscribed` is false.
+   */
   | {
       readonly kind: 'readings';
       readonly readings: readonly string[];
       readonly isSubscribed: boolean;
     }
-  /** Moves the playhead to the next or previous event of the kind `stride`. */
+  /** Moves the playhead to the next or previous event. `stride` selects the kind of event. */
   | { readonly kind: 'step'; readonly stride: StepTarget; readonly direction: 1 | -1 }
   /** Switches to a saved branch of the run. The playhead stays where it is if the branch was played that far. */
   | { readonly kind: 'open'; readonly branch: number }
@@ -54,15 +63,18 @@ export interface TimelineResults {
   /** The id of the saved branch that the current run is being compared with, or null. */
   readonly comparedBranchId: number | null;
   readonly comparison: BranchComparison | null;
-  /** The values of the subscribed metrics at the playhead, keyed by each metric's JSON. */
+  /**
+   * The values of the subscribed readings (named numbers measured from the run) at the playhead,
+   * keyed by the JSON of each `Reading`.
+   */
   readonly readings: Readonly<Record<string, number | null>> | null;
   /**
    * The simulated time at which `readings` were measured. This time lags behind a moving playhead.
    */
   readonly readingsAt?: Micros;
   /**
-   * The items behind each subscribed metric, such as the operations that it counted. Each key is the JSON of `{
-   * casesOf: metric }`.
+   * The items that each subscribed reading counted, such as operations. Each key is the JSON of `{
+   * casesOf: reading }`.
    */
   readonly cases?: Readonly<Record<string, readonly MetricCaseGroup[]>>;
   /** The requests that a metric counts, keyed by the JSON of `{ requestsOf: query }`. */
@@ -129,6 +141,9 @@ export interface TimeActions {
   /** Cancels the pending seek or load and continues with what is on screen. */
   readonly cancelLoad: () => void;
   readonly setSpeed: (factor: number | 'auto') => void;
-  /** Suspends playback while `drawing` is true, as when the user is dragging across links to cut them. */
+  /**
+   * Suspends playback while `drawing` is true, as when the user is dragging across cables to cut
+   * them.
+   */
   readonly suspendPlayback: (drawing: boolean) => void;
 }

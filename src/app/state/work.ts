@@ -4,6 +4,7 @@
  */
 import type { StoreApi } from 'zustand/vanilla';
 
+/** The kinds of item that My work can hold. */
 export const WORK_KINDS = [
   'topology',
   'system',
@@ -28,8 +29,8 @@ export interface WorkContent {
   readonly title: string;
   readonly text: string;
   /**
-   * Extra state that is saved beside `text`. For a run, this is its id, URL fragment and playhead.
-   * For a whiteboard run, it is the whiteboard's state apart from the steps.
+   * The user's position in the item, saved beside `text`. For a run, this is its id, URL fragment
+   * and playhead. For a whiteboard run, it is the whiteboard's state apart from the steps.
    */
   readonly place?: object;
 }

@@ -31,8 +31,8 @@ const files = PAGE_FILES;
 const cachePrefix = `cap-local ${self.registration.scope} `;
 const currentCache = cachePrefix + PAGE_VERSION;
 /**
- * The cache entry that stores the page's latest caching request, so that the next build can repeat
- * the request.
+ * The cache key of the page's latest `OfflineCacheRequest` (its "wish"), which the next build
+ * repeats.
  */
 const WISH_URL = './offline-wish';
 /**
@@ -59,9 +59,9 @@ async function isCurrent({ digest }: OfflineFile, response: Response): Promise<b
 }
 
 /**
- * Returns true if a fresh download can be cached. This check is less strict than `isCurrent`, and
- * does not compare digests. A web host may rewrite a page, and its digest would then never match.
- * The app's page is instead checked for this build's import map.
+ * Returns true if a fresh download can be cached. Unlike `isCurrent`, this does not compare
+ * digests, because a web host may rewrite HTML so that its digest never matches. Instead, the app's
+ * HTML page must contain this build's import map.
  */
 async function isUsable(file: OfflineFile, response: Response): Promise<boolean> {
   if (file.digest === null) return isCurrent(file, response);
@@ -122,11 +122,10 @@ async function save(wish: OfflineCacheRequest, report?: (progress: OfflineProgre
 }
 
 /**
- * Fills this build's cache. What it downloads depends on the older caches:
- * - If there is none, this is a first visit. Nothing is downloaded until the page asks.
- * - If they hold a stored request, the latest request is repeated.
- * - If they hold no request, they come from an old release that always cached everything. This
- *   build then caches everything too.
+ * Fills this build's cache, depending on the older caches:
+ * - If there are none, this is a first visit. Nothing is downloaded until the page asks.
+ * - If they hold a stored `OfflineCacheRequest` (a wish), the latest one is repeated.
+ * - Otherwise they come from an old release that always cached everything, so this build does too.
  */
 async function install(): Promise<void> {
   const older = await olderCaches();
@@ -160,8 +159,8 @@ async function deleteOldCaches(): Promise<void> {
 }
 
 /**
- * Returns the URL to cache a file under. For `index.html` this is the folder's URL, because many
- * web hosts redirect there.
+ * Returns the URL to cache a file under. For `index.html` this is its folder's URL, to which many
+ * web hosts redirect.
  */
 const folderOfIndex = (url: string): string =>
   url.replace(/[?#].*$/s, '').replace(/\/index\.html$/, '/');
@@ -197,8 +196,8 @@ async function answer(event: FetchEvent): Promise<Response> {
     return request.destination === 'worker' && response.ok ? withPolicy(response) : response;
   }
   if (request.destination === 'worker') return withPolicy(file);
-  // A navigation rejects a response that was redirected, so return a copy, which is not marked as
-  // redirected. This matters because some web hosts redirect `page.html` to `page`.
+  // Browsers refuse to navigate to a response that is marked as redirected, so return an unmarked
+  // copy. Such responses get cached because some web hosts redirect `page.html` to `page`.
   return file.redirected ? new Response(file.body, file) : file;
 }
 

@@ -12,6 +12,7 @@ import type {
 import { explainCausalViolation } from '../../formats/history/explain.ts';
 import type { Explanation } from '../../formats/history/explain.ts';
 
+/** One consistency model's result, with an explanation in place of the checker's proof. */
 export interface ExplainedModelResult extends Omit<ModelResult, 'proof'> {
   readonly explanation: Explanation | null;
 }

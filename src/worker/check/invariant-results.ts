@@ -11,6 +11,9 @@ import type { ExplainedOperation } from '../../formats/history/explain.ts';
 type DomainInvariantKey = keyof DomainJudgements;
 type First = NonNullable<NonNullable<DomainJudgements[DomainInvariantKey]>['first']>;
 
+/**
+ * The result of checking a history against one domain invariant, such as that no money is created.
+ */
 export interface InvariantReport {
   readonly invariant: DomainInvariantKey;
   readonly verdict: Verdict;

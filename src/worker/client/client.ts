@@ -69,7 +69,7 @@ export class EngineClient {
   private lastRequestId = 0;
   private lastAnsweredId = 0;
   private isFramePending = false;
-  /** True if the user changed the viewed key or the open panels after the pending frame was requested. */
+  /** True if `focus` or `subscriptions` changed after the pending frame was requested. */
   isPendingFrameStale = false;
   private loading = false;
   private readonly watchdog = new Watchdog();
@@ -85,7 +85,10 @@ export class EngineClient {
   private readonly pendingQueries = new Map<RunQuery['kind'], RunQuery>();
   private readonly replays = new Map<number, Parameters<TaskWorkerFactory>>();
   private lastReplayId = 0;
-  /** Which panels are open. This is sent again for every new worker and run. */
+  /**
+   * Which panels are open and need data with each frame. The client resends this for every new
+   * worker and run.
+   */
   subscriptions = { eventLog: false, inspector: false };
   /**
    * The service and key that the user chose to view, or null. This is sent again for every new
@@ -93,10 +96,7 @@ export class EngineClient {
    */
   focus: Scenario['shown'] | null = null;
 
-  /**
-   * The factor by which the worker should send summaries less often than usual. It is sent with
-   * each frame request.
-   */
+  /** Multiplies the interval between the worker's summaries. It is sent with each frame request. */
   slowdown = 1;
 
   simulationCost = NO_COST;
@@ -174,8 +174,9 @@ export class EngineClient {
   }
 
   /**
-   * Switches to a run that was simulated in advance. If that run is already on screen (`isShown`), messages to the
-   * worker are deferred so that the browser can paint first.
+   * Switches to a run that this worker has simulated in advance. If the caller has already put the
+   * run on screen (`isShown`), messages to the worker are deferred so that the browser can paint
+   * first.
    */
   show(checkpoint: RunCheckpoint, isShown: boolean): void {
     if (isShown) this.unsentMessages ??= [];
@@ -433,9 +434,8 @@ export class EngineClient {
     this.isFramePending = false;
     const frame = decodeFrame(message.packedFrame);
     this.simulationCost = message.cost;
-    // After a crash, the new worker counts as recovered once it has simulated `LOOKAHEAD_TIME`
-    // beyond the point of the crash. If the user has rewound to before that point, `LOOKAHEAD_TIME`
-    // beyond the playhead is enough.
+    // A restarted worker has recovered once it has simulated `LOOKAHEAD_TIME` past the time of the
+    // crash, or past the playhead if the user has since rewound.
     const hasCaughtUp =
       message.lookahead.until >= Math.min(this.frameTimeAtCrash, frame.time) + LOOKAHEAD_TIME;
     if (hasCaughtUp || this.watchdog.hasRunLong) this.watchdog.recovered();

@@ -1,4 +1,4 @@
-/** How long a worker may take to reply before it counts as hung. */
+/** How long a worker may stay silent while it owes a reply, before it counts as hung. */
 const SILENCE_MS = 2000;
 /** Extra timeout per operation in the history, because sending a long history takes seconds on a slow device. */
 const PER_OPERATION_MS = 0.1;

@@ -35,9 +35,9 @@ function electorateOf(simulation: Simulation) {
 }
 
 /**
- * Returns true if `follower` still receives a leader's heartbeats. This matters in a one-way
- * partition, where a leader receives nothing but can still send. The leader's heartbeats keep
- * resetting the followers' election timeouts, so no election starts until the leader steps down.
+ * Returns true if `follower` still receives a leader's heartbeats. In a one-way partition, a leader
+ * can send but not receive. Its heartbeats keep resetting the followers' election timeouts, so no
+ * election starts until it steps down.
  */
 function receivesHeartbeats(
   simulation: Simulation,
@@ -163,9 +163,8 @@ export function findDoubleVote(simulation: Simulation): Pick<FaultEffects, 'doub
   const { hosts, raft } = displayedDataOf(scenario).settings;
   const { slot, first, second } = moments.doubleVote;
   const { term } = second;
-  // Report a double vote only if a bug is injected, because a correct run can seem to have one too.
-  // Terms restart after a mode switch, so a replica can vote in two different elections with the
-  // same term number.
+  // Report a double vote only if a bug is injected. A correct run can also appear to have one:
+  // terms restart after a mode switch, so two elections can share a term number.
   if (!raft?.bug || simulation.facts(slot)?.term !== term) return {};
   const host = hosts[replicas[slot]!.id]!;
   return { doubleVote: { host, term, first: hosts[first.to]!, second: hosts[second.to]! } };

@@ -27,8 +27,8 @@ function shownKeyOf(
 }
 
 /**
- * Returns the values for the map labels of hosts that do not show the displayed key, such as the
- * hosts of other services.
+ * Returns the signs (map labels) of the hosts that do not show the displayed key, such as the hosts
+ * of other services.
  */
 function serviceSignsOf(
   simulation: Simulation,
@@ -106,8 +106,8 @@ function belowZeroOf({ scenario, replicas }: Simulation, focus: DisplayedData) {
 }
 
 /**
- * Computes what the map shows about each host, such as the writes that it lacks. `focus` identifies the displayed key,
- * and `asked` lists the operations on it.
+ * Computes what the map shows about each host, such as the writes that it lacks. `focus` identifies
+ * the displayed key, and `asked` lists the client operations on that key.
  */
 export function hostDetailsOf(
   simulation: Simulation,

@@ -81,7 +81,10 @@ export class UpcomingEvents {
     this.observe(simulation);
   }
 
-  /** Adds a time at which playback should slow down, for an event that `observe` cannot detect. */
+  /**
+   * Adds a moment (a time at which playback should slow down) for an event that `observe` cannot
+   * detect.
+   */
   addMoment(time: Micros): void {
     this.otherMoments.add(time);
   }

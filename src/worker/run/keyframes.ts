@@ -21,17 +21,17 @@ interface Keyframe {
 const MAX_KEYFRAMES = 56;
 const MIN_KEYFRAMES = 6;
 /**
- * Above this number of operations in the history, fewer keyframes are kept, to save memory. The
- * limit drops by one keyframe for every `OPERATIONS_PER_CLONE` further operations.
+ * Once the history has more operations than this, fewer keyframes are kept, to save memory: one
+ * fewer for every `OPERATIONS_PER_CLONE` further operations.
  */
 const LARGE_HISTORY = 50_000;
 const OPERATIONS_PER_CLONE = 5000;
 /** The target wall time for replaying from one keyframe to the next. */
 const REPLAY_MS = 4;
 /**
- * Caps the time spent cloning keyframes (simulation snapshots), as a fraction of the time spent
- * simulating. Only the clone itself is timed. Clones are copy-on-write, so some of the copying
- * happens later, and the true cost is about three times higher.
+ * The maximum time spent cloning keyframes, as a fraction of the time spent simulating. The true
+ * cost is about three times higher, because clones are copy-on-write and the deferred copying is
+ * not timed.
  */
 const CLONE_SHARE = 0.0125;
 const SPACING_MIN = 200;
@@ -41,7 +41,7 @@ const SPACING_MAX = 20_000;
  * playhead, the next seek is usually nearby.
  */
 const SEEK_SPACING = 4000;
-/** The number of extra keyframes that follow the playhead. */
+/** How many extra keyframes are kept just behind the playhead. */
 const TRAILING_KEYFRAMES = 3;
 
 export class Keyframes {

@@ -42,14 +42,12 @@ export interface LayoutRow extends Pick<
   readonly downHosts: readonly string[];
   /** The leader when the fault began. If there was no fault, this is the current leader. */
   readonly leader: string | null;
-  /**
-   * Set if, in this layout, the fault could not hit what the user aimed it at, such as the leader.
-   */
+  /** Set if a fault missed its intended target, such as the leader, in this layout. */
   readonly miss: MissedIntervention | null;
   /**
-   * Set if a fault does not fit this layout. Either the layout lacks the targeted host, or it has
-   * an extra host that the fault does not cover. The row is then not comparable with the others,
-   * and must not be scored.
+   * Set if a fault cannot be applied to this layout as intended: the targeted host is missing, or
+   * an extra host escapes the fault. The row is then not comparable with the others, and must not
+   * be scored.
    */
   readonly escaped: FaultLayoutMismatch | null;
   readonly hasFewRequests: boolean;
@@ -112,6 +110,10 @@ function rowOf(
 
 const WATCH = createPreFaultWatch(leaderIn, measureMetrics);
 
+/**
+ * Creates the background task that replays runs on other replica layouts, giving one `LayoutRow`
+ * per run.
+ */
 export const createLayoutReplayTask =
   (replayer = new Replayer()) =>
   (input: LayoutRowsInput) =>

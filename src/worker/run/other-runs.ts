@@ -1,6 +1,6 @@
 /**
- * Caches the reruns that some metrics need. A rerun simulates the same run with another mode or
- * other settings.
+ * Caches the reruns that some readings (named measurements) need. A rerun simulates the same run
+ * with another mode or other settings.
  */
 import {
   needsObservers,
@@ -18,8 +18,8 @@ export class OtherRunCache {
   private runs = new Map<string, Simulation>();
 
   /**
-   * Advances the reruns that these metrics (`readings`) need to the time of `simulation`, and drops any others. A rerun
-   * is the same run with another mode or strategy.
+   * Advances the reruns that `readings` need to the time of `simulation`, and drops all other
+   * reruns.
    */
   *catchUp(
     readings: readonly Reading[],

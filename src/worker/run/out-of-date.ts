@@ -58,29 +58,28 @@ function notMergedSince(
   const isMissed = ({ reply }: OperationRecord): boolean =>
     simulation.lacks(service, key, known, { ...reply, data: reply?.data ?? null });
   const first = [...byReplica.values()]
-    // Keep only the replicas whose last update is missing from the client's value. If the value
-    // includes a replica's last update, it includes all the earlier ones. Testing each update
-    // separately would be wrong: an item that was added and later removed would count as missing.
+    // `updates` holds one replica's updates in order. If the client's value includes the last one,
+    // it includes them all, so skip that replica. Testing each update separately would be wrong: an
+    // item that was added and later removed would count as missing.
     .filter((updates) => isMissed(updates.at(-1)!))
     .map((updates) => firstOf(updates, isMissed));
   return first.length === 0 ? null : Math.min(...first.map(({ finishedAt }) => finishedAt));
 }
 
 /**
- * Finds the first missed update by binary search. This works because each update includes the
- * earlier updates, so all updates after a missed update are missed too.
+ * Finds the first missed update by binary search. Each update includes the earlier ones, so every
+ * update after a missed one is missed too.
  */
 function firstOf<T>(all: readonly T[], isMissed: (update: T) => boolean): T {
   return all[binarySearchFirst(0, all.length - 1, (index) => isMissed(all[index]!))]!;
 }
 
 /**
- * Caches the results of walking through a version's ancestors. On a busy key a version has
- * thousands of ancestors, so each walk stops at the first cached version.
+ * Caches when the first write that a client missed completed. A version of a busy key has thousands
+ * of ancestors, so each walk through them stops at the first cached version.
  *
- * There is one inner map for each version that a client knows. For example, suppose that the client
- * knows version 5, and that later writes made versions 6 and then 7. The inner map's entry for 7 is
- * the completion time of write 6, the first write on the way to 7 that the client lacks.
+ * There is one inner map per version that a client knows. For example, if the client knows version
+ * 5 and later writes made 6 and then 7, the entry for 7 is the completion time of write 6.
  */
 const firstMissed = new WeakMap<Simulation, Map<string, Map<VersionId, Micros>>>();
 
@@ -120,8 +119,9 @@ function overwrittenSince(simulation: Simulation, key: Key, known: VersionId): M
 }
 
 /**
- * Returns the operations that `version` depends on. A blind write is assumed to depend on every operation that finished
- * before it began. `end` is the version at which the walk stopped.
+ * Walks back from `version` until `stopsAt` returns true. Returns the operations that `version`
+ * depends on (`chain`) and the version where the walk stopped (`end`). A blind write, which read
+ * nothing, is assumed to depend on every operation that finished before it began.
  */
 function chainOf(
   simulation: Simulation,

@@ -3,9 +3,8 @@ import type { DisplayedData } from '../shared/focus.ts';
 import type { PartitionSide, RunSummary } from '../shared/summary-types.ts';
 
 /**
- * Returns the balance that each side of the current partition started from. It is the balance that
- * the side's first payment read. That payment is found by following the side's payments backwards
- * from its latest write.
+ * Returns the starting balance of each side of the current partition, meaning the balance that the
+ * side's first payment read. That payment is found by walking back from the side's latest write.
  */
 export function startBalancesOf(
   simulation: Simulation,

@@ -67,9 +67,9 @@ export function paymentSummaryOf(
 }
 
 /**
- * Returns the next time at which playback must pause while the user steps through their latest
- * payment. `shown` is the displayed simulation, and `ahead` is the look-ahead simulation. A timeout
- * also counts as a stop.
+ * Returns the next stop (a pause in playback) for a user who is stepping through their latest
+ * payment. Stops occur at each stage and at a timeout. `shown` is the simulation at the playhead,
+ * and `ahead` is the one that runs ahead of it.
  */
 export function paymentLookahead(shown: Simulation, ahead: Simulation): Pick<Lookahead, 'payment'> {
   const last = shown.manualOperations.at(-1);

@@ -38,12 +38,14 @@ const BACKGROUND_CROSS_DURATION: Micros = 300_000;
 
 export const displayedKeyOf = (scenario: Scenario): Key => displayedDataOf(scenario).key;
 
+/** Returns the operations that the user issued, by id. */
 export function userOperationMap(simulation: Simulation): Map<OperationId, OperationRecord> {
   const userOps = new Map<OperationId, OperationRecord>();
   for (const record of simulation.manualOperations) userOps.set(record.id, record);
   return userOps;
 }
 
+/** Returns true if the message in flight was sent on behalf of one of the user's operations. */
 export function servesUserOperation(
   flight: Flight,
   userOps: { has(id: OperationId): boolean },
@@ -238,9 +240,9 @@ function replicaFrames(simulation: Simulation, scenario: Scenario): ReplicaFrame
       up,
       paused,
       role,
-      // Report the term only for a leader. A candidate's term rises with every election, which
-      // would keep re-rendering the map's labels. But in a user-written Raft, every replica shows
-      // its term. Such a protocol is recognised by `agreesBy` being `versions`.
+      // Report the term only for a leader, or for every replica of a user-written Raft (`agreesBy`
+      // is 'versions'). A candidate's term rises with every election, which would keep re-rendering
+      // the map's labels.
       term: facts && (role === 'leader' || protocol.agreesBy === 'versions') ? facts.term : 0,
       value: value?.data ?? null,
       stale: value !== undefined && misses(value, host),

@@ -61,9 +61,9 @@ type Wanted = Reading | { casesOf: Reading } | { requestsOf: RequestQuery } | Me
 type Of<Kind extends RunQuery['kind']> = Extract<RunQuery, { readonly kind: Kind }>;
 
 /**
- * Returns true if `request` can be answered directly from the displayed simulation. This holds for
- * a list of client requests and for the grid of writes. The page asks for both often, so they must
- * not need a replay each time.
+ * Returns true if `request` can be answered from the displayed simulation, without a replay. These
+ * are the two kinds that the page asks for often: a list of client requests (`requestsOf`), and the
+ * grid of writes (a `mechanism` query with `columns`).
  */
 const isOfFrame = (request: Wanted): boolean =>
   'requestsOf' in request || ('mechanism' in request && request.columns !== undefined);
@@ -76,8 +76,8 @@ function versionsIn(simulation: Simulation): string {
 
 export class QueryRunner {
   /**
-   * Makes `ReplayRunner` available through this lazy-loaded module. The playground loads this
-   * module early, so a replay needs no further download.
+   * Exposes `ReplayRunner` through this lazy-loaded module. The playground preloads the module, so
+   * starting a replay needs no further download.
    */
   static readonly Replays = ReplayRunner;
   private readonly host: RunHost;
@@ -258,9 +258,8 @@ export class QueryRunner {
   }
 
   /**
-   * Returns the time at which the replicas reached their final versions, meaning the versions that
-   * they hold in the look-ahead simulation `ahead`. The time is found by replaying the run from
-   * `from`.
+   * Returns the time at which the replicas first held the versions that they hold in `ahead`, the
+   * look-ahead simulation. Finds it by replaying the run, starting at `from`.
    */
   private *convergenceTime(
     from: Micros,

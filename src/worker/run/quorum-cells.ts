@@ -34,6 +34,7 @@ interface Served {
   readonly workingCount: number;
 }
 
+/** The measurements of one replay, for one combination of R and W. */
 export interface QuorumCell extends Pick<
   ShownOutcomes,
   'window' | 'verdict' | 'agreed' | 'anomalies' | 'staleRead' | 'lostWrite' | 'down' | 'overdue'
@@ -95,6 +96,10 @@ function cellOf(
 
 const WATCH = createPreFaultWatch(servedIn, measureMetrics);
 
+/**
+ * Creates the background task that replays runs with other values of R and W, giving one
+ * `QuorumCell` per run.
+ */
 export const createQuorumReplayTask =
   (replayer = new Replayer()) =>
   (input: QuorumCellsInput) =>

@@ -13,6 +13,7 @@ import {
 import type { Intervention, Micros, Simulation } from '../../engine/internal.ts';
 import type { PlayKind, Refusal, UntimedIntervention } from '../shared/messages.ts';
 
+/** The state of the displayed run that is needed to add an intervention to it. */
 export interface RunOnScreen {
   readonly displayed: Simulation;
   /** All of the run's interventions, including those after the playhead. */
@@ -68,12 +69,10 @@ export function recordInterventions(
 }
 
 /**
- * Returns the interventions that have already taken effect, as a list to which a new one can be
- * appended.
+ * Returns the interventions that have already taken effect, ready for a new one to be appended.
  *
- * An intervention can take effect earlier than its recorded time, so that time may still be in the
- * future. Appending an intervention at the current time would then leave the list unsorted. To
- * prevent that, such an intervention is given the time at which it really took effect.
+ * An intervention can take effect before its recorded time. If that time is still in the future, it
+ * is replaced by the actual time, so that the list stays sorted after the append.
  */
 function interventionsSoFar({ run, played, resolution, now }: Simulation): Intervention[] {
   const resolved = played.interventions.length - resolution.transfers.length;

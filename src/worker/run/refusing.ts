@@ -37,6 +37,7 @@ function abilitiesIn(
   };
 }
 
+/** Predicts which hosts will refuse requests, and which will let them time out. */
 export function predictRefusals(
   simulation: Simulation,
   focus: DisplayedData,
@@ -63,7 +64,7 @@ export function predictRefusals(
     // A payment reads before it writes, so without a read quorum everything is refused.
     if (!read) refusedByHost[host] = 'all';
     else if (!write) refusedByHost[host] ??= 'writes';
-    // Detect a replica that hears from a quorum, although its own messages are lost. That replica
+    // In a one-way partition, a replica may hear from a quorum while its own messages are lost. It
     // cannot notice the fault and keeps trying, so its client times out instead of being refused.
     if (!read && abilityOf(host, reach.heardBy(host, hosts)).read)
       unansweredByHost[host] = 'timesOut';

@@ -12,8 +12,8 @@ import type { DashboardFigures, Metrics } from '../shared/metrics.ts';
 import { stockSalesOf } from '../shared/sold.ts';
 
 /**
- * Caches the key filter for each scenario's services. The engine counts incrementally only as long
- * as it receives the same filter object.
+ * Caches the filter (`part`) that selects the measured keys, per `services` object. The engine
+ * counts incrementally only while it is given the same filter object.
  */
 const parts = new WeakMap<
   Scenario['services'],
@@ -21,9 +21,9 @@ const parts = new WeakMap<
 >();
 
 /**
- * The free-play scenarios. In these, the metrics' time window restarts whenever the sides of a
- * partition change. In other scenarios, several faults in a row share one window, because the
- * narration quotes totals for the whole incident.
+ * The free-play scenarios, in which the metrics' time window restarts whenever the sides of a
+ * partition change. In other scenarios, consecutive faults share one window, because the narration
+ * quotes totals for the whole incident.
  */
 const FREE_PLAY = new Set(['mumbai', 'india', 'india-five-cities']);
 

@@ -63,8 +63,8 @@ export const SIMULATION_STEP: Micros = 5_000;
 /** The worker simulates this far past the playhead at full priority, in case playback speeds up. */
 const URGENT_LOOKAHEAD: Micros = 1_000_000;
 /**
- * The fraction of its time that the worker spends simulating once it is `URGENT_LOOKAHEAD` ahead of
- * playback. The rest is left for rendering and side-by-side runs.
+ * The fraction of its time that the worker spends simulating once it is `URGENT_LOOKAHEAD` past the
+ * playhead. It idles for the rest, leaving the CPU to rendering and side-by-side runs.
  */
 const BACKGROUND_SHARE = 0.25;
 
@@ -155,8 +155,8 @@ export class RunHost {
   /** Simulates ahead of playback for up to about `budgetMs`. Returns true if urgent work remains. */
   simulateAhead(budgetMs: number): boolean {
     const { wallMs } = this.ports;
-    // It is urgent to get `URGENT_LOOKAHEAD` past the playhead, and to reach the furthest time that
-    // has been played.
+    // Simulating is urgent up to `soon`: `URGENT_LOOKAHEAD` past the playhead, or the furthest time
+    // played if that is later.
     const soon = Math.max(this.playhead + URGENT_LOOKAHEAD, this.playedUntil);
     const limit = this.playhead < this.lastSafeTime ? this.lastSafeTime : Infinity;
     const target = Math.min(limit, Math.max(this.playhead + LOOKAHEAD_TIME, soon));
@@ -386,16 +386,15 @@ export class RunHost {
   }
 
   /**
-   * Handles an error from the look-ahead simulation. The user's protocol code may throw at a time
-   * that the playhead has not reached yet. The run then stays playable up to that time, and the
-   * error is thrown again when the playhead gets there. Any other error is thrown at once.
+   * Handles an error from the look-ahead simulation. If the user's protocol code threw at a time
+   * after the playhead, the error is postponed until the playhead gets there, so that the run stays
+   * playable. Any other error is rethrown at once.
    */
   private postpone(error: unknown): void {
     const lastSafeTime = this.simulations.ahead.now - 1;
     if (!(error instanceof ProtocolError) || this.playhead >= lastSafeTime) throw error;
-    // The look-ahead simulation threw and cannot be used any more, so replace it with a clone from
-    // before the error. First point `ahead` at the displayed simulation, so that `latestAt` cannot
-    // return the broken one.
+    // The simulation in `ahead` threw and is unusable, so replace it with a clone from before the
+    // error. `latestAt` also considers `ahead`, so overwrite that field first.
     this.simulations.ahead = this.simulations.displayed;
     this.simulations.ahead = this.simulations.latestAt(lastSafeTime).clone();
     this.restartHorizon();

@@ -8,7 +8,7 @@ import { Keyframes } from './keyframes.ts';
 
 /** For a seek shorter than this, simulating forward is faster than cloning a keyframe. */
 const MIN_SEEK_FOR_CLONE: Micros = 500_000;
-/** A long seek saves extra keyframes during this much simulated time before its target. */
+/** A long seek saves extra keyframes once it is within this much simulated time of its target. */
 const TRAILING_SPAN: Micros = 3_000_000;
 /**
  * After this many new operations, the displayed simulation is replaced by a clone of a newer
@@ -85,9 +85,9 @@ export class RunSimulations {
   displayAt(time: Micros, isRewound: boolean): void {
     const keyframe = this.keyframes.latestAtOrBefore(time);
     const ahead = keyframe.now - this.displayed.now;
-    // A clone shares its keyframe's history in memory. But when the displayed clone simulates on,
-    // it records operations that later keyframes have recorded too. To free those duplicates, start
-    // again from a newer keyframe once there are many of them.
+    // The displayed simulation shares its keyframe's history, but keeps its own copy of every later
+    // operation, which newer keyframes also hold. Once there are many such duplicates, free them by
+    // cloning a newer keyframe.
     const hasTooManyUnshared =
       ahead > 0 && keyframe.operations.length > this.sharedOperationCount + MAX_UNSHARED_OPERATIONS;
     if (this.displayed.now > time || ahead > MIN_SEEK_FOR_CLONE || hasTooManyUnshared) {

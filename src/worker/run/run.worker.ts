@@ -9,9 +9,8 @@ import { createTaskScheduler } from '../base/later.ts';
 declare const self: DedicatedWorkerGlobalScope;
 
 export function createMessageHandler(): (message: ToWorkerMessage) => void {
-  // Chain the queries' callbacks on `lastQuery`, so that they run in the order of the queries. Each
-  // waits for an import, and imports may resolve in any order. Without the chain, an older query
-  // could replace a newer one.
+  // Each query waits for a dynamic import, and imports may resolve in any order. Chain the queries
+  // on `lastQuery`, so that an older one cannot replace a newer one.
   let lastQuery = Promise.resolve();
   return createRunMessageDispatcher({
     loadFullEngine: async () => (await import('./full-engine.ts')).createSimulation,

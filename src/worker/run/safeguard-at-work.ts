@@ -6,6 +6,10 @@ import { modePreset } from '../../engine/internal.ts';
 import type { DynamoInspection, Simulation } from '../../engine/internal.ts';
 import type { RunSummary } from '../shared/summary-types.ts';
 
+/**
+ * Returns the safeguard that has acted since the latest fault began, and its host. Returns an empty
+ * object if none has.
+ */
 export function findActiveSafeguard(
   simulation: Simulation,
   { window: { kind, since, faults: kinds }, sides }: RunSummary['outcomes'],
@@ -39,15 +43,15 @@ export function findActiveSafeguard(
       : {};
   }
 
-  // The remaining safeguards belong to Raft. Report none of them if two or more sides of the
-  // partition have several replicas each. What explains that situation is which side has the
-  // majority, not a safeguard.
+  // The remaining safeguards are Raft's (`agreesBy` is 'log'). Skip them if at least two sides of
+  // the partition have several replicas. The outcome then depends on which side has the majority,
+  // not on a safeguard.
   if (agreesBy !== 'log' || sides.filter(({ hosts }) => hosts.length > 1).length > 1) return {};
   const { lostMajority, preVotedAt, led } = moments;
   if (lostMajority && lostMajority.at >= since)
     return { safeguard: { id: 'checkQuorum', host: hostOf(lostMajority.slot) } };
-  // Report PreVote only if a single replica started a pre-vote. Several pre-candidates mean an
-  // election or a minority side, which the caption already describes.
+  // Report PreVote only if exactly one replica started a pre-vote. If several did, there is a real
+  // election or a minority side, and the caption already describes that.
   const [first, second] = replicas.filter(({ slot }) => (preVotedAt[slot] ?? -1) >= since);
   const leaderStayed =
     led.at(-1)! < since &&

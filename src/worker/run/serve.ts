@@ -134,9 +134,8 @@ function changeReplays(
 ): void {
   const postReply = (reply: TaskReply): void =>
     ports.post({ type: 'replayed', runId, replayId, reply }, []);
-  // A message without a `request` ends the replays and needs no query code, but wait for that code
-  // to load all the same. Otherwise the message could overtake the one that started the replays,
-  // which may still be waiting for the code.
+  // A null `request` ends the replays. It needs no code, but still waits for `loadQueryRunner`, so
+  // that it cannot overtake an earlier message that starts the replays.
   ports.loadQueryRunner((Runner) => {
     if (!request) return void runners.delete(replayId);
     if (!Runner) return postReply({ kind: 'failed', message: 'not fetched' });

@@ -37,9 +37,9 @@ function valuesBySide(
 }
 
 /**
- * Counts the sides that hold different values. `sides` lists the values at each side's replicas. A
- * side can hold several values while a write is still replicating, and that is not divergence. So
- * two sides count as one if they have at least one value in common.
+ * Counts the distinct values among the sides of a partition. `sides` lists the values at each
+ * side's replicas. A side can hold several values while a write is replicating, so two sides count
+ * as one if they share any value.
  */
 function distinctCountOf(sides: readonly number[][]): number {
   return sides.filter(
@@ -130,8 +130,8 @@ function quorumsIn(
 }
 
 /**
- * The number of recent requests to examine. It is enough to include one request for each replica,
- * however heavy the traffic.
+ * The number of recent requests to examine. Even under heavy traffic, this many include a request
+ * to every replica.
  */
 const LATEST_REQUESTS = 200;
 
@@ -183,9 +183,9 @@ export function faultEffectsOf(
       ? expectedBalance(simulation, focus, part)
       : null;
   const held = sides?.flat() ?? [];
-  // The balance is wrong if a write was lost, if the replicas disagree, or if all their values are
-  // outside the expected range. The last test is needed because two sides that have each paid the
-  // same amount hold the same value, and both are wrong.
+  // The balance is wrong if a write was lost, the replicas disagree, or all their values are
+  // outside the expected range. The last test catches two sides that each paid the same amount:
+  // they agree, but both are wrong.
   const isWrong =
     balance &&
     (hasLoss ||
@@ -198,8 +198,8 @@ export function faultEffectsOf(
     ...(isWrong && { expectedBalance: balance }),
     ...(declared && { isDeclaredRaft: true, ballots: declared }),
     ...(election && { election, ballots: candidateVoteCounts(simulation, election) }),
-    // Omit the details until the leaderless period has ended. A duration that grew with every frame
-    // would keep the page re-rendering.
+    // `gap` is the latest period without a leader. Send its details only once it has ended, since a
+    // duration that grew with every frame would keep the page re-rendering.
     ...(gap && { leaderless: gap.endedAt ? gap : {} }),
     ...findDoubleVote(simulation),
     ...(distinctValueCount !== null && { distinctValueCount }),

@@ -4,6 +4,7 @@ import type { TimelineEventKind, StepTarget } from '../shared/messages.ts';
 import { playedInterventions } from '../../engine/internal.ts';
 import type { Intervention, Micros, Simulation } from '../../engine/internal.ts';
 
+/** The times that the timeline can step to, for each kind of event. */
 export type EventTimesByKind = Readonly<Record<StepTarget, readonly Micros[]>>;
 
 /**

@@ -23,6 +23,10 @@ export interface StoryMomentsInput {
   readonly shown: Scenario['shown'];
 }
 
+/**
+ * Creates the background task that replays runs and yields a summary at each of the requested
+ * `moments`.
+ */
 export const createStoryReplayTask = (replayer = new Replayer()) =>
   function* ({ moments, shown }: StoryMomentsInput): Generator<ReplayUpdate<RunSummary>> {
     const ends = new Map(moments.map(({ run, at }) => [run, at]));

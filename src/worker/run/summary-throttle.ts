@@ -46,9 +46,9 @@ export class SummaryThrottle {
     const { checkedAt, checkedMs, sentMs, lastKey, frameAt } = this;
     const { now } = shown;
     this.frameAt = now;
-    // `least` is the minimum time between two summaries, stretched by `slowdown`. Do not stretch it
-    // while playback is paused (`frameAt === now`) or just after the user has acted (`checkedAt <
-    // 0`), so that the result appears promptly.
+    // `least` is the minimum interval between summaries. Ignore `slowdown` while playback is paused
+    // (`frameAt === now`) or just after the user has acted (`checkedAt < 0`), so that the result
+    // appears promptly.
     const least = SUMMARY_EVERY_MS * (frameAt === now || checkedAt < 0 ? 1 : slowdown);
     if (checkedAt === now || wallMs - checkedMs < Math.max(least, intervalFor(shown, scenario)))
       return null;

@@ -107,7 +107,8 @@ function displayValuesOf(
   { key }: DisplayedData,
 ): RunSummary['displayValues'] {
   const services = Object.keys(simulation.scenario.services);
-  // Two services may use the same key for different data types, so format with each replica's own service.
+  // Build each replica's sign (its label on the map). Two services may use the same key for
+  // different data types, so format the value with the replica's own service.
   const signs = simulation.replicas.map(({ slot, service }) => {
     const value = simulation.held(slot, key);
     return value ? simulation.show(services[service]!, key, value) : null;
@@ -147,7 +148,10 @@ function absentTargetOf(simulation: Simulation, since: Micros): Pick<RunSummary,
   return escaped ? { absentTarget: escaped.host } : {};
 }
 
-/** Returns the start of the current unbroken period with at least one link cut, or null if no link is cut. */
+/**
+ * Returns the start of the current unbroken period with at least one fibre cut, or null if no fibre
+ * is cut.
+ */
 function cutSinceOf(simulation: Simulation): Micros | null {
   if (simulation.cuts.every((where) => where < 0)) return null;
   const cut = new Set<string>();
@@ -186,10 +190,10 @@ function interventionWarningsOf({
   interventionWarnings,
   run,
 }: Simulation): Pick<RunSummary, 'interventionWarnings'> {
-  // Report a warning about a timeline entry only if the scenario is the user's own, or if a quorum
-  // was lost. A built-in scenario's entries often have no effect for harmless reasons. For example,
-  // one timeline serves all of the scenario's options, and the user may repair a fault before the
-  // timeline does.
+  // Warn about an `entry` in a built-in scenario's timeline only if it lost a quorum. Such entries
+  // often have no effect for harmless reasons: one timeline serves all of the scenario's options,
+  // and the user may repair a fault before the timeline does. For the user's own scenario, warn
+  // about every entry.
   const isOwn = typeof run.scenario !== 'string';
   const all = interventionWarnings.filter(
     ({ cause, entry }) =>
@@ -234,9 +238,8 @@ const VOLATILE_FIELDS = [
 export function summaryKey(summary: RunSummary): string {
   const { operations, violations, lostWrites, series: _, lastRequests: _last, ...rest } = summary;
   const late = summary.phones.map(({ staleFor }) => staleFor !== null);
-  // Put only the lengths of these lists into the key, because that is enough to notice a change.
-  // When an operation finishes, no length changes, but `rest.meters` does, and it is part of the
-  // key too.
+  // The lengths of these lists are enough to detect a change. An operation that finishes changes no
+  // length, but it changes `rest.meters`, which is also in the key.
   const lengths = [operations.length, violations.length, lostWrites.length];
   return JSON.stringify([lengths, late, rest], (name, value: unknown) =>
     VOLATILE_FIELDS.includes(name) ? undefined : value,

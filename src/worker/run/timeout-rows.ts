@@ -12,6 +12,10 @@ const WATCH: ReplayWatch<object> = {
   create: () => ({ observer: {} }),
 };
 
+/**
+ * Creates the background task that replays runs with other election timeouts, giving one table row
+ * per run.
+ */
 export const createTimeoutReplayTask =
   (replayer = new Replayer()) =>
   (input: { readonly runs: readonly Run[]; readonly until: Micros }) =>

@@ -32,8 +32,8 @@ export function findUnresponsiveHosts(
       intervention.at <= now &&
       now < intervention.at + (intervention.delay ?? 0),
   );
-  // Consider delays only on the playground's maps. A built-in system explains its delays in its own
-  // narration.
+  // Count delays only on the playground's maps (`LAYOUT_MAPS`). A built-in system explains its
+  // delays in its own narration.
   const isSlowed = LAYOUT_MAPS.has(run.scenario) && hasDelays(faults);
   if (faults.blocked.length + faults.held.length === 0 && !isTakingOver && !isSlowed) return {};
   const { sideOf, sideOfSite } = reachabilityOf(simulation);
@@ -59,9 +59,9 @@ export function findUnresponsiveHosts(
 }
 
 /**
- * Finds the followers that are missing heartbeats because of a slow or lossy link. Such a follower
- * concludes that there is no leader, and fails requests for that reason. It is recognized by recent
- * failures of this kind at a time when the leader did not change.
+ * Finds the followers that miss heartbeats because of a slow or lossy fibre. Such a follower
+ * believes that there is no leader, so it is recognized by recent "no leader" failures while the
+ * leader did not change.
  */
 export function findHostsMissingHeartbeats(
   simulation: Simulation,

@@ -41,9 +41,8 @@ function newestAcknowledged(simulation: Simulation, key: Key): OperationRecord |
 }
 
 /**
- * Returns the writes of `key` that a value must reflect in order to count as up to date. One is the
- * newest acknowledged write in the whole run. The others are, for each replica, the newest
- * acknowledged write that the replica has applied.
+ * Returns the writes of `key` that a value must include to count as up to date: the newest
+ * acknowledged write in the run, and the newest acknowledged write that each replica has applied.
  */
 export function latestAcknowledgedVersions(simulation: Simulation, key: Key): readonly VersionId[] {
   const living = new Set<VersionId>();
@@ -59,7 +58,10 @@ export function latestAcknowledgedVersions(simulation: Simulation, key: Key): re
   return [...living];
 }
 
-/** Returns the writes in `living` that are neither `version` nor one of its ancestors. */
+/**
+ * Returns the writes in `living` (see `latestAcknowledgedVersions`) that are neither `version` nor
+ * one of its ancestors.
+ */
 export const versionsMissingFrom = (
   simulation: Simulation,
   version: VersionId,
@@ -67,8 +69,8 @@ export const versionsMissingFrom = (
 ): readonly VersionId[] => living.filter((other) => !descends(simulation, version, other));
 
 /**
- * True if `version` is `ancestor` or derives from it. A blind write derives from everything acknowledged before it
- * began.
+ * True if `version` is `ancestor` or derives from it. A blind write, which read nothing, derives
+ * from everything acknowledged before it began.
  */
 function descends(simulation: Simulation, version: VersionId, ancestor: VersionId): boolean {
   const wanted = simulation.operation(ancestor);

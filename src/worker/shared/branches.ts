@@ -30,8 +30,8 @@ export function saveBranch(
 }
 
 /**
- * Finds the branch that undo returns to. That is the branch that was saved when the `newest`
- * interventions were applied.
+ * Returns the branch to restore when the `newest` interventions are undone: the one that was saved
+ * when they were applied.
  */
 export function branchRestoredByUndo(
   newest: readonly Intervention[],
@@ -40,8 +40,8 @@ export function branchRestoredByUndo(
   const { run, branches } = checkpoint;
   const interventions = run.interventions.slice(0, -newest.length);
   const leftAt = newest[0]!.at - 1;
-  // Skip the branches that an undo has saved, as opposed to those saved by a new intervention. A
-  // branch saved by an undo contains one of the interventions in `undone`.
+  // Both a new intervention and an undo save a branch. Skip those saved by an undo, which can be
+  // recognized because they contain an intervention in `undone`.
   const undone = [...checkpoint.undone.flat(), ...newest];
   return branches.findLast(
     (branch) =>

@@ -16,20 +16,29 @@ import type {
 export { valueKindOfKey };
 export type { StoredValueKind };
 
+/**
+ * The focus: the service and key on display, and the traits of their data that the UI depends on.
+ */
 export interface DisplayedData {
   readonly service: string;
   readonly key: Key;
   readonly settings: ServiceSettings;
   readonly valueKind: StoredValueKind;
-  /** True if the key models a departure board. The UI then shows what a read returns, not the stored value. */
+  /**
+   * True if the key models a board of departure times. The UI then shows what a read returns, not
+   * the stored value.
+   */
   readonly isDepartureBoard: boolean;
   /** True if concurrent versions are merged (a CRDT), so that a version has no single writer. */
   readonly merges: boolean;
-  /** True if the service stores no value itself, and instead runs multi-step transactions across other services. */
+  /**
+   * True if the service stores no value itself, and instead runs flows: requests that are handled
+   * in stages that call other services.
+   */
   readonly isFlow: boolean;
   /** True if the service transfers money from a payer to a payee, in a multi-step transaction. */
   readonly isMoneyTransfer: boolean;
-  /** True if another service, such as a card terminal, runs multi-step transactions on this key. */
+  /** True if another service, such as a card terminal, runs flows on this key. */
   readonly isBehindFlows: boolean;
   /** True if the value is the sum of its writes, so that each host's contribution can be shown. */
   readonly isSumOfWrites: boolean;
@@ -81,7 +90,10 @@ const FLOWS = /^(?:payments|saga|two-phase|terminal|orders|flow)$/;
 const TRANSFERS = /^(?:payments|saga|two-phase)$/;
 const SUMS = /^(?:counter|shares|ledger|account|clearing)$/;
 
-/** Returns true if the key's data type runs multi-step transactions across other services. */
+/**
+ * Returns true if the key's data type runs flows: requests that are handled in stages that call
+ * other services.
+ */
 export const isFlowKey = (settings: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
   FLOWS.test(keySettingsOf(settings, key)?.kind ?? '');
 
@@ -109,6 +121,7 @@ function focusFor(services: Scenario['services'], service: string, key: Key): Di
   };
 }
 
+/** Returns the focus: the service and key that the scenario displays. */
 export function displayedDataOf({ services, clients, shown }: Scenario): DisplayedData {
   const service = shown?.service ?? Object.keys(services)[0] ?? '';
   const settings = services[service];
@@ -154,8 +167,8 @@ const isAsked = ({ service, hasFrontServices }: DisplayedData, asked: string, ke
   asked === service || (hasFrontServices && key.startsWith(`${service}:`));
 
 /**
- * The displayed value may be split over several services (shards). Returns those services, except
- * for the displayed one.
+ * Returns the other shards of the displayed value: the services, apart from the displayed one, that
+ * hold a part of it.
  */
 export function shardsOf(scenario: Scenario): ServiceSettings[] {
   const focus = displayedDataOf(scenario);
@@ -208,6 +221,7 @@ export function focusOperationFilter(focus: DisplayedData) {
     isAsked(focus, operation.service, operation.op.key) && has(operation.op.key);
 }
 
+/** Returns a filter for the keys in the focus, which are those with the displayed kind of value. */
 export function focusKeyFilter({ service, settings, valueKind, hasFrontServices }: DisplayedData) {
   // Cache the result per key, because `has` is called for every operation in a history.
   const cache = new Map<Key, boolean>();

@@ -105,23 +105,20 @@ export interface FlightFrame {
   readonly from: number;
   readonly to: number;
   /**
-   * The index of the link that the message is on or is waiting to enter, or -1 if the message is on
-   * a client's access link.
+   * The index of the fibre (a connection between two sites) that the message is on or waiting to
+   * enter, or -1 if the message is between a client and its site.
    */
   readonly fibre: number;
-  /**
-   * The index of the client whose access link the message is on, or -1 if the message is on another
-   * link.
-   */
+  /** If the message is between a client and its site, that client's index. Otherwise -1. */
   readonly client: number;
   /**
-   * The distance along the link in thousandths, measured from end `a`, or from the client on an
-   * access link.
+   * The message's position in thousandths of the way, measured from the fibre's end `a`, or from
+   * the client if the message is not on a fibre.
    */
   readonly positionPerMille: number;
   /**
-   * The direction of travel. It is 1 if the message moves towards the link's end `b`, or from a
-   * client towards its site, and otherwise -1.
+   * The direction of travel: 1 towards the fibre's end `b` or from a client towards its site, and
+   * otherwise -1.
    */
   readonly direction: 1 | -1;
   readonly isDropped: boolean;
@@ -151,6 +148,7 @@ const ROLES = ['leader', 'follower', 'candidate', 'member'] as const;
 const CLASSES = ['request', 'copy', 'vote', 'answer', 'beat', 'repair'] as const;
 const WEIGHTS = ['hero', 'related', 'background'] as const;
 
+/** Returns the number of array elements in a packed frame with this many replicas and messages. */
 export function frameLength(replicas: number, flights: number): number {
   return HEADER + replicas * REPLICA_FIELDS + flights * FLIGHT_FIELDS;
 }

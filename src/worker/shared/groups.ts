@@ -25,6 +25,7 @@ import { shardsOf, displayedDataOf } from './focus.ts';
 import type { DisplayedData } from './focus.ts';
 import type { PartitionSide } from './summary-types.ts';
 
+/** Returns the settings of the service on display. */
 export const mainService = (scenario: Scenario): ServiceSettings =>
   displayedDataOf(scenario).settings;
 
@@ -71,8 +72,8 @@ const FIXED_SIZES: Partial<Record<ConsistencyLevelName, number>> = {
 };
 
 /**
- * Returns how many replicas a consistency level requires. `of` is the replica count (of one region, for a regional
- * level).
+ * Returns how many replicas a consistency level requires, out of `of`. For a regional level, `of`
+ * counts the replicas of one region.
  */
 function levelSize(level: ConsistencyLevelName | number, of: number): number {
   if (typeof level === 'number') return level;
@@ -83,8 +84,8 @@ const isLocal = (level: ConsistencyLevelName | number): boolean =>
   level === 'LOCAL_ONE' || level === 'LOCAL_QUORUM' || level === 'LOCAL_SERIAL';
 
 /**
- * Returns the hosts that may store data. With `coordinator: 'outside'`, this excludes the hosts
- * that clients connect to.
+ * Returns the hosts that may store data. With `coordinator: 'outside'`, the hosts that clients
+ * connect to only coordinate requests, and are excluded.
  */
 function storingHosts(scenario: Scenario): readonly string[] {
   const { clients } = scenario;
@@ -118,9 +119,9 @@ export function quorumSizesOf(scenario: Scenario, mode: Mode) {
 }
 
 /**
- * Returns how many of `hosts` are Raft voters (`have`), and the total number of voters. During
- * joint consensus there are two voter sets. The result is then for the set in which `hosts` has the
- * smaller margin over a majority.
+ * Returns how many of `hosts` are Raft voters (`have`), and the `total` number of voters.
+ * `deciders` holds one voter set, or two during joint consensus. With two, the result is for the
+ * set where `hosts` does worse against the majority.
  */
 export function countVoters(
   deciders: PartitionSide['voterSets'],
@@ -287,7 +288,7 @@ export function assignSideColours<S extends HostSide>(
 }
 
 /**
- * Returns the partition sides that cutting the links in `cut` would create, smallest first. Uses
+ * Returns the partition sides that cutting the fibres in `cut` would create, smallest first. Uses
  * the replicas' current state (`known`) if given, or else the scenario's settings.
  */
 export function partitionSidesFor(
@@ -298,8 +299,8 @@ export function partitionSidesFor(
 ): PartitionSide[] {
   const service = mainService(scenario);
   const sides = partitionSidesOf(scenario, cut);
-  // `votes` says whether to work with sets of voters. A mode with a replicated log always has
-  // voters. If the replicas' state is available (`known`), it supplies the voters in any mode.
+  // `votes` is true if the sides have voter sets: either the mode has a replicated log, or `known`
+  // supplies the voters from the replicas' state.
   const votes = known !== undefined || modePreset(mode).agreesBy === 'log';
   const { replicaHosts, voterSetsFor, abilitiesFor } = known ?? {
     replicaHosts: service.hosts,

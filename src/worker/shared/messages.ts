@@ -51,12 +51,12 @@ export type UntimedIntervention = Intervention extends infer I
   : never;
 
 /**
- * How the user is playing, which decides what is recorded with an intervention.
- * - `free`: the intervention records which host is the leader.
- * - `stepping` (through a payment): it also records the payment's stage.
+ * How the user is playing, which decides what context is recorded with an intervention.
+ * - `free`: which host is the leader.
+ * - `stepping` (through a payment): the leader and the payment's stage.
  *
- * A script passes no kind. Its interventions are then recorded unchanged, so the script can compare
- * the run's interventions with its own.
+ * A script passes no kind, so its interventions are recorded unchanged and still equal those in the
+ * script.
  */
 export type PlayKind = 'free' | 'stepping';
 
@@ -77,7 +77,7 @@ type RunRequest =
       readonly time: Micros;
       readonly isSeek: boolean;
       readonly spareBuffer: Float64Array | null;
-      /** The factor by which summaries are sent less often than usual during playback. */
+      /** Multiplies the interval between summaries during playback. */
       readonly slowdown?: number;
     }
   | {
@@ -96,9 +96,8 @@ type RunRequest =
       readonly play?: PlayKind;
     }
   /**
-   * Replaces this run's interventions with another run's, without validating them. The other run
-   * may use another consistency mode, so some of its interventions may have no effect in this run.
-   * Those must be kept, but validation would reject them.
+   * Replaces this run's interventions with another run's. They are not validated: the other run may
+   * use another mode, and validation would reject any intervention that has no effect in this one.
    */
   | {
       readonly type: 'adopt';
@@ -140,9 +139,9 @@ export type RunQuery =
   /** Cancels the pending search for the next or previous event. */
   | { readonly kind: 'no-step' }
   /**
-   * Evaluates metrics at `time`. Each string in `readings` is the JSON of one of these:
-   * - A metric definition (`Reading`), to get its value.
-   * - `{casesOf: reading}`, to list the items that the metric counted.
+   * Measures the run at `time`. Each string in `readings` is the JSON of one of these:
+   * - A `Reading` (a named measurement), to get its value.
+   * - `{casesOf: reading}`, to list the items that the reading counted.
    * - `{requestsOf: query}`, to list the requests that a dashboard metric counts.
    * - A `MechanismQuery`, to get the data for a view of the protocol's internals.
    */
@@ -306,6 +305,7 @@ export interface OperationDifference {
   readonly outcomes: readonly [here: ComparedOutcome, there: ComparedOutcome];
 }
 
+/** The state of one of the two runs in a branch comparison. */
 export interface ComparedRunState {
   readonly violationCount: number;
   /** True if the replicas still disagree after a partition. More writes may be lost when they converge. */

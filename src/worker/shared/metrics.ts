@@ -24,6 +24,10 @@ export interface ShownPeriod extends PeriodWithNamedSides {
   readonly sides: readonly ShownSide[];
 }
 
+/**
+ * The outcome counts of a time window, with the sides of a partition named and coloured for
+ * display.
+ */
 export type ShownOutcomes = Outcomes<ShownSide>;
 
 /** The counts and time series that the dashboard shows for a run. */

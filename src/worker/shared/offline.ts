@@ -20,8 +20,8 @@ export interface OfflineFile {
   /** The file's compressed size, since most web hosts send it compressed. */
   readonly bytes: number;
   /**
-   * The full content of a tiny page, such as a redirect from an old URL. It is inlined because a
-   * request for the page would be larger than the page.
+   * The full content of a tiny page, such as a redirect from an old URL. It is included here
+   * because the HTTP request to fetch it would be larger than the page.
    */
   readonly html?: string;
   readonly part: OfflinePart;

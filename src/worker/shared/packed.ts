@@ -15,7 +15,10 @@ type Part = string | Operation | Reply;
 type Item = readonly [number, OperationRecord];
 
 export interface PackedRecords {
-  /** The number of `templates` that the receiver has already cached from earlier batches. */
+  /**
+   * The number of templates that the receiver has already cached from earlier batches. The indices
+   * of this batch's `templates` start there.
+   */
   readonly cachedTemplateCount: number;
   /**
    * The shared record parts that are new in this batch. The receiver caches them, and records refer
@@ -34,7 +37,10 @@ const ABSENT = NaN;
 const MAX_TEMPLATES = 20_000;
 const PLACEHOLDER_VALUE = { id: 0, data: 0 };
 
-/** True if a reply's values are plain numbers. Only such replies repeat often enough to deduplicate. */
+/**
+ * True if the reply holds only numbers. Only such replies repeat often enough to be shared as
+ * templates.
+ */
 const isPlain = ({ seen, is }: Reply): boolean =>
   is === undefined && seen?.is === undefined && seen?.mark === undefined;
 

@@ -4,8 +4,8 @@ import type { Micros, OperationRecord, PaymentEffect, PaymentStop } from '../../
 export interface PaymentProgress {
   readonly operation: OperationRecord;
   /**
-   * The stages that the payment has reached, in order. Stages that were reached at the same time
-   * share one entry.
+   * The stages (stops) that the payment has reached, in order. Stages that were reached at the same
+   * time share one entry.
    */
   readonly stops: readonly { readonly names: readonly PaymentStop[]; readonly at: Micros }[];
   /** Set once a replica has found that the balance is too low for the payment. */

@@ -47,7 +47,7 @@ export interface FaultEffects {
    */
   readonly unansweredByHost?: Readonly<Record<string, 'refuses' | 'timesOut'>>;
   /**
-   * The followers that have recently lost contact with a working leader because a link is slow or
+   * The followers that have recently lost contact with a working leader because a fibre is slow or
    * lossy.
    */
   readonly hostsMissingHeartbeats?: readonly string[];
@@ -59,8 +59,8 @@ export interface FaultEffects {
   /** The sites whose clients have no replica on their side of a cut. */
   readonly strandedSites?: readonly string[];
   /**
-   * The hosts that are cut off from their clients. The clients keep sending requests to these hosts
-   * across a partition, even though another replica is on the clients' own side.
+   * The hosts that a partition separates from their clients. Those clients keep sending requests to
+   * them, although another replica is on the clients' side.
    */
   readonly hostsCutFromClients?: readonly string[];
   readonly election?: Election;
@@ -101,7 +101,7 @@ export interface FaultEffects {
 }
 
 /**
- * Returns true if a link is slow or lossy, or a disk is slow. A request can then miss its deadline
+ * Returns true if a fibre is slow or lossy, or a disk is slow. A request can then miss its deadline
  * even though a quorum is reachable.
  */
 export const hasDelays = ({ fibres, hosts }: Simulation['faults']): boolean =>

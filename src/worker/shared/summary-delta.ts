@@ -27,6 +27,10 @@ export interface SummaryDelta extends Omit<RunSummary, keyof Lists> {
   readonly series: ListDelta<OutcomesInSecond>;
 }
 
+/**
+ * Returns the items of `now` that differ from those of `sent`, with their indices, and the new
+ * length.
+ */
 export function listDelta<T>(
   sent: readonly T[],
   now: readonly T[],

@@ -68,6 +68,7 @@ export interface PartitionSide {
   readonly ability: 'none' | 'can-decide' | 'cannot-decide' | 'only-checks' | 'answers-alone';
 }
 
+/** A side of a partition that has just been repaired, and the writes that it lost. */
 export interface RepairedSide extends PartitionSide {
   /**
    * How many of the writes that this side acknowledged were later lost. Only the time window of the
@@ -78,7 +79,10 @@ export interface RepairedSide extends PartitionSide {
   readonly exampleWrites: readonly OperationRecord[];
 }
 
-/** The state of a user-controlled client, including facts that only the simulator knows. */
+/**
+ * The state of a phone (a client that the user controls), including facts that only the simulator
+ * knows.
+ */
 export interface PhoneState {
   readonly client: string;
   readonly name: string;
@@ -166,9 +170,11 @@ export interface RunSummary extends FaultEffects, HostDetails, DashboardFigures 
    * is null.
    */
   readonly stockSales: StockSales | null;
-  /** Maps the id of each cut link to where it was cut, in thousandths of the link's length. */
+  /** Maps the id of each cut fibre to where it was cut, in thousandths of the fibre's length. */
   readonly cutPositions: Readonly<Record<string, number>>;
-  /** The start of the current period with at least one link cut, or null if no link is cut now. */
+  /**
+   * The start of the current period with at least one fibre cut, or null if no fibre is cut now.
+   */
   readonly cutSince: Micros | null;
   /**
    * Each replica's displayed value, for non-numeric data types. For numbers this field is null,
@@ -190,8 +196,8 @@ export interface RunSummary extends FaultEffects, HostDetails, DashboardFigures 
   readonly replicaHosts: readonly string[];
   readonly groups: readonly PartitionSide[];
   /**
-   * The links that were cut and the sides of the latest partition. This is set only for a short
-   * time after the partition is repaired.
+   * The cut fibres and the sides of the latest partition. This is set only for a short time after
+   * the partition is repaired.
    */
   readonly recentRepair?: {
     readonly cut: readonly string[];
@@ -240,8 +246,8 @@ export interface RunSummary extends FaultEffects, HostDetails, DashboardFigures 
   /** Active faults other than cuts and crashes. */
   readonly faults: Faults;
   /**
-   * The state of the multi-step transactions. This is set only if the displayed service runs or
-   * takes part in such transactions.
+   * The state of the flows, which are requests handled in stages that call other services. This is
+   * set only if the displayed service runs or takes part in flows.
    */
   readonly flows?: FlowsSnapshot;
   readonly blockTree?: BlockTree;
@@ -252,8 +258,8 @@ export interface RunSummary extends FaultEffects, HostDetails, DashboardFigures 
    */
   readonly resolution?: InterventionResolution;
   /**
-   * Set if a fault targets a host that does not exist in the current replica layout. The value is
-   * that host. Only faults in the metrics' time window are considered.
+   * The host that a fault targets, if the current replica layout has no such host. Only faults in
+   * the metrics' time window are considered.
    */
   readonly absentTarget?: string;
   /** The user's latest request, if it is a payment from the wallet on display. */

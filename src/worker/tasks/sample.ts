@@ -1,7 +1,10 @@
 import { createSimulationForReadings, evaluateReadings } from '../../engine/internal.ts';
 import type { Micros, Run, Readings } from '../../engine/internal.ts';
 
-/** A run, and the metrics to measure in it at each of `times`, which must be ascending. */
+/**
+ * A run, and the readings (named measurements) to take from it at each of `times`, which must be
+ * ascending.
+ */
 export interface SampleRequest {
   readonly run: Run;
   readonly readings: Readings;
@@ -9,8 +12,8 @@ export interface SampleRequest {
 }
 
 /**
- * The metrics' values by name, for each time in `SampleRequest.times`. The whole result is null if the run
- * could not be simulated.
+ * The readings' values by name, for each time in `SampleRequest.times`. The whole result is null if
+ * the run could not be simulated.
  */
 export type SampleResult = readonly Readonly<Record<string, number | null>>[] | null;
 

@@ -18,9 +18,9 @@ export function createMessageHandler(): (request: TaskRequest) => void {
 
   async function serve(request: TaskRequest): Promise<void> {
     const tasks = await tableOf(request.name);
-    // Wait until this worker holds its Web Lock, through which the page detects the worker's death
-    // (see lifeline.ts). A task blocks the event loop, so the lock must be held before the task
-    // starts. To wait, request a second lock, which is granted after the first.
+    // The page detects this worker's death through a Web Lock (see lifeline.ts). A task blocks the
+    // event loop, so that lock must be held before one starts. Wait for it by requesting a second
+    // lock, which is granted after the first.
     await navigator.locks?.request(`${self.name} begins`, () => undefined).catch(() => undefined);
     await serveTask(tasks, request, (reply) => self.postMessage(reply, []));
   }
