@@ -201,7 +201,7 @@ export class ReplayController implements RunReplacer {
     const { run, savedTunableSettings, ownRunId, branches } = this.state;
     const playedUntil = Math.max(playhead, checkpoint?.playedUntil ?? 0);
     const undone = checkpoint?.undone ?? [];
-    // Take the title from `ownRun.lastShown`. While a link is being opened, the store's `title` is
+    // Use the title in `ownRun.lastShown`. While a link is being opened, the store's `title` is
     // already the link's, not the current run's.
     const title = ownRunId === null ? null : this.app.ownRun.lastShown!.title;
     return { run, savedTunableSettings, ownRunId, title, branches, playhead, playedUntil, undone };

@@ -60,7 +60,7 @@ const without = (
   );
 
 /**
- * Applies a change in the main run's interventions, from `before` to `now`, to a side-by-side run's
+ * Applies a change in the main run's interventions (`before` became `now`) to a side-by-side run's
  * interventions (`own`). If the change adds an intervention at time T, the interventions in `own`
  * at T or later are discarded.
  */

@@ -119,9 +119,10 @@ function overwrittenSince(simulation: Simulation, key: Key, known: VersionId): M
 }
 
 /**
- * Walks back from `version` until `stopsAt` returns true. Returns the operations that `version`
- * depends on (`chain`) and the version where the walk stopped (`end`). A blind write, which read
- * nothing, is assumed to depend on every operation that finished before it began.
+ * Walks back through the ancestors of `version` until `stopsAt` returns true. Returns the
+ * operations that `version` depends on (`chain`) and the version where the walk stopped (`end`). A
+ * blind write, which read nothing, is assumed to depend on every operation that finished before it
+ * began.
  */
 function chainOf(
   simulation: Simulation,
