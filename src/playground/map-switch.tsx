@@ -13,8 +13,8 @@ import './map-switch.css';
  * Shows a button with the map's name and its number of replicas. The button opens a menu for
  * choosing the map and the replicas, and for showing the legend.
  *
- * The button shows the name only up to its first comma. The two maps of India then have the same
- * name, but their numbers of replicas tell them apart.
+ * The name is cut off at its first comma. That gives the two maps of India the same name, but their
+ * numbers of replicas tell them apart.
  */
 export function MapChoiceMenu() {
   const { words, screen } = useShell();

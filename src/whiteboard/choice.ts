@@ -33,8 +33,8 @@ export function actionsCompletingChoice(view: BoardView, choice: PendingChoice):
 }
 
 /**
- * Returns the available partitions between two neighbouring replicas. The `side` of each lists the
- * diagram's lanes that come before the partition.
+ * Returns the available cuts (partitions) that fall between two neighbouring replicas. The diagram
+ * draws each client and replica as a lane, and a cut's `side` lists the lanes before the cut.
  */
 export const cutsBetweenReplicas = ({ offers, diagram }: BoardView): ActionOf<'cut'>[] =>
   offers.actions
@@ -42,11 +42,10 @@ export const cutsBetweenReplicas = ({ offers, diagram }: BoardView): ActionOf<'c
     .filter(({ side }) => side[0] === diagram.lanes[0]!.id);
 
 /**
- * Returns the requests that get their own buttons: one write and one read. Both normally use the
- * key `x`. But if the board's requests have used only other keys, the read uses the first of those
- * keys.
+ * Returns the requests that get their own buttons: a write of `x`, and a read. The read is also of
+ * `x`, unless the board's requests have used only other keys. It then reads the first of those.
  *
- * In a puzzle, it returns one request of each kind that the puzzle offers.
+ * In a puzzle, returns one request of each kind that the puzzle offers.
  */
 export function mainRequests({ offers, verdicts, puzzle }: BoardView): ClientRequest[] {
   const keys = verdicts.requests.map(({ op }) => op.key);

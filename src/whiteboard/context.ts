@@ -18,7 +18,9 @@ export interface BoardContext {
    * lanes.
    */
   readonly isCompact: boolean;
-  /** True on a phone, where the diagram's time axis is vertical and waiting messages are drawn as envelopes. */
+  /**
+   * True on a phone, where time runs down the diagram and waiting messages are drawn as envelopes.
+   */
   readonly isDown: boolean;
   /** True while the page is laid out as a picture for a slide. */
   readonly isSlide: boolean;
@@ -32,9 +34,9 @@ export const useBoardState = <T>(select: (state: BoardState) => T): T =>
   useStore(useBoard().board.store, select);
 
 /**
- * Starts an action that the user must complete with another click. Sometimes there is no replica to
- * pick, because the client contacts all replicas itself or a puzzle fixes the replica. The action
- * is then performed immediately.
+ * Starts an action that the user must complete with another click, usually by picking a replica. If
+ * there is no replica to pick, performs the action at once. That is so if the client contacts all
+ * replicas itself, or if a puzzle fixes the replica.
  */
 export function beginChoice({ board, view }: BoardContext, choice: PendingChoice): void {
   const [first] = 'client' in choice ? actionsCompletingChoice(view, choice) : [];

@@ -20,8 +20,8 @@ const CONNECTOR = 0.625;
 const MAX_ROWS = 3;
 
 /**
- * Returns, for each lane, the latest messages that are waiting to be delivered to it. A message
- * whose request has already ended gets no envelope.
+ * Returns, for each lane (a client or replica), the latest messages that are waiting to be
+ * delivered to it. A late message, whose request has already ended, gets no envelope.
  */
 export function envelopesByLane({ offers, diagram }: BoardView): WaitingMessage[][] {
   const current = offers.isFull ? [] : offers.messages.filter(({ isLate }) => !isLate);

@@ -50,8 +50,9 @@ function withoutIdleClients(diagram: Diagram): Diagram {
     [...diagram.requests, ...diagram.marks].some((part) => part.lane === lane) ||
     diagram.messages.some(({ from, to }) => from === lane || to === lane);
   const retained = [...diagram.lanes.keys()].filter(isUsed);
-  // Map an old lane index to its new index. A partition's position is stored as the index of the
-  // lane just before it. If that lane is removed, the nearest earlier lane takes its place.
+  // `moved` maps an old lane index to its new index. A removed lane maps to the nearest earlier
+  // lane. That case arises for a partition, whose position is stored as the index of the lane just
+  // before it.
   const moved = (lane: number): number => retained.findLastIndex((other) => other <= lane);
   const faults = diagram.faults
     .map((fault) => ({ ...fault, lane: fault.lane === null ? null : moved(fault.lane) }))

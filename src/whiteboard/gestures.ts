@@ -28,6 +28,10 @@ export function trackPointer(
   addEventListener('pointercancel', end, { signal });
 }
 
+/**
+ * Lets the user drag a request from its button onto a replica. Dropping it there sends the request
+ * to that replica.
+ */
 export function dragToReplica(
   { board, view }: BoardContext,
   choice: PendingChoice,

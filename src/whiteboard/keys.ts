@@ -34,7 +34,8 @@ export function useBoardKeys(board: Whiteboard): void {
       event.preventDefault();
       action();
     };
-    // Register the step keys with the screen's store too, where the presenter view looks them up.
+    // Also register the keys that step through the board with the screen's store, where the
+    // presenter view looks them up.
     const release = overrideShortcuts(screen, steps);
     document.addEventListener('keydown', onKeyDown);
     return () => {

@@ -27,6 +27,7 @@ export function requestLabel(context: BoardContext, request: ClientRequest): str
   return text.requests[kind]({ key, value });
 }
 
+/** Formats a key and its value, such as "x = 1", using the board's labels. */
 export const assignmentText = (context: BoardContext, key: string, data: number | null): string =>
   `${keyName(context, key)} = ${valueText(context, key, data)}`;
 
@@ -38,8 +39,9 @@ export function writeOperationText(context: BoardContext, op: Operation): string
 }
 
 /**
- * Returns the id of the client or replica to name on a message. A read or a forwarded request is
- * attributed to its client, and any other message to its sender.
+ * Returns the id of the client or replica whose name appears on a message. For a read or a
+ * forwarded request, that is the client that made the request. For any other message, it is the
+ * sender.
  */
 function ownerOf({ view }: BoardContext, { purpose, request, from }: WaitingMessage): string {
   const client = view.verdicts.requests.find(({ id }) => id === request)?.client;
@@ -79,9 +81,9 @@ function contentOf(context: BoardContext, message: WaitingMessage): string {
 }
 
 /**
- * Returns the description of a message and the name of its receiver. The description normally omits
- * the sender. It names the sender only if another sender has a message with the same description
- * waiting for the same receiver.
+ * Returns the description of a message and the name of its receiver. The description names the
+ * sender only to tell twins apart: messages from different senders that have the same description
+ * and the same receiver.
  */
 export function messageLabelParts(context: BoardContext, message: WaitingMessage) {
   const { view, text, nameOf } = context;

@@ -73,7 +73,8 @@ export function LaneEndControls({
   const row = ROW * emsPerRem;
   const height = pitch * lanes.length;
   const at = (across: number): CSSProperties => ({ top: `${(100 * across) / height}%` });
-  // Place the message rows in the vertical space between the first and the second client's lanes.
+  // The replicas' lanes lie between those of the first and the second client. Place the message
+  // rows in that vertical space.
   const second = lanes.findIndex(({ kind }, lane) => lane > 0 && kind === 'client');
   const least = acrossOf(0) + row;
   const most = second < 0 ? height - row / 2 : acrossOf(second) - row;

@@ -1,5 +1,5 @@
 /**
- * The whiteboard's page, on which the user steps a run by hand: sending requests, delivering
+ * The whiteboard's page, on which the user drives a run by hand: sending requests, delivering
  * messages and injecting faults. It lays out the diagram, the controls and the verdicts. The state
  * is in state.ts, and the logic in model/.
  */
@@ -103,8 +103,8 @@ export function WhiteboardPage() {
             ))}
           <BoardToolbar />
           {/*
-           * The key remounts the side column when presenting starts or stops, which scrolls it back
-           * to the verdicts.
+           * Changing `key` remounts the side column when presenting starts or stops, which scrolls
+           * it back to the verdicts.
            */}
           <div key={String(isPresenting)} className="board-side">
             {puzzle ? (

@@ -59,7 +59,8 @@ function LabelField({
   onSave,
 }: FieldProps) {
   const { text } = useBoard();
-  // Keep showing the typed text until the board's value changes, which happens asynchronously.
+  // Saving a label is asynchronous, so keep showing the typed text until the board's `value`
+  // changes.
   const [draft, setDraft] = useState({ text: value, base: value });
   const shown = draft.base === value ? draft.text : value;
   if (draft.base !== value) setDraft({ text: value, base: value });
@@ -252,9 +253,9 @@ function ValueFields({ boardKey, data }: { readonly boardKey: string; readonly d
 }
 
 /**
- * Returns the value that the user can rename by clicking this label of the diagram, or null if
- * there is none. Two kinds of label have such a value: the label of a write, and the label of the
- * initial value on the first replica's lane.
+ * Returns the stored value that a label in the diagram shows, so that the user can rename the value
+ * by clicking the label. Only two kinds of label qualify: that of a write, and that of the initial
+ * value on the first replica's lane. Returns null for any other.
  */
 function valueOn({ view }: BoardContext, { of, at, lane, request }: DiagramLabel) {
   const op = request?.record.op;

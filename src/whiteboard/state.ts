@@ -86,7 +86,8 @@ interface OpenOptions {
   /** The saved item in "My work" from which the board is being opened, if any. */
   readonly item?: WorkItem | undefined;
   /**
-   * True if the user has typed the board. It is then saved immediately as a new item in "My work".
+   * True if the user created the board by typing it. It is then saved immediately as a new item in
+   * "My work".
    */
   readonly isOwn?: boolean;
 }
@@ -102,10 +103,9 @@ const scriptOf = ({ settings, actions, labels, memory, puzzle }: BoardScript): B
 });
 
 /**
- * Returns the state that Undo would restore, or undefined if there is nothing to undo. After a
- * reload, an attempt at a puzzle is still on the board, but the undo stack is empty. The player
- * should still be able to take moves back. So in a puzzle with an empty stack, Undo removes the
- * last step.
+ * Returns the state that Undo would restore, or undefined if there is nothing to undo. A reload
+ * keeps an attempt at a puzzle but empties the undo stack. So in a puzzle with an empty stack, Undo
+ * removes the last step.
  */
 export function undoTargetOf({ view, undoStack }: BoardState): UndoEntry | undefined {
   if (undoStack.length > 0 || !view?.puzzle || view.actions.length === 0) return undoStack.at(-1);
@@ -165,8 +165,8 @@ export class Whiteboard {
       if (received && received !== this.receiving) this.receive(received);
     };
     const setAddress = (view: BoardView | null): void => {
-      // Leave the URL alone while it holds a link that has not been opened yet. The current board
-      // is only a placeholder then.
+      // Leave the URL alone while it holds a shared link that has not been opened yet. Until then,
+      // the board on screen is only a placeholder.
       if (view && link.getState().received) return;
       if (view && view.puzzle !== addressedPuzzle())
         setPageLocationInUrl(WHITEBOARD_PANEL_ID, view.puzzle ?? '');
@@ -176,8 +176,8 @@ export class Whiteboard {
     };
     const puzzle = addressedPuzzle();
     const { received: waiting } = link.getState();
-    // Skip a link that was already handled and is only waiting for the user to allow its code.
-    // Handling it again would stop a puzzle from opening.
+    // `isHeld` is true if the shared link has been read already, and is waiting for the user to
+    // allow its code. Do not read it again, or a puzzle named in the URL would never open.
     const isHeld = waiting === this.receiving && this.state.notice?.kind === 'heldCode';
     if (waiting && !isHeld) takeLink();
     else if (!this.queue || puzzle !== this.state.view?.puzzle) {
@@ -274,8 +274,8 @@ export class Whiteboard {
    * Replaces all steps with `actions`, as one undoable change. The settings stay the same, and the
    * previous board remains saved in "My work".
    *
-   * If the actions come from the search, pass the notice to show as `found`. The board then also
-   * remembers the requests that were searched.
+   * If the actions are a search result, `found` is the notice to show. The board then also
+   * remembers the requests that the search tried.
    */
   readonly startOver = (actions: readonly BoardAction[], found: BoardNotice | null = null): void =>
     this.ask(
@@ -338,9 +338,9 @@ export class Whiteboard {
 
   private receive(run: Run): void {
     const isHeld = protocolSourcesIn(run).length > 0 && !this.storage.find(run)?.item;
-    // While a link's code is held for the user's consent, `resume` may have to open a placeholder
-    // board. Clear `receiving` during that call. Otherwise showing the placeholder would mark the
-    // link as handled.
+    // If the link's code needs the user's consent (`isHeld`), `resume` opens a placeholder board in
+    // the meantime. Opening any board marks the link in `receiving` as handled, so clear
+    // `receiving` during that call.
     this.receiving = null;
     if (isHeld && !this.state.view) this.resume();
     this.receiving = run;
@@ -473,6 +473,7 @@ function withCode(input: BoardInput): BoardInput {
 
 export const whiteboardOf = perApp((app) => new Whiteboard(app));
 
+/** Returns what the Share panel offers while the whiteboard is open. */
 export function boardShareContent(app: App): ShareablePageContent {
   const { view } = whiteboardOf(app).store.getState();
   const query = `?${WHITEBOARD_PANEL_ID}${view?.puzzle ? `=${view.puzzle}` : ''}`;

@@ -67,8 +67,8 @@ export class BoardStorage {
   }
 
   /**
-   * Finds the stored board that has exactly this run. There is such a board after a page reload,
-   * for example.
+   * Finds the stored board that has exactly this run, for example the board that was on screen
+   * before a page reload.
    */
   find(run: Run): StoredBoard | undefined {
     return [this.own(), this.opened()]

@@ -11,8 +11,8 @@ import type { PendingChoice } from './choice.ts';
 /** A line that the user has drawn on the whiteboard's diagram. */
 export interface Stroke {
   /**
-   * The position across the lanes at which the stroke begins. The first lane is at 0, the second at
-   * 1, and the gap between them at 0.5.
+   * Where the stroke begins, measured across the lanes (the diagram's lines for clients and
+   * replicas). The first lane is at 0, the second at 1, and the gap between them at 0.5.
    */
   readonly from: number;
   /** The position at which the stroke ends, on the same scale as `from`. */
@@ -46,8 +46,9 @@ export function interpretStroke(
   const arriving = view.offers.messages.filter(
     (waiting) => waiting.to === receiver && !waiting.blockedBy,
   );
-  // Also accept a stroke that starts in the gap next to the receiver, because that is where a
-  // waiting message is drawn.
+  // A message is normally delivered by a stroke from its sender to its receiver. Also accept a
+  // stroke that starts in the gap next to the receiver, because that is where a waiting message is
+  // drawn.
   const isPulled = isInGap(from) && Math.abs(from - Math.round(to)) < 1;
   const message =
     arriving.findLast((waiting) => waiting.from === sender) ?? (isPulled && arriving.at(-1));

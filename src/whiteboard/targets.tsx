@@ -1,6 +1,7 @@
 /**
  * The buttons that complete an action that the user has started, for example by picking the replica
- * for a request. Each button has a position across the diagram's lanes, measured in lanes.
+ * for a request. Each button is positioned by a lane index of the diagram, such as 1 for the second
+ * lane, or 1.5 for the gap after it.
  */
 import type { CSSProperties } from 'react';
 import { useEffect, useRef } from 'react';

@@ -12,9 +12,9 @@ const buttonsIn = (list: Element): HTMLElement[] => [
 ];
 
 /**
- * Focuses another Deliver button. The first choice is the button of a new message, then the next
- * button in the list, then the last one. A blocked message has no Deliver button to focus, so if
- * only blocked messages are left, the page itself gets the focus.
+ * Focuses another Deliver button: that of a new message if there is one, otherwise the next button
+ * in the list, otherwise the last. Blocked messages have no Deliver button to focus, so if only
+ * those are left, the page itself gets the focus.
  */
 function focusAnother(list: Element, before: readonly HTMLElement[], position: number): void {
   const buttons = buttonsIn(list);

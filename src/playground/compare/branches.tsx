@@ -11,8 +11,8 @@ import type { TimelineCatalogues } from '../../ui/wording/time-kit.ts';
 import { branchDisplayName } from '../../ui/wording/time-phrases.ts';
 
 /**
- * Returns which aspects differ between the compared runs: the mode or its settings, the
- * interventions, and the seed.
+ * Returns which aspects differ between the compared runs: `systems` (the mode or its settings),
+ * `interventions` and `seeds`.
  */
 export function differingAspectsOf(runs: readonly Run[]): DifferingAspects {
   const differsIn = (part: (run: Run) => unknown): boolean =>

@@ -105,8 +105,8 @@ export function ComparisonColumn(
         <div className="lane-said">
           {!blank && <SeekProgress />}
           {/*
-           * If the map is showing a past consistency violation, label it as such. Skip the first
-           * run, whose label appears in the toast area instead.
+           * `MomentPlate` tells the user that the map is showing a past consistency violation. The
+           * first run needs none here, because its plate appears in the toast area.
            */}
           {index > 0 && shown && <shown.MomentPlate {...shown} />}
           {hasCrashed && <p className="lane-broke">{text.broke}</p>}
@@ -196,8 +196,8 @@ function PhoneLine({ phone }: { readonly phone: PhoneState }) {
     useApp(({ scenario }) => !(scenario.crowd?.size && hasPlainWallets(scenario))) ||
     answer?.mark === 'checked' ||
     answer?.mark === 'stale';
-  // Omit the success mark in two cases: the payment was confirmed on the basis of a stale balance,
-  // or the consistency meter counts the returned balance as wrong.
+  // A doubtful result gets no success mark. It is either a payment that was confirmed against a
+  // stale balance, or a returned balance that the consistency meter counts as wrong.
   const isDoubtful = !loss && (judged?.tone === 'stale' || judged?.tone === 'agreed');
   return (
     <li>

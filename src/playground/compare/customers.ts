@@ -85,9 +85,8 @@ export function paymentsResult(run: MeasuredRun): PaymentsResult | null {
   const [a, b] = latest;
   const haveRaced = latest.length === 2 && latest.every(isPaid) && overlap(a!, b!);
   const losses = new Map(summary.lostWrites.map((write) => [write.version, write]));
-  // Report nothing if a payment was rolled back, because none of the possible results fits. Such a
-  // payment is no longer in effect, but it does not count as lost while a live replica still holds
-  // it.
+  // A rolled-back payment is no longer in effect, but it does not count as lost while a live
+  // replica still holds it. No kind of `PaymentsResult` describes that state, so report nothing.
   if (payments.some(({ id }) => losses.get(id)?.cause === 'rollback')) return null;
   const lost = payments.filter(({ id }) => losses.has(id));
   const isLostInRace =
@@ -154,7 +153,8 @@ export function requestsResult(run: MeasuredRun): RequestsResult | null {
   const outcomes = selectedOutcomes(summary, showWholeRun);
   const { requests, overdue, down, sides, anomalies, latency, availability } = outcomes;
   if (requests + overdue === 0) return null;
-  // A request in `notSent` was still queued behind another request, so count it as waiting.
+  // `notSent` counts the requests that were still queued behind another request. Treat them as
+  // waiting.
   const isWaiting = overdue + outcomes.notSent > 0 || outcomes.hasWaitingSide === true;
   const sidesWithFailures = sides.filter(({ answered, closed }) => answered < closed);
   const isOutage = availability.answered === 0;
@@ -166,9 +166,9 @@ export function requestsResult(run: MeasuredRun): RequestsResult | null {
     sidesWithFailures.length === 1 && !isOutage && !outcomes.hasWaitingSide && overdue + down === 0
       ? sidesWithFailures[0]
       : undefined;
-  // Report refusals and timeouts only if `availability` also shows unanswered requests. The counts
-  // in `outcomes` are not enough, because they include requests to a replica that was down.
-  // `availability` leaves those requests out.
+  // The counts in `outcomes` include requests to a replica that was down, which this summary must
+  // ignore. `availability` excludes those requests. So report refusals and timeouts only if
+  // `availability` also shows unanswered requests.
   const hasUnanswered = availability.answered < availability.closed || isOutage;
   return {
     unserved: [

@@ -13,7 +13,7 @@ import { comparisonHeadline, headlineInputs } from './headline.ts';
 import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 import { RESULT_FOCUS_TARGET_PROPS } from '../../ui/kit/focus.ts';
 
-/** Maximum number of side-by-side runs, including the main one. */
+/** Maximum number of systems (runs) shown side by side, including the main one. */
 const MAX_SYSTEMS = 3;
 
 const statesOf = (apps: readonly App[]) => apps.map(({ store }) => store.getState());
@@ -30,8 +30,7 @@ export function ComparisonHeader(props: {
   const choices = useComparedChoices();
   const comparedRuns = useApp((state) => state.comparedRuns);
   const stepCaption = useScreen((state) => state.captionOverride);
-  // The name of the first run, which is shown before the step's caption because the caption
-  // describes only that run.
+  // `stepCaption` describes only the first run, so it is shown with that run's name in front.
   const first = useAcrossRuns((apps) => stepCaption && comparedRunNames(shell, statesOf(apps))[0]);
   // The headline attributes any difference in outcomes to the modes. So show it only if the runs
   // have the same interventions and the same seed.

@@ -69,8 +69,8 @@ function requestsClause(
 }
 
 /**
- * The largest gap in availability between two runs that is treated as chance. Availability is the
- * fraction of requests that were answered.
+ * Two runs count as equally available unless their shares of answered requests differ by more than
+ * this.
  */
 const SIGNIFICANT_SHARE_GAP = 0.15;
 
@@ -110,9 +110,8 @@ export const headlineInputs = (state: ComparedRun): unknown[] => [
 
 /**
  * Returns true if a run is loaded and can be described in the headline. A run with an injected bug
- * is excluded, because readers would mistake the bug's effect for a property of the mode. A
- * disabled safeguard also counts as a bug, but it is allowed here. The run's name mentions the
- * safeguard, so readers are not misled.
+ * cannot, because readers would mistake the bug's effect for a property of the mode. The exception
+ * is a bug that switches off a safeguard, because the run's name mentions it.
  */
 const isComparable = ({ seekStatus, fatalError, scenario }: ComparedRun): boolean =>
   seekStatus !== 'blank' && fatalError === null && enabledBugs(scenario).every(isSafeguardBug);
@@ -155,8 +154,8 @@ export function comparisonHeadline(
   const clauses: (string | null)[] =
     [own, all].find(differ) ?? (all.includes(null) ? null : countClauses(text, runs)) ?? all;
   const names = comparedRunNames(shell, runs);
-  // A fault can miss its target in one of the runs. The runs then differ in more than their mode,
-  // so start the headline by reporting each such miss.
+  // A fault can miss its target in one of the runs, e.g. because that run lacks the targeted host.
+  // The runs then differ in more than their mode, so start the headline by reporting each miss.
   const misses = runs.flatMap((run, index) => {
     const miss = latestMissedTargetText(words, run);
     return miss === null ? [] : `${names[index]}: ${miss}`;
@@ -167,9 +166,9 @@ export function comparisonHeadline(
       names.filter((_, index) => clauses[index] === clause),
       words.and,
     );
-    // `isPhrase` selects a wording that sets the run names apart from the sentence. It is needed
-    // for names that are whole phrases, which would read badly inside a sentence. These are the
-    // names of strategies, and names of the form "mode · layout".
+    // Some run names are whole phrases, which would read badly inside a sentence: the names of
+    // strategies, and names of the form "mode · layout". For these, `isPhrase` selects a wording
+    // that sets the names apart from the sentence.
     return text.under({
       names: runNames,
       clause: clause!,

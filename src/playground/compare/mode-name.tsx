@@ -18,6 +18,10 @@ export function modeDetail(words: Messages, scenario: Scenario, mode: Mode): str
     : words.mode.levels({ writes: write, reads: read });
 }
 
+/**
+ * Shows the name of one compared run, with its protocol and the settings in which it differs from
+ * the other runs.
+ */
 export function ComparedModeName() {
   const { app, words } = useShell();
   const settings = useAcrossRuns((apps) =>

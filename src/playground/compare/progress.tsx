@@ -1,6 +1,7 @@
 import { useShallow } from 'zustand/shallow';
 import { useActions, useApp, useMessages } from '../../ui/kit/context.ts';
 
+/** Shows how far a compared run has been simulated, with a button that cancels the loading. */
 export function ComparisonProgress({ name }: { readonly name?: string | undefined }) {
   const words = useMessages();
   const actions = useActions();

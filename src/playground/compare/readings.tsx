@@ -9,8 +9,8 @@ import { ColumnValue, useSystemColumns } from '../../ui/systems/columns.tsx';
 import './readings.css';
 
 /**
- * Lists the metrics ("readings") measured in one compared run, which is named `runName`. The system
- * being modelled defines these metrics for its results table.
+ * Lists the readings of one compared run. A reading is a named number measured from a run. Each
+ * modelled system defines the readings for its own results table.
  */
 export function RunReadings({ runName }: { readonly runName: string }) {
   const { app, screen } = useShell();

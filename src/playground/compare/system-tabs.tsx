@@ -12,6 +12,7 @@ interface TabProps {
   readonly onSelect: (index: number) => void;
 }
 
+/** Shows one tab per compared run on small screens, where only one run is visible at a time. */
 export function SystemTabs({ apps, ...tabProps }: TabProps & { readonly apps: readonly App[] }) {
   const shell = useShell();
   return (

@@ -53,7 +53,10 @@ export function NamedCutsSection() {
   );
 }
 
-/** Form field for choosing the links that a named partition or an intervention affects. */
+/**
+ * Form field for choosing the cables (network connections, `fibres` in the draft) that a named
+ * partition or an intervention affects.
+ */
 export function CablesField(props: {
   readonly path: string;
   readonly cut: Pick<NamedCut, 'fibres' | 'where'>;
@@ -62,7 +65,8 @@ export function CablesField(props: {
   const { draft, text } = useEditor();
   const set = useSetDraftValue();
   const choose = (fibres: readonly string[]) => {
-    // `where` holds each link's cut position, in thousandths of its length. A newly chosen link is cut in the middle.
+    // `where` holds the position at which each fibre is cut, in thousandths of its length. A newly
+    // chosen fibre is cut in the middle.
     const where = cut.where && fibres.map((id) => cut.where?.[cut.fibres.indexOf(id)] ?? 500);
     set(path, { ...cut, fibres, ...(where && { where }) });
   };

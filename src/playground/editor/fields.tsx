@@ -12,9 +12,13 @@ import { Checkbox, Select, type SelectOption } from '../../ui/kit/inputs.tsx';
 import { fromDisplayUnit } from '../../ui/wording/units.ts';
 import { NumberField } from '../../ui/kit/number-field.tsx';
 
+/** Returns the DOM id of the input that edits the draft's value at `path`. */
 export const fieldId = (path: string): string => `edit-${path}`;
 
-/** Splits a path. Numeric segments are list indices, since names are never numeric. */
+/**
+ * Splits a dotted path into its steps. A numeric step is a list index, because names are never
+ * numeric.
+ */
 const stepsOf = (path: string): (string | number)[] =>
   path.split('.').map((step) => (/^\d+$/.test(step) ? Number(step) : step));
 
@@ -215,7 +219,10 @@ export function NameField({
 export const optionsFromNames = (names: readonly string[]): SelectOption[] =>
   names.map((name) => [name, name]);
 
-/** Returns a function that turns sites, hosts, links or clients into select options with display names. */
+/**
+ * Returns a function that turns sites, hosts, fibres or clients into select options with display
+ * names.
+ */
 export function useEntityOptions(nameOf = placeName) {
   const words = useMessages();
   return (items: readonly (string | { readonly id: string })[]): SelectOption[] =>

@@ -31,7 +31,10 @@ export const EDITOR_INTERVENTION_KINDS = [
 ] as const satisfies readonly Intervention['kind'][];
 export type EditorInterventionKind = (typeof EDITOR_INTERVENTION_KINDS)[number];
 
-/** Returns the ids of the links that are still cut at the end of the timeline. */
+/**
+ * Returns the ids of the fibres (network connections) that are still cut at the end of the
+ * timeline.
+ */
 function linksCutAtEnd({ timeline }: Scenario): string[] {
   const cut = new Set<string>();
   for (const intervention of timeline.toSorted((a, b) => a.at - b.at)) {
@@ -42,9 +45,9 @@ function linksCutAtEnd({ timeline }: Scenario): string[] {
 }
 
 /**
- * Returns the hosts that are safe targets for an intervention on `service`. A strategy (a named
- * list of settings) can move the service to other hosts, so only the hosts that run it under every
- * strategy are safe. If there is no such host, returns all of the service's hosts.
+ * Returns the hosts that run `service` under every strategy. A strategy (a named list of settings)
+ * can move the service to other hosts, so only these hosts are safe targets for an intervention. If
+ * there is no such host, returns all of the service's hosts.
  */
 function hostsInEveryStrategy(draft: Scenario, service: string): string[] {
   const { hosts } = draft.services[service]!;
@@ -58,8 +61,8 @@ function hostsInEveryStrategy(draft: Scenario, service: string): string[] {
 }
 
 /**
- * Suggests the next intervention: a heal if any links are cut, and otherwise a cut. If the draft
- * has no links at all, suggests a crash.
+ * Suggests the next intervention: a heal if any fibres are cut, and otherwise a cut. If the draft
+ * has no fibres at all, suggests a crash.
  */
 export function suggestIntervention(draft: Scenario, at: number): Intervention | null {
   if (draft.fibres.length === 0) return defaultIntervention(draft, 'crash', at);
@@ -67,7 +70,7 @@ export function suggestIntervention(draft: Scenario, at: number): Intervention |
 }
 
 /**
- * Returns a default intervention of `kind`, or null if the draft lacks the hosts, links or clients
+ * Returns a default intervention of `kind`, or null if the draft lacks the hosts, fibres or clients
  * that it needs.
  */
 export function defaultIntervention(
@@ -80,7 +83,8 @@ export function defaultIntervention(
   const other = draft.hosts[1]?.id;
   switch (kind) {
     case 'cut': {
-      // Prefer the scenario's first named partition, because cutting a single link often partitions nothing.
+      // Prefer the scenario's first predefined partition (`cuts[0]`), because cutting a single
+      // fibre often partitions nothing.
       const fibres = draft.cuts[0]?.fibres ?? [fibre ?? ''];
       return fibre === undefined ? null : { kind, at, fibres: [...fibres] };
     }

@@ -7,8 +7,8 @@ import { useEditor } from './context.ts';
 import { CollapsibleSection } from './folds.tsx';
 
 /**
- * The fields that this list omits, for each part of the scenario. A field is omitted if the form
- * already shows it, or if it is purely descriptive.
+ * For each part of the scenario, the fields that the read-only list omits: those that the form
+ * already shows, and those that are purely descriptive.
  */
 const SHOWN = {
   scenario:

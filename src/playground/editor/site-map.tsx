@@ -69,8 +69,9 @@ function useLand(draft: Scenario): Rings {
 }
 
 /**
- * Returns the map's bounds, and a function that refits them to the sites. The bounds stay unchanged
- * while all sites fit inside, so that adding or dragging a site does not move the map.
+ * Returns the map's bounds (its frame), and a function that refits them to the sites. The bounds
+ * stay unchanged while all sites fit inside, so that adding or dragging a site does not move the
+ * map.
  */
 function useFrame(): readonly [GeoBounds, () => void] {
   const { editor, draft } = useEditor();

@@ -69,8 +69,8 @@ function latencyText(text: EditorMessages, latency: LatencySpec): string {
 }
 
 /**
- * Returns two sites that have no link between them yet, preferring the newest site. If all sites
- * are linked, returns the first two. Returns null if there are fewer than two sites.
+ * Returns two sites that no fibre (network connection) joins yet, preferring the newest site. If
+ * all sites are joined, returns the first two. Returns null if there are fewer than two sites.
  */
 function endsForNewLink({ sites, fibres }: Scenario): readonly [string, string] | null {
   for (const [i, b] of [...sites.entries()].toReversed()) {
@@ -83,6 +83,7 @@ function endsForNewLink({ sites, fibres }: Scenario): readonly [string, string] 
   return a && b ? [a.id, b.id] : null;
 }
 
+/** Shows the editor's section for fibres, the network connections between sites. */
 export function FibresSection() {
   const words = useMessages();
   const { draft, text } = useEditor();

@@ -5,8 +5,8 @@ import type { WorkItemOpener } from '../../ui/kit/feature.ts';
 import { openItemInEditor, editorOf } from './state/editing.ts';
 
 /**
- * Tells My work how to open a saved topology or system in the editor, and how to import one from a
- * file.
+ * Tells "My work" (the list of the user's saved items) how to open a saved topology or system in
+ * the editor, and how to import one from a file.
  */
 export const editorItemOpener: WorkItemOpener = {
   kinds: ['topology', 'system'],

@@ -38,9 +38,9 @@ const shortName = ({ words, scenario, hostName }: FaultTextContext, id: string):
 };
 
 /**
- * Builds an intervention that toggles a fault on the host pairs in `pairs`. `press` is the kind of
- * fault, and `on` lists the pairs that currently have that fault. If all of `pairs` have the fault,
- * the intervention ends it. Otherwise the intervention applies it.
+ * Builds an intervention that toggles the fault `press` (block or hold) on the host pairs in
+ * `pairs`. `on` lists the pairs that already have that fault. If all of `pairs` have it, the
+ * intervention ends it. Otherwise the intervention applies it.
  */
 function togglePairs(
   pairs: readonly DirectedHostPair[],

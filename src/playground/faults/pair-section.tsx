@@ -8,8 +8,13 @@ import { pairsBothWays, matchesHostPair } from '../../ui/wording/host-pairs.ts';
 import type { DirectedHostPair } from '../../ui/wording/host-pairs.ts';
 import { Select } from '../../ui/kit/inputs.tsx';
 
+/**
+ * A fault on the messages from one host to another: `block` drops them, and `hold` delays them
+ * until they are released.
+ */
 export type PairFaultKind = 'block' | 'hold';
 
+/** Shows the fault panel's section for blocking or holding the messages between a pair of hosts. */
 export function PairFaultsSection({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
   const { text } = faultPanel.textContext;
   const [press, setPress] = useState<PairFaultKind>('block');

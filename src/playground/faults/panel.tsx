@@ -96,7 +96,7 @@ function CrashLeader({ label }: { readonly label: string }) {
 
 /**
  * Shows a button that starts a payment, which the user then follows one message at a time. The
- * payer is the first client on screen that is not read-only.
+ * payer is the first phone (user-driven client) on screen that is not read-only.
  */
 function StepThroughPayment() {
   const { app } = useShell();

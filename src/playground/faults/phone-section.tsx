@@ -6,6 +6,7 @@ import { ToggleButton } from '../../ui/kit/buttons.tsx';
 import type { FaultPanelContext } from '../../ui/faults/use-fault-panel-context.ts';
 import { hostInUse } from '../../ui/wording/client-location.ts';
 
+/** Shows the fault panel's section for moving a phone (a user-driven client) to another replica. */
 export function PhoneFaultsSection({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
   const { textContext, summary, intervene } = faultPanel;
   const { text, words, scenario } = textContext;

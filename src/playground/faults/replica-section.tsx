@@ -97,8 +97,8 @@ export function ReplicaFaultsSection({ faultPanel }: { readonly faultPanel: Faul
 }
 
 /**
- * Shows the buttons that make this host the leader of a service. The host may belong to several
- * leader-based services. In that case the buttons apply to the service on screen, if possible.
+ * Shows the buttons that make this host the leader of a service. If the host runs several
+ * leader-based services, the service on screen is preferred.
  */
 function Leadership({
   faultPanel,

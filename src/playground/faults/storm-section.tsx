@@ -33,8 +33,8 @@ export function StormFaultsSection({ faultPanel }: { readonly faultPanel: FaultP
           onClick={() => {
             actions.openPanel(null);
             actions.dismissNotice();
-            // Start the storm tool one frame later. Otherwise the closing panel would take the
-            // keyboard focus away from the tool.
+            // Setting `pendingStormDuration` starts the map's tool for placing a storm. Wait one
+            // frame, or the closing panel would take the keyboard focus away from that tool.
             requestAnimationFrame(() => screen.setState({ pendingStormDuration: duration }));
           }}
         >

@@ -38,8 +38,8 @@ function Drawer({ text, offer, isSeeWhy }: DrawerProps) {
   const id = useId();
   const { tabs, tab, views, view, viewKey, chooseTab, chooseView } = offer;
   const at = tabs.indexOf(tab);
-  // Whether the drawer is expanded to fill a phone's screen. It starts expanded if the user opened
-  // it with "See why". While `choice` is null, expansion depends on the current view.
+  // `choice` says whether the drawer is expanded to fill a phone's screen. It starts as true if the
+  // user opened the drawer with "See why". While it is null, the current view decides.
   const [choice, setExpanded] = useState<boolean | null>(isSeeWhy || null);
   const isExplaining = useStore(inspectStoreOf(app), (state) => state.explainedRequest !== null);
   const isExpanded = choice ?? (isExplaining || view.panels?.[0] === 'space-time');

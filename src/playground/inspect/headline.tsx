@@ -14,8 +14,8 @@ import { inOpening, inLesson } from '../../app/player/guided.ts';
 
 export function InspectHeader() {
   const words = useMessages();
-  // The title names the period that the metrics cover. The standard metrics cover the time window
-  // of the latest fault. Some modelled systems define their own metrics instead, which cover the
+  // The title names the period that the metrics cover. That is normally the time window of the
+  // latest fault. But a modelled system can define its own meters (`hasOwnMeters`), which cover the
   // whole run so far.
   const hasOwnMeters = useMeteredColumns().length > 0;
   const title = useApp(({ summary, showWholeRun }) =>
@@ -23,8 +23,8 @@ export function InspectHeader() {
       ? words.outcomes.window.soFar
       : windowLabel(words, selectedOutcomes(summary, showWholeRun).window, showWholeRun),
   );
-  // Omit the metrics in two cases. The guided opening has no metrics yet, and in the side-by-side
-  // view each run already shows its own.
+  // Omit the figures (the metrics) in two cases. The opening (the guided first-visit introduction)
+  // has none yet, and in the side-by-side view each run already shows its own.
   const hasFigures = useApp((state) => !inOpening(state) && state.comparedRuns.length === 0);
   // Offer no choice of mode in a lesson or beside the code editor, where the protocol is fixed.
   const hasModes = useApp((state) => !inLesson(state) && !state.codeEditor);

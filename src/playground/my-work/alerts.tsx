@@ -28,8 +28,8 @@ export function WorkAlerts() {
   const text = useLazy(loadWorkMessages);
   const { unsavedItems, alerts } = useStore(useShell().app.work.status);
   const nameOf = useItemNamer(text, [...unsavedItems, ...alerts.map(({ item }) => item)]);
-  // The unsaved items that the user has downloaded, which no longer need a warning. Items are
-  // compared by identity. A further edit creates a new object, so the warning then returns.
+  // The unsaved items that the user has downloaded, which need no warning. Items are compared by
+  // identity, so an edit after the download brings the warning back.
   const [downloaded, setDownloaded] = useState<readonly WorkItem[]>([]);
   const [dismissed, setDismissed] = useState<readonly string[]>([]);
   const onlyHere = unsavedItems.filter((item) => !downloaded.includes(item));
@@ -87,8 +87,8 @@ function AlertBanner(props: {
     return <Banner message={text.foundDamaged(named)} action={download} onClose={close} />;
   }
   const limit = kind === 'oldestRun' ? EARLIER_RUNS_MAX : LISTED_BRANCHES_MAX;
-  // Give the restored run a name, so that it is not deleted again. Only unnamed runs are deleted
-  // when the limit is reached.
+  // When the storage limit is reached, only unnamed runs are deleted. So give the restored run a
+  // name, to stop it being deleted again.
   const keep = forEach(text.keep, (item) => work.restore([{ ...item, name: nameOf(item) }]));
   return <Banner message={text[kind]({ ...named, limit })} action={keep} onClose={close} />;
 }

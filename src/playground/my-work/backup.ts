@@ -1,6 +1,6 @@
 /**
- * Writes and restores a backup file. The file holds every item of My work, and also the user's
- * progress in the course and in Practice.
+ * Writes and restores a backup file. The file holds every item of "My work" (the user's saved
+ * items), and the user's progress in the course and on the Practice page.
  */
 import { newWorkItemId, tryOrNull, validWorkItem } from '../../app/my-work/library.ts';
 import type { App } from '../../app/state/app.ts';
@@ -20,6 +20,7 @@ type Stores = Pick<App, 'work' | 'storage'>;
 export const serializeWorkItems = (items: readonly WorkItem[], progress = {}): string =>
   JSON.stringify({ kind: KIND, version: 1, items, ...progress }, null, 2);
 
+/** Returns the contents of a backup file, as JSON. */
 export const backupText = ({ work, storage }: Stores): string =>
   serializeWorkItems(
     work.list(),

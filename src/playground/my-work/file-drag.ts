@@ -11,6 +11,10 @@ function hideHintOnLeave({ relatedTarget }: DragEvent): void {
   if (relatedTarget === null) delete dataset['dropping'];
 }
 
+/**
+ * Shows the drop hint while a file is being dragged (`file` is undefined), and opens the file once
+ * it is dropped.
+ */
 export async function handleFileDrag(app: App, file: File | undefined): Promise<void> {
   if (!file) {
     dataset['dropping'] = '';

@@ -10,8 +10,8 @@ import type { WorkItemOpener } from '../../ui/kit/feature.ts';
 import { installedFeatures } from '../../ui/kit/registry.ts';
 
 /**
- * The opener for saved runs, which open on the map. It has no file reader, because the app's core
- * already opens run files.
+ * The opener for saved runs, which open on the map. Its `readFile` accepts nothing, because the
+ * app's core already opens run files.
  */
 const RUN_FORM: WorkItemOpener = {
   kinds: ['run'],

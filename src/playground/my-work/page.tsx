@@ -38,8 +38,8 @@ export function MyWork() {
   const [deleted, setDeleted] = useState<readonly WorkItem[]>([]);
   const status = useRef<HTMLOutputElement>(null);
   const nameOf = useItemNamer(text, [...items, ...deleted]);
-  // Load the code that opens items, which is a large download. If there are no items, the page can
-  // be shown without that code. In that case, delay the download until the page's text has loaded.
+  // `forms` holds the code that opens items, which is a large download. An empty list can be shown
+  // without it, so in that case let the page's text load first.
   const isLoading = items.length === 0 && !(text && nameOf);
   const forms = useLazy(isLoading ? null : loadItemOpeners, app.actions.reportPanelLoadFailure);
   if (!text || !nameOf || (!forms && items.length > 0)) return null;

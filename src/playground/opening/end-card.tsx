@@ -14,6 +14,10 @@ import {
 } from '../../engine/internal.ts';
 import './end-card.css';
 
+/**
+ * Shows the closing card of the opening (the guided first-visit introduction) once its script is
+ * over.
+ */
 export function EndCard() {
   const shown = useApp(
     (state) => inOpening(state) && isScriptOver(state) && state.violationMoment === null,
@@ -22,9 +26,9 @@ export function EndCard() {
 }
 
 /**
- * Waits for the worker to replace the opening's run. If the next run is a fresh one with background
- * traffic, its wallet starts with a different balance. In that case, shows a notice that explains
- * the change.
+ * Shows a notice if the wallet's balance changes when the opening ends. That happens if the next
+ * run is a fresh one with background customers, because its wallet starts with a different balance.
+ * Waits for the worker to switch runs before deciding.
  */
 function announceCustomers(store: App['store']): void {
   const stop = store.subscribe(({ run }, before) => {

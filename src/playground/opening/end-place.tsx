@@ -8,8 +8,8 @@ import { inOpening } from '../../app/player/guided.ts';
 const loadEnd: ChunkLoader<ComponentType> = async () => (await import('./end-card.tsx')).EndCard;
 
 /**
- * Renders the opening's closing screen, and preloads it a few steps earlier. If loading fails, the opening just ends
- * without it.
+ * Renders the closing card of the opening (the guided first-visit introduction), and preloads the
+ * card a few steps earlier. If loading fails, the opening ends without it.
  */
 export function LazyEndCard() {
   const actions = useActions();

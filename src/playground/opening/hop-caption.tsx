@@ -1,4 +1,7 @@
-/** Captions the opening one network hop at a time, skipping hops with nothing new to report. */
+/**
+ * Captions the opening (the guided first-visit introduction) one network hop at a time. A hop with
+ * nothing new to report is skipped.
+ */
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { EventLogLine } from '../../engine/internal.ts';
@@ -67,9 +70,8 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       state.summary.time === state.playhead,
     ]),
   );
-  // `isLate` is true if the user advanced by one hop before this hook mounted, which can happen
-  // because this code is loaded lazily. In that case, treat the first caption as already seen, and
-  // `sentence` as new.
+  // This code is loaded lazily, so the user may have advanced by one hop before this hook mounted
+  // (`isLate`). In that case, treat the first caption as already seen, and `sentence` as new.
   const isLate = useApp(
     ({ guided }) =>
       !!guided && guided.index > 0 && guided.caption === guided.script.steps[0]!.caption,
@@ -83,8 +85,8 @@ function useAutoAdvance(sentence: string | null, setCaption: (text: string | nul
       return undefined;
     }
     const { current } = last;
-    // If the sentence or the caption is new, record it in `last` at once. Do not wait for
-    // `isCaughtUp`, because the user may press Next before the simulation has caught up.
+    // Record new text in `last` at once, without waiting for the simulation to reach the playhead
+    // (`isCaughtUp`). The user may press Next before it does.
     const isNew = sentence !== null && sentence !== current.sentence;
     const isNewCaption = caption !== current.caption;
     if (isNew || isNewCaption) {

@@ -16,7 +16,7 @@ import './opening.css';
 const loadHops: ChunkLoader<ComponentType> = async () =>
   (await import('./hop-caption.tsx')).HopCaption;
 
-/** Lazy-loads the questions that ask the user to predict an outcome in the opening. */
+/** Lazy-loads the opening's bets, which are questions that ask the user to predict an outcome. */
 const loadBet: ChunkLoader<ComponentType> = async () =>
   (await import('./opening-bet.tsx')).OpeningPrediction;
 
@@ -44,8 +44,8 @@ export function OpeningBar() {
   const actions = useActions();
   const [prompt, canUndo] = useApp(useShallow((state) => [currentPrompt(state), state.canUndo]));
   const label = promptLabel(words, prompt);
-  // True for the prompts that ask the user to press a control outside this bar. For those prompts,
-  // the bar's own button is shown only on phones.
+  // True if the prompt asks the user to press a control outside this bar. The bar's own button is
+  // then shown only on phones.
   const elsewhere = prompt === 'pay' || prompt === 'mode';
   const over = prompt === 'exit';
   const isPresenterView = useScreen((state) => state.isPresenterView);

@@ -1,4 +1,7 @@
-/** The opening's two optional prediction questions, graded against the run's actual result. */
+/**
+ * The two optional bets of the opening (the guided first-visit introduction). A bet asks the user
+ * to predict an outcome, and is graded against the run's actual result.
+ */
 import type { Messages } from '../../ui/text/en.ts';
 import { rupees } from '../../ui/text/format.ts';
 import { useApp, useMessages, useShell } from '../../ui/kit/context.ts';
@@ -24,8 +27,9 @@ function betAt({ step, phase, readings }: GuidedState): Bet | null {
   // disappear before the user has answered.
   const isOpen = phase === 'waiting' || step.id === 'verdict';
   if (step.question === 'paid') {
-    // If the payment failed, the right answer to "was it paid?" is no. Otherwise neither answer is
-    // right, because a payment that timed out may or may not have taken effect.
+    // The question is "was it paid?". If the payment failed, the correct answer is no. Otherwise
+    // leave the answer undecided (null), because a payment that timed out may or may not have taken
+    // effect.
     const correct = readings['asha.outcome'] === 'failed' ? false : null;
     return { question: 'paid', isOpen, options: [true, false], correct };
   }
@@ -70,8 +74,8 @@ export function OpeningPrediction() {
               key={String(option)}
               type="button"
               aria-pressed={option === chosen}
-              // Ignore the second click of a double click. The user aimed that click at the button
-              // that was here before this answer appeared.
+              // Ignore the second click of a double click. The first click may have been on another
+              // button, which this answer then replaced.
               onClick={({ detail }) => detail < 2 && player.choose(index)}
             >
               {optionText(words, option)}

@@ -1,7 +1,7 @@
 /**
- * Saves the user's position in the guided opening, so that a reload resumes there. The opening has
- * no URL, so the position is kept in the tab's storage. A position is a list of checkpoints: one
- * for the latest prompt, and earlier ones for Undo.
+ * Saves the user's place in the opening (the guided first-visit introduction), so that a reload
+ * resumes there. The opening has no URL, so the place is kept in the tab's storage. It consists of
+ * checkpoints: one for the latest prompt, and earlier ones for Undo.
  */
 import { tryOrNull } from '../../app/my-work/library.ts';
 import { readStoredText, writeStoredText } from '../../app/persistence/saved.ts';
@@ -23,7 +23,10 @@ interface StoredCheckpoint extends Omit<PlayerCheckpoint, 'guided'> {
 
 interface Place {
   readonly checkpoints: readonly StoredCheckpoint[];
-  /** True if the user chose the version of the opening that advances one message at a time. */
+  /**
+   * True if the user chose the reduced-motion version of the opening, which advances one message at
+   * a time.
+   */
   readonly reducedMotion: boolean;
 }
 
@@ -33,8 +36,8 @@ function toStored({ guided, ...moment }: PlayerCheckpoint): StoredCheckpoint {
 }
 
 /**
- * Returns the stored position, or null if it is missing or damaged. Also returns null if an app
- * release with different steps or a different engine saved the position.
+ * Returns the user's stored place in the opening, or null if it is missing or damaged. Also returns
+ * null if it was saved by an app release with different steps or a different engine.
  */
 const storedPlace = ({ tabStorage }: App): Place | null =>
   tryOrNull(() => {
@@ -71,8 +74,8 @@ function resume({ store, actions, player }: App, place: Place): void {
 export function persistOpeningPosition(app: App, hasBegun: boolean): void {
   const { store, player, tabStorage } = app;
   const place = storedPlace(app);
-  // Resume at the stored position. If the page started with the opening, first check that the
-  // opening is still showing, because the user may have skipped it while this code was loading.
+  // Resume at the stored place. If the page started with the opening, first check that the opening
+  // is still showing, because the user may have skipped it while this code was loading.
   if (place && (hasBegun ? inOpening(store.getState()) : isReload())) resume(app, place);
   const save = (state: State): void => {
     const { guided, run, page, reducedMotion } = state;

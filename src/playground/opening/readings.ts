@@ -14,6 +14,10 @@ import { requestedAmountOf } from '../../ui/wording/phone-text.ts';
 export const numericReading = (readings: ReadingValues, name: string): number | null =>
   typeof readings[name] === 'number' ? readings[name] : null;
 
+/**
+ * Returns the opening's readings: the named values of the run that its captions and step conditions
+ * use.
+ */
 export function openingReadings(
   { scenario, summary }: Pick<State, 'scenario' | 'summary'>,
   { replicas }: Pick<Frame, 'replicas'>,

@@ -27,7 +27,7 @@ const RAVI_ANSWERED: ReadingCondition = [
 
 /**
  * Returns true if the cut splits the network as the captions assume. The client Asha must be on the
- * minority side, which has two replicas, and the client Ravi on the majority side.
+ * minority side, which has two replicas. The client Ravi must be on the majority side.
  */
 function makesTwoSides(scenario: Scenario, cutFibres: readonly string[]): boolean {
   const host = (client: string): string =>
@@ -111,8 +111,8 @@ const LATER_STEPS: readonly ScriptStep[] = [
     question: 'paid',
     reveals: [],
   },
-  // The refusal, the majority's answer and the violation are the key results, so each of these
-  // steps waits for the user to press Next.
+  // The next steps show the key results: the refused payment, the majority's answer and the
+  // violation. Each waits for the user to press Next (`pauseMs: Infinity`).
   {
     id: 'refused',
     until: { after: 100_000, conditions: [NOBODY_WAITS] },
@@ -163,8 +163,8 @@ const LATER_STEPS: readonly ScriptStep[] = [
     caption: 'repairing',
     question: 'left',
   },
-  // This step only waits for the user before the next step shows the closing card. The card covers
-  // the map, which a presenter may still be talking about.
+  // Wait for the user before the `end` step shows the closing card. The card covers the map, which
+  // a presenter may still be talking about.
   { id: 'settled', pauseMs: Infinity, question: 'left', ...REPAIRED },
   { id: 'end', prompt: 'exit', ...REPAIRED },
 ];

@@ -61,8 +61,8 @@ function Steps({ text, payment }: { readonly text: StepsText; readonly payment: 
   const canCrash = host !== null && !state.summary.downHosts.includes(host);
   const isInDoubt = state.summary.unansweredPayment?.effect.result === 'open';
   const playOn = (): void => {
-    // After the last stage, close the panel. But keep it open while it is still unknown whether the
-    // payment took effect.
+    // After the last stop, close the panel, unless it is still unknown whether the payment took
+    // effect.
     if (isLast && !isInDoubt) actions.openPanel(null);
     actions.play(true);
   };

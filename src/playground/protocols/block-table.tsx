@@ -4,6 +4,7 @@ import { shortHash } from '../../ui/wording/block-sentence.ts';
 import { operationName } from '../../ui/wording/parts.ts';
 import type { InspectorContext } from './inspector-context.ts';
 
+/** Lists the blocks in a replica's chain, each with its height, hash, creator and requests. */
 export function BlockTable({
   inspectorContext,
   inspection: inside,

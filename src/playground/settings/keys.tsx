@@ -24,8 +24,8 @@ export function KeysPanel() {
     const does = list[descriptionKey];
     const text = typeof does === 'string' ? does : cuts && does({ cutShortcuts: cuts });
     const row = text === '' ? [] : [[own[keyLabel] ?? keyLabel, text] as const];
-    // Insert the features' shortcuts before the row for the A key. The `?` shortcut, which opens
-    // this panel, goes before the row for Escape instead.
+    // Features can register their own shortcuts. List those just before the row for the A key,
+    // except `?`, which goes just before the row for Escape.
     const added = featureShortcuts()
       .filter(({ key }) => descriptionKey === (key === '?' ? 'escape' : 'a'))
       .map(({ key, description }) => [key.toUpperCase(), description[language]] as const);

@@ -25,6 +25,7 @@ function addressContent(app: App): ShareablePageContent {
 
 const loadAddressContent = async () => addressContent;
 
+/** Shows the Share panel for a page other than the map, such as the whiteboard or the editor. */
 export function PageShare({
   text,
   page,

@@ -3,6 +3,7 @@ import type { ShareMessages } from '../../ui/share/text/en.ts';
 import { useApp } from '../../ui/kit/context.ts';
 import { TraceHashRow } from '../hash-at.tsx';
 
+/** Shows the run's trace hash, and the command that reproduces the run in a terminal. */
 export function ReproduceSection(props: {
   readonly text: ShareMessages;
   readonly fragment: string;

@@ -23,8 +23,8 @@ export function ShareForm({ text, options, onChoose }: Form) {
   const branches = useApp(
     (state) => branchesToShare(state.run, state.playedUntil, state.branches).length,
   );
-  // A guided answer is a scripted run that answers a question. Its link always opens at the first
-  // step, so do not let the user choose where the link starts.
+  // `isAnswer` is true for a scripted run that answers one of the app's questions. Its link always
+  // opens at the first step, so do not let the user choose where the link starts.
   const isAnswer = useApp(isPlayingAnswer);
   const change = (changed: Partial<ShareOptions>) => onChoose({ ...options, ...changed });
   const starts = {

@@ -35,8 +35,8 @@ function ShareWithText() {
 
 function Share({ text }: { readonly text: ShareMessages }) {
   const actions = useActions();
-  // `summary` is selected below although it is not used. The link includes the run's hash, which
-  // arrives in `summary` just after playback stops, and this component must then render again.
+  // The link includes the run's hash, which arrives in `summary` just after playback stops.
+  // `summary` is selected below only so that this component then renders again.
   const {
     title: known,
     lock,
@@ -60,9 +60,8 @@ function Share({ text }: { readonly text: ShareMessages }) {
     includesBranches: comparing,
   });
   const [chosen, choose] = useState(usual);
-  // If the run is the guided answer to a question, share the question's short URL, which opens the
-  // same run. But that URL cannot hold share options, so use the full link once the user has
-  // changed any option.
+  // A scripted run that answers one of the app's questions has a short URL, so share that. The
+  // short URL cannot hold share options, so use the full link once the user has changed any.
   const question = chosen === usual ? questionIdInUrl() : null;
   const { fragment, omittedBranchCount } = actions.link(chosen);
   const isComparing = useApp(({ comparedRuns }) => comparedRuns.length > 0);

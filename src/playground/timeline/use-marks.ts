@@ -24,8 +24,8 @@ function useMarking(columnEdges: TimelineScale['columnEdges']): void {
 
 function countsBy({ timelineResults }: State, edges: TimelineScale['columnEdges']): Counts | null {
   const eventCounts = timelineResults?.eventCounts;
-  // Use the counts only if they were computed for these column edges. Compare the edges by value,
-  // because an array that comes back from the worker is a copy.
+  // Use the counts only if the worker computed them for the same `edges`. Compare by value, because
+  // an array that comes back from the worker is a copy.
   const same =
     eventCounts?.columnEdges.length === edges.length &&
     eventCounts.columnEdges.every((at, i) => at === edges[i]);

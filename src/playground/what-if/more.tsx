@@ -13,8 +13,8 @@ import { useTunableWords } from './words.ts';
 import { inOpening } from '../../app/player/guided.ts';
 
 /**
- * The view of each tab, keyed by panel id. The ids must not change, because browsers keep them in
- * their history.
+ * The view of each tab, keyed by panel id. The ids must not change, because they are stored in the
+ * browser's history entries.
  */
 const TABS = {
   sliders: SystemSettings,
@@ -35,8 +35,8 @@ export function MoreSettings() {
   const scenario = useApp((state) => state.scenario);
   const isOpening = useApp(inOpening);
   const hasSliders = system !== undefined && sliderControls(system.record, scenario).length > 0;
-  // The guided opening is scripted and has no settings to change, so it gets only the tab that
-  // describes the model.
+  // The opening (the guided first-visit introduction) is scripted and has no settings to change, so
+  // it gets only the `model` tab.
   const tabs = TAB_IDS.filter((tab) =>
     isOpening ? tab === 'model' : tab !== 'sliders' || hasSliders,
   );

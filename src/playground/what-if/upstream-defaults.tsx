@@ -20,7 +20,8 @@ export function UpstreamDefaultsSection({
   const words = inspectorText.asShipped;
   const actions = useActions();
   const run = useApp((state) => state.run);
-  // The opening's run cannot be changed, so the button is hidden during the opening.
+  // Hide the button during the opening (the guided first-visit introduction), whose run cannot be
+  // changed.
   const opening = useApp(inOpening);
   const beside = useMemo(() => compareDefaults(run), [run]);
   const on = usesUpstreamDefaults(run);

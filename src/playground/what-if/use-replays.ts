@@ -11,8 +11,8 @@ export interface ReplayResults<Row> {
   /** One result per replayed run. A row is undefined until it has been measured. */
   readonly rows: readonly (Row | undefined)[];
   /**
-   * The progress of the measurement, from 0 to 1. It stays at 1 while the rows are only being
-   * updated to follow playback.
+   * The progress of the first measurement, from 0 to 1. It stays at 1 during the later
+   * measurements, which only keep the rows up to date with playback.
    */
   readonly progress: number;
   readonly hasFailed: boolean;
@@ -96,8 +96,8 @@ export function useReplays<Name extends keyof ReplayTasks>(
         },
         onError() {
           if (!mayRetry) return show({ rows: [], hasFailed: true });
-          // Retry once, because the error may only mean that the worker was closed. That happens
-          // when the run moves to another worker.
+          // Retry once. A worker is closed when the run moves to another worker, and that is also
+          // reported as an error.
           mayRetry = false;
           isBusy = true;
           measuredAt = -1;

@@ -85,9 +85,12 @@ export function HistoryBars(props: {
   readonly typed: HistoryEditor;
   readonly history: TextbookHistory;
   readonly text: HistoryMessages;
-  /** The result of checking the selected consistency model, or null if no model is selected. */
+  /**
+   * The verdict for the selected consistency model (one rung of the "ladder" of models), or null if
+   * no model is selected.
+   */
   readonly rung: ConsistencyModelVerdict | null;
-  /** True if the order in `rung` respects real time. */
+  /** True if the order of operations in `rung` respects real time. */
   readonly isLinearization: boolean;
 }) {
   const { typed, history, text, rung, isLinearization } = props;

@@ -40,6 +40,9 @@ export function decodeHistory(value: string): string | null {
 export const historyTitle = (text: string): string =>
   /^\s*(?:#+|\/\/) *(.*)/.exec(text)?.[1]!.trim() ?? '';
 
+/**
+ * Returns the form in which a history's text is saved in "My work", the user's list of saved items.
+ */
 export function historyWorkContent(text: string): WorkContent {
   const title = historyTitle(text) || text.trim().replaceAll(/\s+/g, ' ');
   return {

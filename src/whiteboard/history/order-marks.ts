@@ -1,5 +1,6 @@
 import type { TextbookHistory } from '../../tools/model.ts';
 
+/** A mark on an operation's bar that shows its place in a valid order. */
 export interface OrderMark {
   /** The operation's index in the history. */
   readonly index: number;
@@ -23,9 +24,9 @@ export function orderMarks(
     const latest = Math.min(
       ...ordered.slice(position).map((other) => (other.isOpen ? lastColumn : other.end)),
     );
-    // In a linearization, place the mark at the fraction `share` of the way from `earliest` to
-    // `latest`. None of these three values decreases along the order, so a mark is never to the
-    // left of the previous one.
+    // In a linearization, the mark must lie between `earliest` and `latest`, and `share` says how
+    // far along. All three values only grow from one operation to the next, so a mark is never to
+    // the left of the previous one.
     const share = (position + 1) / (order.length + 1);
     const column = isLinearization ? earliest + share * (latest - earliest) : (start + end) / 2;
     return { index: order[position]!, lane: processes.indexOf(process), column };

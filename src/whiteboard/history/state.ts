@@ -71,8 +71,8 @@ export class HistoryEditor {
     const linked = decodeHistory(place);
     if (place === '' || linked !== this.store.getState().text) this.show(linked ?? EXAMPLE);
     this.store.setState({ isLinkDamaged: place !== '' && linked === null });
-    // Write the text to the URL whenever the focus moves. The user cannot navigate away without
-    // moving the focus, so the Back button always returns to the latest text.
+    // The URL update is debounced, so flush it whenever the focus moves. The user cannot navigate
+    // away without moving the focus, so the Back button always returns to the latest text.
     addEventListener('focusout', this.flushAddress);
     return () => {
       removeEventListener('focusout', this.flushAddress);
@@ -138,6 +138,7 @@ export function openHistory(app: App, text = EXAMPLE, item?: WorkItem): void {
   openPageAt(app, HISTORY_PAGE, encodeHistory(text) ?? '');
 }
 
+/** Returns what the Share panel offers while the history page is open. */
 export function historyShareContent(app: App): ShareablePageContent {
   const { text } = historyEditorOf(app).store.getState();
   const place = encodeHistory(text);

@@ -29,8 +29,8 @@ const KEY_COLUMNS: Readonly<Record<string, number>> = {
 };
 
 /**
- * Returns the event handlers for the bars, and the column width to draw with. That width is
- * normally `fittingColumnPx`, but it is frozen during a drag.
+ * Returns the event handlers for the bars, and the width of a time column in pixels. The width is
+ * normally `fittingColumnPx`, but it stays fixed during a drag.
  */
 export function useOperationBarHandlers(
   typed: HistoryEditor,

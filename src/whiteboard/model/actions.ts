@@ -52,8 +52,8 @@ export type BoardAction =
     }
   | { readonly kind: 'resend'; readonly client: string; readonly replica?: string }
   /**
-   * `give-up` abandons the client's open request. `lose-answer` drops the reply to the client's
-   * open request. If the client has no open request, the reply to its next request is dropped.
+   * `give-up` abandons the client's open (unanswered) request. `lose-answer` drops the reply to
+   * that request, or to the client's next request if none is open.
    */
   | { readonly kind: 'give-up' | 'lose-answer'; readonly client: string }
   | { readonly kind: 'deliver'; readonly message: MessageSelector; readonly holdsReply?: boolean }
@@ -151,8 +151,8 @@ function clientInterventions(
 }
 
 /**
- * Returns whether the reply to the request's latest attempt has already been dropped, or is set to
- * be dropped.
+ * Returns whether the reply to the request's latest attempt has been dropped, or will be dropped
+ * once it is sent.
  */
 function losesAnswer({ run }: Simulation, client: string, operation: number): boolean {
   const latest = run.interventions.findLast((intervention) =>
@@ -245,8 +245,9 @@ export function interventionsFor(stage: BoardSimulation, action: BoardAction): U
 }
 
 /**
- * Returns the clients and replicas on each side of the current partition. The side of the first
- * lane comes first. If the partition affects only replicas, the clients are on neither side.
+ * Returns the clients and replicas on each side of the current partition. The side that is drawn
+ * first in the diagram comes first. If the partition affects only replicas, the clients are on
+ * neither side.
  */
 export function sidesOfCut({ settings, simulation }: BoardSimulation): [string[], string[]] {
   const lanes = blockedPairs(simulation).length > 0 ? replicaIdsOf(settings) : boardLanes(settings);
@@ -291,12 +292,16 @@ export function beginStep(stage: BoardSimulation, action: BoardAction): Micros |
   return at;
 }
 
+/** Delivers a waiting reply in the next substep of the current step. */
 export function releaseReply(simulation: Simulation, reply: Flight): void {
   const message = selectorForWaitingFlight(simulation, waitingFlights(simulation), reply);
   play(simulation, simulation.now + 1, [{ kind: 'message', action: 'release', message }]);
 }
 
-/** Advances the stage's simulation by one step. Returns null, and changes nothing, if the action is not possible. */
+/**
+ * Performs the action as one step of the simulation, and returns that step. Returns null, and
+ * changes nothing, if the action is not possible.
+ */
 export function performStep(stage: BoardSimulation, action: BoardAction): BoardStep | null {
   const { simulation } = stage;
   const delivered = action.kind === 'deliver' && findFlightBySelector(simulation, action.message);

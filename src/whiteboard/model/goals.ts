@@ -20,8 +20,8 @@ const breaks =
     );
 
 /**
- * Returns the lost writes that are real anomalies. A write does not count if a concurrent write
- * overwrote it, because a valid order of the operations then explains the loss.
+ * Returns the lost writes that are anomalies. A write that a concurrent write overwrote is not one,
+ * because a valid order can put it just before that write.
  */
 export function anomalousLostWrites(
   { lostWrites }: Measures,

@@ -59,10 +59,9 @@ export function withLabels(run: Run, labels: BoardLabels): Run {
 }
 
 /**
- * Returns placeholder writes of the numbers that new writes must avoid. A value's label can itself
- * be a number. For example, if the value 1 is labelled "5", a later write of 5 would look the same,
- * so 5 must be avoided. A label counts only if its value is in use: the value is an initial value,
- * or one of the `requests` writes it.
+ * Returns dummy write requests for the numbers that new writes must avoid, because a label already
+ * shows them. For example, if the value 1 is labelled "5", a later write of 5 would look the same.
+ * Only the labels of initial values, and of values that `requests` write, are considered.
  */
 export function writesReservedByLabels(
   { values }: BoardLabels,
@@ -82,9 +81,8 @@ export function writesReservedByLabels(
 }
 
 /**
- * The user can type Raft log entries with commands. Those commands are stored under this key in
- * `labels.values`. They count as labels because the board only displays them and never executes
- * them.
+ * The key in `labels.values` that holds the commands of the Raft log entries that the user typed.
+ * The commands are stored as labels because the board only displays them and never executes them.
  */
 export const LOG_COMMANDS_LABEL_KEY = 'log';
 

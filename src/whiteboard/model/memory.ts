@@ -22,7 +22,10 @@ import type { ReplayedBoard } from './replay.ts';
 import { BOARD_CLIENT_IDS, boardSettingsInUse } from './settings.ts';
 import type { BoardSettings } from './settings.ts';
 
-/** A snapshot of the board at the time when the user switched away from a mode. */
+/**
+ * The board's run, and with it the order of its messages, at the time when the user switched away
+ * from a mode.
+ */
 interface ModeOrder extends Pick<BoardSettings, 'mode' | 'source'> {
   readonly run: Run;
   /** The faults that the user has added in other modes since the snapshot was taken. */
@@ -90,9 +93,9 @@ const inUse = (settings: BoardSettings): Partial<BoardSettings> =>
   Object.fromEntries(boardSettingsInUse(settings).map((name) => [name, settings[name]]));
 
 /**
- * Replays `order`, the run that was saved for the mode to which the user is returning. `left` holds
- * the settings of the mode that the user is leaving. If a setting applies to both modes, its value
- * in `left` overrides the saved value.
+ * Replays the run that was saved (`order`) for the mode to which the user is returning. `left`
+ * holds the settings of the mode that the user has just left. For a setting that both modes use,
+ * the value in `left` overrides the saved one.
  */
 function resumeMode(order: ModeOrder, left: BoardSettings, changes: Partial<BoardSettings>) {
   const { board } = boardFromRun(order.run)!;

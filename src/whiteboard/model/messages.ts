@@ -112,9 +112,9 @@ export const deliverableFlights = (simulation: Simulation): readonly Flight[] =>
   waitingFlights(simulation).filter((flight) => !deliveryBlocker(simulation, flight));
 
 /**
- * Returns the name by which actions refer to `flight`. The name includes the message's position
- * among the similar messages in `flights`. `toUniqueMessageSelector` gives the same result, but is too slow
- * when hundreds of messages are waiting.
+ * Returns the selector by which actions refer to `flight`. The selector includes the message's
+ * position among the similar messages in `flights`. `toUniqueMessageSelector` gives the same
+ * result, but is too slow when hundreds of messages are waiting.
  */
 export function selectorForWaitingFlight(
   simulation: Simulation,

@@ -112,8 +112,8 @@ function cutsOf(settings: BoardSettings): ActionOf<'cut'>[] {
 
 /**
  * Returns the actions that are possible on the board, and its undelivered messages. Each offered
- * write gets a new value, which no request on the board has used. `reserved` lists further requests
- * whose values must be avoided, such as those of later steps.
+ * write has a value that no request on the board has used. It also avoids the values of the
+ * `reserved` requests, such as those of later steps.
  */
 export function availableBoardActions(
   board: Board,

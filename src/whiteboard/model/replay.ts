@@ -44,9 +44,9 @@ export interface ReplayedBoard {
 }
 
 /**
- * Applies the actions to `start` in order, skipping any that are not possible. `origin` is the
- * board on which the actions were originally made. `start` is either `origin` itself, or `origin`
- * with more steps added.
+ * Applies the actions to `start` in order, skipping any that are not possible. If steps were
+ * inserted before the actions, `start` includes those steps, and `origin` is the board without
+ * them, on which the actions were first made.
  */
 export function replayActions(
   start: Board,
@@ -55,10 +55,9 @@ export function replayActions(
 ): ReplayedBoard {
   let board = start;
   let overflow = 0;
-  // For each client, `numbers` maps the old numbers of its requests to the new ones, with -1 for a
-  // skipped request. Messages and timers refer to a request by number, as in "this client's second
-  // request". Skipping or inserting a request shifts the later numbers, so those references must be
-  // updated.
+  // Messages and timers refer to a request by number, as in "this client's second request".
+  // Skipping or inserting a request shifts the later numbers, so those references must be updated.
+  // For each client, `numbers` maps the old numbers to the new ones, with -1 for a skipped request.
   const numbers = new Map<string, number[]>();
   const renumbered = <Named extends { readonly serves?: RequestRef }>(named: Named): Named => {
     const { serves } = named;
@@ -85,9 +84,7 @@ export function replayActions(
   return { board, skipped: actions.length - (board.steps.length - start.steps.length), overflow };
 }
 
-/**
- * Step `index` is a request from `client`. Returns the first replica that received that request.
- */
+/** Returns the first replica that received the request that `client` made at step `index`. */
 function firstReplicaToReceive(
   { steps }: Board,
   index: number,

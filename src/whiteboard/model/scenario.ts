@@ -29,17 +29,17 @@ export const BOARD_SERVICE_ID = 'main';
  */
 export const STEP_MICROS: Micros = 4000;
 /**
- * The time between the replies within one step, in microseconds. Paxos ballots, and the clock that
- * a user-written protocol sees, both count whole milliseconds. Each reply gets its own millisecond,
- * so that they can tell the replies' times apart.
+ * The time between the replies within one step, in microseconds. Each reply gets its own
+ * millisecond, because Paxos ballots and the clock of a user-written protocol count whole
+ * milliseconds, and could not tell closer replies apart.
  */
 export const SUBSTEP_MICROS: Micros = 1000;
 const LATENCY = { kind: 'constant', micros: 10 } as const;
 
 /**
  * The shortest timeout on a board, in microseconds. Even a board with the maximum number of steps
- * takes less time than this. A protocol's time-based decisions therefore depend only on which
- * timers the user fires, and never on the number of steps in between.
+ * takes less time, so steps alone never add up to a timeout. A protocol's time-based decisions
+ * therefore depend only on which timers the user fires.
  */
 export const MIN_TIMEOUT_MICROS: Micros = SECOND;
 const TIMEOUT: Micros = 2 * SECOND;
@@ -135,12 +135,12 @@ const PROTOCOLS: Readonly<Record<BoardMode, (settings: BoardSettings) => Protoco
 };
 
 /**
- * Adds the protocol options that make a board's actions and settings behave as their labels
- * suggest:
- * - Firing a heartbeat does not mark any peer as suspected.
- * - A timestamp that comes only from the clock is forgotten at a restart, as in Cassandra.
- * - With CheckQuorum, a follower that has recently heard from its leader refuses to vote, as in
- *   etcd.
+ * Adds the protocol options that make a board's actions and settings behave as their names suggest:
+ * - `suspectByTimer`: firing a heartbeat does not mark any peer as suspected.
+ * - `volatileTimestamps`: a timestamp that comes only from the clock is forgotten at a restart, as
+ *   in Cassandra.
+ * - `stickyLeader`: with CheckQuorum, a follower that has recently heard from its leader refuses to
+ *   vote, as in etcd.
  *
  * Boards that were saved by earlier releases lack these options.
  */
@@ -153,8 +153,8 @@ export function withBoardProtocolOptions(service: ServiceSettings): ServiceSetti
 }
 
 /**
- * Builds the scenario for a board. Every client and replica has its own site, with a direct link to
- * every other site, so that any two groups can be partitioned.
+ * Builds the scenario for a board. Every client and replica has its own site, with a direct fibre
+ * (network connection) to every other site, so that any two groups can be partitioned.
  */
 function boardScenario(settings: BoardSettings): Scenario {
   const lanes = boardLanes(settings);
@@ -169,7 +169,7 @@ function boardScenario(settings: BoardSettings): Scenario {
     detectionDelay: 0,
     transport: 'datagram',
     manualFrom: BOARD_START_MICROS,
-    // Place the sites close together, so that the tiny latencies are not faster than light.
+    // Place the sites close together, or the tiny latencies would imply signals faster than light.
     sites: lanes.map((id, at) => ({
       id,
       lon: (72_850 + at) / 1000,
@@ -220,7 +220,7 @@ export const countStepsUntil = ({ interventions }: Run, time: Micros): number =>
 
 /**
  * Recovers the settings from which a board's scenario was built. Returns null if the scenario's
- * hosts, clients, links or keys do not match those of a board.
+ * hosts, clients, fibres or keys do not match those of a board.
  */
 export function boardSettingsFromScenario(scenario: Scenario): BoardSettings | null {
   const service = scenario.services[BOARD_SERVICE_ID];

@@ -134,9 +134,9 @@ const VERSIONS = ['raisedTimestamps', 'deduplication'] as const;
 
 export const MODE_TRAITS: Readonly<Record<BoardMode, ModeTraits>> = {
   cp: {
-    // Do not offer the deduplication setting if the leader answers reads without confirming its
-    // leadership (`reads` is 'leader'). Such reads are implemented as an injected bug, and so is
-    // turning deduplication off. A service can have only one injected bug.
+    // Two options are implemented as injected bugs: turning deduplication off, and reads that the
+    // leader answers without confirming its leadership (`reads` is 'leader'). A service can have
+    // only one injected bug, so do not offer the deduplication setting with such reads.
     settings: ({ reads, logs }) => [
       ...(logs.length > 0 ? (['logs'] as const) : []),
       'reads',

@@ -23,13 +23,14 @@ export const replicaOnHost = (simulation: Simulation, host: string): ReplicaView
 export const isUp = (simulation: Simulation, host: string): boolean =>
   replicaOnHost(simulation, host)?.up ?? false;
 
+/** Returns the fibres (network connections between sites) that are currently cut. */
 export const cutFibres = ({ scenario, cuts }: Simulation) =>
   scenario.fibres.filter((_, at) => cuts[at]! >= 0);
 
 /**
  * Returns the pairs of replicas that a replica-only partition separates. Such a partition leaves
- * the clients connected to both sides. It blocks pairs of replicas instead of cutting network
- * links, because messages could bypass a cut link through a client's site.
+ * the clients connected to both sides. It blocks pairs of replicas instead of cutting fibres,
+ * because messages could bypass a cut fibre through a client's site.
  */
 export function blockedPairs({ run }: Simulation): readonly [string, string][] {
   const latest = run.interventions.findLast(({ kind }) => kind === 'block' || kind === 'unblock');
@@ -54,6 +55,7 @@ export const areSeparatedByPartition = (
 export const requestsOf = (simulation: Simulation, client: string): readonly OperationRecord[] =>
   simulation.operations.ofClient(simulation.scenario.clients.findIndex(({ id }) => id === client));
 
+/** Returns the client's request that has not ended yet, if any. */
 export const openRequestOf = (
   simulation: Simulation,
   client: string,

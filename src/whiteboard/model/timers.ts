@@ -9,7 +9,7 @@ import type { RequestRef } from './situation.ts';
 
 /**
  * A name for a timer that stays valid when the board's settings change. The simulator's own name
- * for a timer does not, because it can contain an operation id or a time.
+ * (`kernelName`) can become invalid, because it can contain an operation id or a time.
  */
 export interface TimerName {
   readonly timer: string;

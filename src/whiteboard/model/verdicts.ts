@@ -62,16 +62,14 @@ export interface BoardRequest {
 export interface BoardViolation
   extends ViolationExplanation, Pick<Violation, 'kind' | 'key' | 'blame' | 'wrongValue'> {
   /**
-   * A violation blames one request for its wrong result. This is the request that it conflicts
-   * with. If the two are updates that were based on the same version, this is the other update.
-   * Otherwise it is a request that ended before the blamed one began, preferably from the same
-   * client.
+   * The request that conflicts with the blamed request (the one that got the wrong result). If two
+   * updates were based on the same version, this is the other update. Otherwise it is a request
+   * that ended before the blamed one began, preferably from the same client.
    */
   readonly other: OperationId | null;
   /**
-   * Some violations are proved by timing: the blamed request began after `other` had ended. In that
-   * case this field equals `other`, and both the verdict and the diagram cite it. Otherwise it is
-   * null.
+   * Equals `other` if the violation is proved by timing, because the blamed request began after
+   * `other` had ended. The verdict and the diagram then cite it. Otherwise null.
    */
   readonly beganAfter: OperationId | null;
   /** True if the blamed update read its own result, because it was resent and applied twice. */
@@ -119,8 +117,7 @@ function haveQuorum(
   const abilities = simulation.abilities(BOARD_SERVICE_ID, op.key, live);
   const replicas = live.map((host) => replicaOnHost(simulation, host)!);
   if (!abilities) return formsMajority(replicas, op.key);
-  // `abilities` and `live` are both in the order of the service's hosts, so the same index works
-  // for both.
+  // `abilities` has one entry per host in `live`, in the same order.
   const { read, write } = abilities[live.indexOf(asked)]!;
   return (read || op.f === 'write') && (write || op.f === 'read');
 }
@@ -150,9 +147,8 @@ type Wait = Pick<BoardRequest, 'wait' | 'outOfReach'>;
 function obstacleOf({ settings, simulation }: Board, op: Operation, client: string): Wait {
   const asked = hostContactedBy(simulation, client);
   const hosts = simulation.scenario.hosts.map((host) => host.id);
-  // Find the hosts that the request can reach. Check from both the client and the replica that it
-  // contacted (`asked`). A partition may separate only the replicas, and leave the client connected
-  // to both sides.
+  // Find the hosts that both the client and its contacted replica (`asked`) can reach. Checking the
+  // client is not enough, because a partition may separate only the replicas.
   const near = hosts.filter(
     (host) =>
       !areSeparatedByPartition(simulation, client, host) && !isBlocked(simulation, asked, host),

@@ -57,8 +57,8 @@ export interface BoardScript {
   readonly labels?: BoardLabels | undefined;
   readonly memory?: BoardMemory | undefined;
   /**
-   * The run that was saved for these actions. If the actions depend on the behaviour of an earlier
-   * release, this run is opened instead of replaying them.
+   * The run that was saved for these actions. Actions recorded by an earlier release may no longer
+   * be possible. If replaying them skips any, this run is opened instead.
    */
   readonly savedRun?: Run | undefined;
   /**
@@ -68,6 +68,10 @@ export interface BoardScript {
   readonly puzzle?: PuzzleId | undefined;
 }
 
+/**
+ * What a board is built from: its settings and actions, a saved run, or `'opening'` for the board
+ * that a first-time user sees.
+ */
 export type BoardSource =
   | BoardScript
   | (Pick<BoardScript, 'puzzle' | 'memory'> & { readonly run: Run })
@@ -120,8 +124,8 @@ export interface BoardView extends BoardScript {
   /** The number of skipped actions that were left out because the board reached its step limit. */
   readonly overflow: number;
   /**
-   * True if the user has just returned to a mode, and the message order that they had left in that
-   * mode was restored.
+   * True if the user has just returned to a mode, and their earlier order of message deliveries in
+   * that mode was restored.
    */
   readonly isResumed: boolean;
   /** The number of steps that solved the puzzle, or null if the steps shown do not solve it. */
@@ -147,8 +151,8 @@ function applyChange(start: Shown, change: BoardChange, isPuzzle: boolean): Show
   const later = isPuzzle ? [] : boardActions(whole).slice(step);
   const result = change.kind === 'act' ? applyAction(shown, change.action) : deliverAll(shown);
   if (!result.ok) return null;
-  // A later step may handle the same message that the user has just delivered or dropped. Remove
-  // that step. It has in effect moved earlier, so it must not be counted as skipped.
+  // If a later step delivers or drops the same message as the user's new step, remove the later
+  // step. It has in effect moved earlier, so it must not be counted as skipped.
   const made = boardActions(result.board).slice(step);
   const rest = later.filter(
     (laterAction) =>
@@ -227,8 +231,8 @@ function withReplicaOnlyPartitions(diagram: Diagram, { steps }: Board): Diagram 
 }
 
 /**
- * Keeps only the "began after" line that the verdict cites, so that the diagram shows a single
- * proof.
+ * The diagram can draw a line to show that a request began after another one ended. Keeps only the
+ * line that the verdict cites, so that the diagram shows a single proof.
  */
 function withProof(diagram: Diagram, { consistency: { violation } }: BoardVerdicts): Diagram {
   const requests = diagram.requests.map((request) => ({

@@ -53,8 +53,8 @@ function NextPuzzleButton({ id, text }: Props) {
 function Solved({ id, text, steps }: Props & { readonly steps: number }) {
   const { actions, storage } = useShell().app;
   const { detail } = useConsistencyVerdict();
-  // Count the puzzle as solved only if the learner made the moves. A solution that was opened from
-  // somebody else's link has an empty undo stack.
+  // Count the puzzle as solved only if the learner made the moves. The undo stack shows that,
+  // because it is empty for a solution opened from somebody else's link.
   const isOwn = useBoardState(({ undoStack }) => undoStack.length > 0);
   useEffect(() => {
     if (isOwn) markPuzzleSolved(storage, id);
@@ -141,8 +141,8 @@ export function PuzzleResult(props: { readonly id: PuzzleId; readonly children: 
         <ContinueButton text={text} />
       </Outcome>
     );
-  // The attempt is over when all requests have been sent and answered. If the puzzle has reads,
-  // unanswered writes are ignored: answering them later cannot make an earlier read stale.
+  // The attempt is over when all requests have been sent and answered. In a puzzle with reads, do
+  // not wait for unanswered writes, because answering them later cannot make an earlier read stale.
   const hasReads = view.verdicts.requests.some(({ op }) => op.f === 'read');
   const isOver =
     view.verdicts.requests.every(({ op, outcome }) => outcome || (hasReads && op.f !== 'read')) &&

@@ -42,9 +42,9 @@ const namesOf = ({ nameOf, text }: BoardContext, servers: readonly RaftServer[])
 type Reason = keyof BoardMessages['raft']['reasons'];
 
 /**
- * Returns the explanation to show for a vote. The protocol has already decided the vote. Raft
- * compares two logs by their last terms and then by their lengths, and this function only works out
- * which of the two was decisive.
+ * Returns the explanation to show for a vote that the protocol has already decided. Raft compares
+ * two logs by their last terms, and then by their lengths. This function works out which comparison
+ * was decisive.
  */
 function reasonFor(vote: Vote, voter: RaftServer, candidate: RaftServer): Reason {
   const hasSameTerm = lastTermOf(voter) === lastTermOf(candidate);

@@ -72,8 +72,8 @@ function Rows({ target, history, labels, text }: Shared & { readonly target: Tar
     openWrite,
   });
   // Find the systems that answer "no" but might answer "yes" under looser assumptions, such as a
-  // slow clock. Skip a system whose reason is that the history reads a value that is never written.
-  // No assumption can change that answer.
+  // slow clock. No assumption helps if the history reads a value that is never written
+  // (`unwritten`), so skip those answers.
   const refusing = HISTORY_SYSTEMS.filter((system) => {
     const answer = answers[system];
     return answer?.kind === 'no' && answer.basis !== 'unwritten';

@@ -26,11 +26,16 @@ const MAX_REMEMBERED = 50;
 
 type Answers = Readonly<Partial<Record<HistorySystem, HistorySearchProgress>>>;
 
+/** Why a search ended early: the user stopped it, or it failed. */
 export type Interruption = 'stopped' | 'failed';
 
 const unansweredIn = (answers: Answers): HistorySystem[] =>
   SEARCH_ORDER.filter((system) => (answers[system]?.kind ?? 'searching') === 'searching');
 
+/**
+ * Returns each replication system's answer so far to whether it could produce `target`, and
+ * functions that stop and resume the search.
+ */
 export function useSystemAnswers(target: TargetHistory, allows: SearchRelaxations) {
   const question = JSON.stringify([target, allows]);
   const [runner] = useState(() => createTaskRunner({ maxWorkers: 1, keepAlive: true }));

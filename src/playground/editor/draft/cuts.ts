@@ -19,8 +19,8 @@ export interface CutSide {
 }
 
 /**
- * Returns the sides of a partition, smallest first. Returns a single side if the remaining links
- * still connect all hosts.
+ * Returns the sides into which a cut splits the network, smallest first. Returns a single side if
+ * the uncut fibres still connect all hosts.
  */
 export function sidesOfNamedCut(draft: Scenario, { fibres, groups }: NamedCut): CutSide[] {
   return partitionSidesOf(draft, fibres)
@@ -72,9 +72,9 @@ function carryOverNames(groups: readonly Group[], sides: readonly CutSide[]): Gr
 const TOPOLOGY_FIELDS = ['sites', 'fibres', 'hosts', 'cuts'] as const;
 
 /**
- * Updates the sides of each predefined partition after a topology edit. A partition is left
- * unchanged if it no longer splits the network. It is also left unchanged if its sides were already
- * wrong before the edit.
+ * Updates the sides of the draft's cuts (predefined partitions) after a topology edit. A cut is
+ * left unchanged if it no longer splits the network, or if its sides were already wrong before the
+ * edit.
  */
 export function syncCutSides(before: Scenario, after: Scenario): Scenario {
   if (TOPOLOGY_FIELDS.every((list) => before[list] === after[list])) return after;
@@ -95,8 +95,8 @@ export function syncCutSides(before: Scenario, after: Scenario): Scenario {
 }
 
 /**
- * Creates a predefined partition that isolates one site. Chooses the first site that has hosts and
- * does not have its own partition yet. Returns null if the draft has no links.
+ * Creates a cut (a predefined partition) that isolates one site: the first site that has hosts and
+ * no cut of its own yet. Returns null if the draft has no fibres.
  */
 export function newCut(draft: Scenario): NamedCut | null {
   const taken = new Set(draft.cuts.map(({ id }) => id));

@@ -23,8 +23,8 @@ export const newService = (hosts: string[]): ServiceSettings => ({
 });
 
 /**
- * Adds the playground's background traffic to the scenario itself, so that the exported file
- * produces the same run as the page.
+ * Returns the draft with the playground's background traffic (`crowd`). The traffic is stored in
+ * the draft itself, so that an exported file produces the same run as the app does.
  */
 export function withTraffic(draft: Scenario): Scenario {
   const crowd = structuredClone({ ...mumbai.crowd!, ...TRAFFIC_CROWDS.round, key: 'wallet' });
@@ -32,6 +32,7 @@ export function withTraffic(draft: Scenario): Scenario {
   return { ...draft, services: { main }, crowd };
 }
 
+/** Returns the draft with a default service on all of its hosts, and with background traffic. */
 export const withFirstService = (draft: Scenario): Scenario =>
   withTraffic({
     ...draft,

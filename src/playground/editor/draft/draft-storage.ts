@@ -1,4 +1,6 @@
-/** Finds the saved draft in My work from which a run was started. */
+/**
+ * Finds the draft that a run was started from, among the items saved in the user's "My work" list.
+ */
 import { draftText, draftProblems, parseDraft } from '../../../app/my-work/draft.ts';
 import { parseRunFileText } from '../../../app/persistence/documents.ts';
 import type { App } from '../../../app/state/app.ts';

@@ -27,13 +27,15 @@ import { freshId } from './edits.ts';
 import { draftOfRun } from './of-run.ts';
 
 /**
- * A draft's system definition refers to items of the scenario, such as hosts. When the user deletes
- * such an item, the entries that refer to it are removed from the definition. Returns the names of
- * the definition's fields that have lost entries in this way.
+ * Returns the fields of the draft's system definition that have lost entries. An entry is lost when
+ * the user deletes the scenario item that it refers to, such as a host.
  */
 export const prunedSystemFields = (draft: Scenario): readonly string[] =>
   systemOf(draft)?.reduced ?? [];
 
+/**
+ * Returns a copy of the built-in scenario `name` for editing, or null if there is no such scenario.
+ */
 export function builtInDraft(name: string): Scenario | null {
   const scenario = builtIn(name);
   return scenario ? { ...structuredClone(scenario), ...systemFieldIfAny(name) } : null;
@@ -107,8 +109,8 @@ export function knownSites(): readonly Site[] {
 }
 
 /**
- * Returns a network link between sites `a` and `b`. If a built-in scenario connects the same sites, its link is copied.
- * Otherwise the link gets a typical in-city latency.
+ * Returns a fibre (a network connection) between sites `a` and `b`. If a built-in scenario connects
+ * the same sites, its fibre is copied. Otherwise the fibre gets a typical in-city latency.
  */
 export function defaultLink(draft: Scenario, a: string, b: string): Fibre {
   const known = BUILT_IN.flatMap(({ fibres }) => fibres).find((fibre) =>
@@ -148,19 +150,20 @@ export const threeCityDraft = (): Scenario =>
   joinedDraft('three-cities', 'india', ['mumbai', 'delhi', 'bengaluru']);
 
 /**
- * Names for the clients that `joinedDraft` creates. It creates one at each site that has no client
- * in the built-in scenario.
+ * Client names for `joinedDraft`, which creates a client at each site that has none in the built-in
+ * scenario.
  */
 const PEOPLE = ['asha', 'ravi', 'meera'];
 
 /**
- * Builds an editor draft from the sites `places` of the built-in scenario `source`. Each site gets one host and one
- * user-driven client, and every pair of sites is linked.
+ * Builds a draft from some sites (`places`) of the built-in scenario `source`. Each site gets one
+ * host and one user-driven client, and a fibre joins every pair of sites.
  */
 function joinedDraft(name: string, source: string, places: readonly string[]): Scenario {
   const { clients, crowd, invariants, services } = structuredClone(builtIn(source)!);
   const { raft } = services['main']!;
-  // Drop the background clients' placement (`at`), which names hosts that this draft does not have.
+  // Drop `crowd.at`, which lists the hosts of the background clients. This draft does not have
+  // those hosts.
   const { at: _, ...emptyCrowd } = crowd!;
   const phone = (id: string, site: string) => ({
     id,

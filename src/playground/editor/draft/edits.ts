@@ -1,10 +1,10 @@
 /**
  * Edits of a draft scenario. Each function returns a copy and leaves its argument unchanged.
  *
- * Renaming and removing share one code path: a `IdRenamer` function maps each id to its new id, or to
- * null for a removed entity, and is applied to every reference. Removal cascades. For example,
- * removing a site also removes its hosts, links and clients, and the interventions that target
- * them. No reference to a missing entity may remain.
+ * Renaming and removing share one code path: an `IdRenamer` function maps each id to its new id, or
+ * to null for a removed entity, and is applied to every reference. Removal cascades, so that no
+ * reference to a missing entity remains. For example, removing a site also removes its hosts,
+ * fibres (network connections) and clients, and the interventions that target them.
  */
 import { parseSetPath, formatSetPath, withIdRenamedInSystem } from '../../../engine/internal.ts';
 import type { ClientSettings, Intervention, NamedCut, Scenario } from '../../../engine/internal.ts';
@@ -140,8 +140,8 @@ function updateFibreReferences(draft: Scenario, rename: IdRenamer): Scenario {
 }
 
 /**
- * Renames or removes links in `item.fibres`, keeping `item.where` in step. Returns `[item]` as updated, or [] if no
- * link is left.
+ * Renames or removes the ids in `item.fibres`, and keeps the parallel list of cut positions
+ * (`item.where`) aligned. Returns the updated item in an array, or [] if no fibre is left.
  */
 function renameFibresIn<T extends { fibres: string[]; where?: number[] }>(
   item: T,
@@ -220,7 +220,7 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
     const target = parseSetPath(entry.path);
     const id = target && (target.what === 'disk' ? host : fibre)(target.id);
     // Keep the entry unchanged if its path is invalid, which validation will report. Also keep it
-    // if the path is `rate`, which names no host or link to rename.
+    // if the path is `rate`, which names no host or fibre to rename.
     if (!target || target.what === 'rate') return [entry];
     return id === null ? [] : [{ ...entry, path: formatSetPath({ what: target.what, id }) }];
   }

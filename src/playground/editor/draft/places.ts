@@ -1,4 +1,7 @@
-/** Adds a site to a draft, together with a replica and links to the nearest sites. */
+/**
+ * Adds a site to a draft, together with a replica and fibres (network connections) to the nearest
+ * sites.
+ */
 import { REPLICA_COUNT_FIELDS } from '../../../app/run/tuning.ts';
 import { mumbai } from '../../../engine/internal.ts';
 import type { Fibre, NamedCut, Scenario, Site } from '../../../engine/internal.ts';
@@ -74,9 +77,8 @@ function isConnected(fibres: readonly Fibre[], ends: Fibre): boolean {
 }
 
 /**
- * Adds a link to the draft. If the link would reconnect the sides of a partition, the partition is
- * extended to cut the link too. The intervention that heals the partition is extended in the same
- * way.
+ * Adds the fibre `cable` to the draft. If it would connect the two sides of a cut (a partition), it
+ * is added to that cut, and to the intervention that heals the cut.
  */
 function withCable(draft: Scenario, cable: Fibre): Scenario {
   const fibres = [...draft.fibres, cable];
@@ -105,9 +107,9 @@ const isRack = ({ sites }: Scenario, { id }: Site): boolean =>
   sites.some((city) => city.id === /^(.+)-\d$/.exec(id)?.[1]);
 
 /**
- * Resets the first service's replica counts to their defaults if they could not be met after adding
- * `site`. That happens when `site` is in a new region and the service needs several replicas per
- * region. The new region would have only one host, so it could hold only one replica.
+ * A service can require several replicas per region. If `site` is in a new region, that region will
+ * have only one host, and cannot meet the requirement. In that case, resets the first service's
+ * replica counts to their defaults.
  */
 function withCopiesFitting(draft: Scenario, site: Site): Scenario {
   const [name = '', service] = Object.entries(draft.services)[0] ?? [];
@@ -119,7 +121,7 @@ function withCopiesFitting(draft: Scenario, site: Site): Scenario {
   );
 }
 
-/** Adds `site` to the draft, together with a replica and links to the two nearest sites. */
+/** Adds `site` to the draft, together with a replica and fibres to the two nearest sites. */
 export function withConnectedSite(draft: Scenario, site: Site): Scenario {
   const nearest = sitesWithCoordinates(draft)
     .filter((other) => !isRack(draft, other))

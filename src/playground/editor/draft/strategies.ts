@@ -76,6 +76,10 @@ function renameIds(value: Setting['value'], rename: IdRenamer): Setting['value']
   return left.length === 0 && value.length > 0 ? null : left;
 }
 
+/**
+ * Renames the ids of `list` (e.g. `hosts`) in a setting's path and value. Returns the setting in an
+ * array, or [] if its target was removed.
+ */
 export function renameInSetting(
   { path, value }: Setting,
   list: List,
@@ -95,8 +99,8 @@ export const renameInStrategies = (draft: Scenario, list: List, rename: IdRename
   mapStrategySettings(draft, (setting) => renameInSetting(setting, list, rename));
 
 /**
- * Returns true if a path segment, which is either an id or a wildcard such as `fan-*`, matches
- * `id`.
+ * Returns true if the path segment `step` matches `id`. The segment is either an id or a wildcard
+ * such as `fan-*`.
  */
 export const matchesId = (step: string, id: string): boolean =>
   step.endsWith('*') ? id.startsWith(step.slice(0, -1)) : step === id;
@@ -128,8 +132,8 @@ export function keepWildcardTargets(
     // The item's new id matches this wildcard, but its old id did not. The setting must not start
     // to apply to the item, so replace the wildcard with the ids that it matched before the rename.
     //
-    // The exception is an item that already has its own setting with the same value (`own`). Then
-    // the wildcard can stay, and `own` becomes redundant.
+    // Exception: a later setting (`own`) may already give the item the same value. Then the
+    // wildcard can stay, and `own` becomes redundant.
     const own = all
       .slice(all.indexOf(setting))
       .find(({ path, value }) => path === only(from).path && value === setting.value);
@@ -162,8 +166,8 @@ export function renameKeyInStrategies(
     ...(to === null ? [] : [to]),
   ];
   /**
-   * The setting `own` applies to the keys that start with the prefix `group`. Returns the prefixes
-   * that it should apply to after the rename:
+   * Key settings are stored by key prefix, and `own` is a setting for the prefix `group`. Returns
+   * the prefixes that need this setting after the rename:
    * - `group`, if some key still starts with it.
    * - The renamed key's new name, if that key would otherwise lose the setting.
    */
@@ -174,9 +178,9 @@ export function renameKeyInStrategies(
     });
     const prefixes = [...Object.keys(keys), ...strategyPrefixes];
     const joins = to === null ? undefined : longestMatchingPrefix(prefixes, to);
-    // After the rename, the key falls under `joins`, the longest prefix of its new name. Check
-    // whether `joins` already has this setting with the same value. If so, the key keeps the
-    // setting without needing a prefix of its own.
+    // After the rename, the key uses the settings of `joins`, the longest prefix that matches its
+    // new name. If `joins` already has this setting with the same value (`isSet`), the key needs no
+    // prefix of its own.
     const there = own.path.replace(`.keys.${group}.`, `.keys.${joins}.`);
     const isSet = all.some(({ path, value }) => path === there && value === own.value);
     const leaves = to !== null && longestMatchingPrefix(prefixes, from) === group && !isSet;

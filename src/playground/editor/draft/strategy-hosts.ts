@@ -56,6 +56,10 @@ function withClientsHosted(draft: Scenario, all: readonly Setting[]): Setting[] 
   ];
 }
 
+/**
+ * Updates the strategies after an edit has removed hosts. Drops references to those hosts, and
+ * moves their clients to a remaining host.
+ */
 export function fitStrategiesToHosts(before: Scenario, after: Scenario): Scenario {
   const draft = mapStrategySettings(after, (setting, all) => {
     const [list, id = '', field] = setting.path.split('.');

@@ -5,8 +5,9 @@
 import type { Intervention, KeySettings, Scenario, FlowTable } from '../../../engine/internal.ts';
 
 /**
- * Returns the service `id` and the other services that share `key` with it. Two services can have
- * unrelated keys with the same name. The key therefore counts as shared only in these cases:
+ * Returns the ids of the services that share `key` with the service `id`, including `id` itself.
+ * Two services can have unrelated keys with the same name, so a key counts as shared only in these
+ * cases:
  * - It is a payment address (`bank:customer`).
  * - The services pass it to each other in calls.
  */
@@ -65,7 +66,10 @@ export function renameInRaftLimits(
 
 type Call = FlowTable['calls'][string];
 
-/** Replaces each service call in the draft's custom multi-step payments with `now(call)`. */
+/**
+ * Replaces each call in the draft's custom flows with `now(call)`. A flow is a request handled in
+ * stages that call other services.
+ */
 export function mapServiceCalls(draft: Scenario, now: (call: Call) => Call): Scenario {
   const mapValues = <T>(all: Readonly<Record<string, T>>, change: (value: T) => T) =>
     Object.fromEntries(Object.entries(all).map(([id, value]) => [id, change(value)]));

@@ -4,7 +4,8 @@
  * Drafts are immutable, so the undo and redo stacks simply hold earlier drafts. Each edit also
  * updates whatever depends on the changed part, such as the sides of partitions and the paths in
  * strategies. An edit that would make the draft too large to load again is refused. Every change is
- * saved to My work, so closing the panel or the tab loses nothing.
+ * saved to "My work", the user's list of saved items, so closing the panel or the tab loses
+ * nothing.
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
@@ -45,7 +46,9 @@ export interface EditorState extends DraftRevision, ExpansionState {
   readonly removedDependents: RemovedCounts;
   /** The size limit that the last edit would have exceeded. Null if the edit was applied. */
   readonly refusedEdit: Problem | null;
-  /** The draft that was last run. If it is the current draft, there are no unsaved edits. */
+  /**
+   * The draft that was last run. While it is also the current draft, the draft counts as unedited.
+   */
   readonly lastRunDraft: Scenario | null;
 }
 
@@ -128,9 +131,9 @@ function withTypedName(now: DraftRevision, typed: InvalidName): DraftRevision {
  * Saves the draft after every edit, undo and redo. A template that the user has not changed is not
  * saved.
  *
- * Returns a map from each draft to the document in which it is saved. The map is needed when the
- * user replaces draft A with draft B and then undoes the replacement. Saving then continues in A's
- * document, and does not overwrite B's.
+ * Returns a map from each draft to the "My work" document in which it is saved. Suppose that the
+ * user replaces draft A with draft B, and then undoes that. The map lets saving continue in A's
+ * document, instead of overwriting B's.
  */
 function saveEdits(app: App, store: StoreApi<EditorState>): WeakMap<Scenario, WorkDocument> {
   const documents = new WeakMap([[store.getState().draft, app.work.open()]]);

@@ -15,7 +15,10 @@ const FALLBACK = { least: 15_000, median: 16_000 };
 const clampDelay = (micros: number): Micros =>
   Math.min(LIMITS.latency, Math.max(1, Math.round(micros)));
 
-/** Factors that convert a median to an exponential's mean, or to a Pareto's scale (alpha = 3). */
+/**
+ * Multiplying a median by these factors gives the mean of an exponential distribution, or the scale
+ * of a Pareto distribution with alpha = 3.
+ */
 const PER_MEDIAN = { exponential: 1 / Math.LN2, pareto: 2 ** (-1 / 3) };
 
 /** Converts a latency to another distribution with the same median. */

@@ -27,7 +27,10 @@ export function nameFieldPath(draft: Scenario, entity: DraftEntity): string {
   return `${ENTITY_LIST_FIELDS[entity.kind]}.${namesOf(draft, entity).indexOf(entity.id)}.id`;
 }
 
-/** Renames a site, along with the hosts, links, region and predefined partitions named after it. */
+/**
+ * Renames a site, along with the hosts, fibres, region and cuts (predefined partitions) that are
+ * named after it.
+ */
 function withPlaceName(draft: Scenario, from: string, to: string): Scenario {
   const after = (name: string): string =>
     `-${name}-`.replace(`-${from}-`, () => `-${to}-`).slice(1, -1);

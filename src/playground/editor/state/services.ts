@@ -83,7 +83,10 @@ function fittedWorkload(
   };
 }
 
-/** Returns the generic requests that a key accepts, excluding actions specific to its data type. */
+/**
+ * Returns the generic requests that a key accepts: `check` (a read), and any of the writes `pay`,
+ * `add` and `set`. Actions specific to the key's data type are not included.
+ */
 export const supportedRequests = (
   service: ServiceSettings,
   key: string,
@@ -178,6 +181,10 @@ export function withServiceHosts(draft: Scenario, id: string, hosts: readonly st
   return fitStrategiesToHosts(draft, repairServiceReferences({ ...draft, services }, id));
 }
 
+/**
+ * Renames a wallet (a key of the service `id`), and updates all references to it, including those
+ * in services that share the key.
+ */
 export function withWalletName(draft: Scenario, id: string, from: string, to: string): Scenario {
   const replicaHosts = servicesSharingKey(draft, id, from);
   const paid =
@@ -225,7 +232,8 @@ function withKeyName(draft: Scenario, id: string, from: string, to: string): Sce
 }
 
 /**
- * Replaces the service's keys and initial values. A renamed key keeps its data type, and unused data type settings are
+ * Returns the service with `initial` as its keys and initial values, and updates the data type
+ * settings in `keys` to match. A renamed key keeps its data type, and settings that no key uses are
  * dropped.
  */
 function withKinds(

@@ -37,7 +37,8 @@ const isListed = (list: string): list is ItemListField =>
 const identity = (item: object): string => ('id' in item ? String(item.id) : JSON.stringify(item));
 
 /**
- * Returns the editor items that stay expanded when `draft` becomes `next`. An item collapses if its list index changes.
+ * Returns the paths of the list items that stay expanded when `draft` becomes `next`. A path such
+ * as `hosts.2` contains the item's index, so an item collapses if its index changes.
  */
 export function expandedPathsAfterEdit(
   unfolded: ReadonlySet<string>,

@@ -98,8 +98,8 @@ export const isMultiReplicaEvent = ({ event: note }: EventLogLine): boolean =>
 export const feedKindOf = (line: EventLogLine): FeedKind => KIND_OF[line.event.kind];
 
 /**
- * Returns the repeat count to show beside a line of the event log. Returns 1 if the line's text
- * already covers every occurrence, for example by listing all affected replicas.
+ * Returns the repeat count to show beside a line of the event log. Returns 1, meaning no repeats,
+ * if the line's text already covers every occurrence, for example by listing all affected replicas.
  */
 export function displayedRepeatCount({ count, all, event: note }: EventLogLine): number {
   return note.kind === 'gathering' || count <= all.length ? 1 : count;

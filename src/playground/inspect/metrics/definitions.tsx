@@ -13,7 +13,7 @@ import { Heading } from '../heading.tsx';
 import { operationIdsOf } from './ids.ts';
 import type { MetricsSectionProps } from './numbers.tsx';
 
-/** The availability definitions, from strongest to weakest. */
+/** The formal definitions of availability, from strongest to weakest. */
 const FORMAL = ['total', 'sticky', 'majority'] as const;
 /** How far back the engine looks when it measures the freshness of reads, in microseconds. */
 const FRESHNESS_WINDOW = 10_000_000;
@@ -84,8 +84,8 @@ function recentReads({ operations, time }: RunSummary): readonly OperationRecord
 }
 
 /**
- * Returns the ids of the operations that revealed a violation in the current epoch. A new epoch
- * begins when the replicas converge or the mode changes.
+ * Returns the ids of the operations that are blamed for a violation in the current epoch, because
+ * they revealed it. A new epoch begins when the replicas converge or the mode changes.
  */
 function blamedSince({ violations, epoch }: RunSummary): readonly number[] {
   const own = violations.filter(({ inherited }) => !inherited);

@@ -114,9 +114,9 @@ export function StaleReadsSection({ metricsText, summary }: MetricsSectionProps)
 export function MessagesSection({ metricsText, summary }: MetricsSectionProps) {
   const { sent, serving, answered } = summary.meters.traffic;
   const ids = (): readonly number[] => operationIdsOf(operationsWithReplies(summary.operations));
-  // `listed` is the number of operations behind the link to the list of operations. That list shows
-  // only one service and key at a time, so it could not show them all if the scenario has several.
-  // In that case, use 0, which disables the link.
+  // The figures link to a list of the answered operations, and `listed` is the length of that list.
+  // The list can show only one service and key at a time. So if the scenario has several, use 0,
+  // which disables the link.
   const listed = useApp(({ scenario }) => (focusOptions(scenario).length > 1 ? 0 : answered));
   const perAnswer = (messages: number): string => (messages / answered).toFixed(1);
   const sentAll = metricsText.messagesAll({

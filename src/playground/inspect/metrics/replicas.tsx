@@ -60,6 +60,9 @@ export function DivergenceSection({ metricsText, summary }: MetricsSectionProps)
   );
 }
 
+/**
+ * Lists the pending hints: writes that one replica keeps for another until it can hand them off.
+ */
 export function HintsSection({ metricsText, summary }: MetricsSectionProps) {
   const words = useMessages();
   const actions = useActions();

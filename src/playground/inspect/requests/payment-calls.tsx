@@ -15,9 +15,13 @@ import type { FlowTextContext } from '../../../ui/wording/flow-text.ts';
 import { useCoarseTime, useFlowWords, useTracedPayment } from '../../../ui/wording/use-flows.ts';
 import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 
-/** Infers how a multi-step payment handles timeouts, from the service calls in its definition. */
+/**
+ * Returns the approach that a multi-step payment takes to timeouts, such as a saga or two-phase
+ * commit. It is inferred from the payment's service calls.
+ */
 function approachOf({ table: { calls, request }, operation }: PaymentSnapshot, scenario: Scenario) {
-  // Return null if the scenario defines a custom payment `flow`, because its timeout handling cannot be inferred.
+  // A scenario can define its own payment stages (`flow`). Their approach cannot be inferred, so
+  // return null.
   const { keys = {} } = scenario.services[operation.service]!;
   if (request === 'pay' && Object.values(keys).some(({ flow }) => flow)) return null;
   const all = Object.values(calls);
@@ -32,7 +36,7 @@ function approachOf({ table: { calls, request }, operation }: PaymentSnapshot, s
 
 /**
  * Lists the calls between services for the payment that the map is following. Renders nothing
- * unless the scenario's payments consist of several such calls.
+ * unless the scenario has flows, which are requests handled in stages that call other services.
  */
 export function PaymentCalls() {
   const flowContext = useFlowWords();

@@ -28,9 +28,9 @@ export function useRequestList(
     ids.length > 0
       ? { ...filter, ids: ids.slice(firstId, firstId + LIMIT) }
       : { ...filter, from: wanted, limit: LIMIT };
-  // Include the current frame in the query's key while playback is paused, so that a change of
-  // frame fetches the list again. During playback this is unnecessary, because the store repeats
-  // the query by itself.
+  // `frame` identifies the state of the run on screen. While playback is paused, it is part of
+  // `query`, so that any change to that state fetches the list again. During playback, the store
+  // repeats the query by itself.
   const frame = useApp(
     useShallow(({ playing, summary, scenario }) =>
       playing ? [] : [summary.time, summary.traceHash, scenario.shown],
@@ -39,9 +39,9 @@ export function useRequestList(
   const query = JSON.stringify({ requestsOf, frame });
   useMeasurementSubscription([query]);
   const answer = useApp((state) => state.timelineResults?.requests?.[query]);
-  // `latest` holds the last answer and the list made from it. It starts with the store's current
-  // answer but no list, so that this answer is ignored. An answer from before the hook mounted may
-  // belong to another run.
+  // `latest` holds the worker's last answer and the list made from it. An answer from before the
+  // hook mounted may belong to another run. To ignore such an answer, `latest` starts with it but
+  // without a list.
   const [latest, setLatest] = useState<{ answer: typeof answer; list?: RequestList }>({ answer });
   if (answer && answer !== latest.answer) {
     // The worker was sent only a slice of `ids`, so correct the total and the offset in its answer.

@@ -9,8 +9,8 @@ import { useMeasured } from '../../../ui/kit/use-measured.ts';
  */
 const MAX_HEIGHT_PX = 8_000_000;
 /**
- * The number of rows rendered beyond each edge of the viewport, because scrolling runs ahead of
- * rendering.
+ * The number of rows rendered beyond each edge of the viewport, because the browser can scroll
+ * faster than React renders.
  */
 const OVERSCAN = 6;
 

@@ -24,9 +24,9 @@ interface Props {
 /**
  * Explains why a write was lost, for cases that have no diagram.
  *
- * A write that was overwritten by a payment that timed out gets a special sentence. The usual
- * explanation shows which balance the overwriting payment started from. But a payment that timed
- * out got no reply, so that balance is unknown.
+ * If a payment overwrote the write, the usual explanation quotes the balance that the payment
+ * started from. A payment that timed out got no reply, so that balance is unknown, and a different
+ * sentence is used.
  */
 function lossCauseText(strings: ProofMessages, evidence: EvidenceContext, lost: LostWrite): string {
   const winner = evidence.operations.get(lost.replacedBy);
@@ -42,9 +42,9 @@ function lossCauseText(strings: ProofMessages, evidence: EvidenceContext, lost: 
 function AllLosses({ strings }: Pick<Props, 'strings'>) {
   const { openPanel } = useActions();
   const lostWrites = useApp(({ summary }) => summary.lostWrites);
-  // Omit the link to the list of lost writes if any write is only at risk of being lost. The list
-  // would wrongly label that write as lost. The buttons for the other anomalies remain, and they do
-  // tell the two cases apart.
+  // A write is only at risk, and not yet lost, while a live replica still holds it. The list of
+  // lost writes would label such a write as lost, so omit the link to the list if there is one. The
+  // buttons for the other anomalies remain, because they tell the two cases apart.
   const isAnyAtRisk = useApp(({ summary }) => summary.wholeRun.atRisk !== undefined);
   if (lostWrites.length < 2 || isAnyAtRisk) return null;
   const ids = lostWrites.map(({ version }) => version);

@@ -82,7 +82,8 @@ export function watchConsistency(
       rest = setTimeout(goOn, Math.max(MIN_PAUSE_MS, PAUSE_FACTOR * tookMs));
     }, died);
   // If the worker dies, retry once with a new worker, because the cause may be unrelated to this
-  // check. Clearing `asked` makes the next check send all the inputs again.
+  // check. `asked` holds the inputs that the old worker was sent. Clear it, so that the new worker
+  // is sent all of them.
   let ask = startWorker(() => {
     clearTimeout(rest);
     ask = startWorker(() => onReport(null));

@@ -19,6 +19,10 @@ type Guarantee = (typeof DISPLAYED_GUARANTEES)[number];
 type Status = SessionStatus[Guarantee];
 type Standing = 'held' | 'broken' | 'vacuous' | 'unknown';
 
+/**
+ * Returns whether a session guarantee held, was broken, was never tested (`vacuous`), or could not
+ * be decided (`unknown`).
+ */
 export function sessionStatusOf({ violations, checked, undecided }: Status): Standing {
   if (violations > 0) return 'broken';
   if (checked === 0) return 'vacuous';

@@ -27,9 +27,9 @@ export function useExplainedAnomaly() {
     (lostWrite?.at ?? record?.finishedAt ?? 0) <= summary.time;
   const request = chosen?.run === run && hasHappened(chosen.request) ? chosen.request : undefined;
   const explained = chooseExplanationSubject(state, request);
-  // Keep the same snapshot of the history for as long as the same anomaly is being explained. A new
-  // snapshot would have to be indexed, which is slow for a long history. It would add nothing,
-  // because the operations in a proof never change.
+  // `held` is a snapshot of the history. Keep it for as long as the same anomaly is being
+  // explained, because the operations in a proof never change. A new snapshot would have to be
+  // indexed, which is slow for a long history.
   const name = JSON.stringify(explained);
   const { operations, periods, lostWrites } = summary;
   const latest = { ...explained, name, scenario, run, operations, periods, lostWrites };

@@ -15,8 +15,8 @@ export function lastShownLogIndex(logs: readonly (RaftInspection | null)[]): num
 }
 
 /**
- * Returns the first log index to show when Raft logs are displayed side by side. The logs may start
- * at different indices, because each may omit old entries. The highest starting index is used.
+ * Returns the first log index to show when Raft logs are displayed side by side. Each log may omit
+ * its old entries, so this is the highest index at which any of them starts.
  */
 export function firstShownLogIndex(logs: readonly (RaftInspection | null)[]): number {
   return Math.max(0, ...logs.map((log) => log?.entries[0]?.index ?? 0));

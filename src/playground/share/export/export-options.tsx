@@ -51,8 +51,8 @@ export function ExportOptions({ text, open }: ExportOptionsProps) {
   const { save, failed } = useSaving();
   const states = () => [app, ...app.comparedApps()].map(({ store }) => store.getState());
   /**
-   * Builds a CSV file. If several runs are being compared, adds a column with the name of each
-   * row's run. `heading` is that column's title.
+   * Builds a CSV file. If several runs are being compared, adds a column titled `heading`, which
+   * says which run each row belongs to.
    */
   const table = async (
     heading: string,

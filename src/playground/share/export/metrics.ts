@@ -99,8 +99,9 @@ function citiesOf({ words, state: { scenario, summary } }: MetricsExportSource) 
 }
 
 /**
- * Returns the availability rows, grouped as in the Inspect drawer. With a partition, the rows are
- * per side and cover the partition. Otherwise they are per city and cover the whole run.
+ * Returns the availability rows, grouped as in the Inspect drawer. During a partition, there is one
+ * row per side, measured over the partition's time window. Otherwise there is one row per city,
+ * measured over the whole run.
  */
 function availabilityRows(source: MetricsExportSource): readonly Row[] {
   const { words, metricsText, state } = source;

@@ -10,9 +10,10 @@ import type { StoryMessages } from './text/en.ts';
 
 function faultPhraseKey(faults: readonly FaultSpan[]): keyof StoryMessages['settings'] {
   const isPartitioned = faults.some(({ kind }) => kind === 'partition');
-  // List the kinds of the faults, counting each fault only once. If there is a partition, skip the
-  // cut links, since they are what causes it. Also skip a fault that begins just as another of the
-  // same kind ends. That is one fault continuing, such as a partition whose sides have changed.
+  // List the kinds of the faults, without counting one fault twice:
+  // - If there is a partition, skip the cuts that cause it.
+  // - Skip a fault that begins just as another of the same kind ends. That is one fault continuing,
+  //   such as a partition whose sides have changed.
   const kinds = faults
     .filter(({ kind }) => kind !== 'cut' || !isPartitioned)
     .filter(
@@ -44,9 +45,8 @@ export function storyBannerText({ banner, settings, results, blame }: StoryMessa
     ({ kind, at, faults }) =>
       kinds.includes(kind) &&
       at >= since &&
-      // Include harm from before the end of the window. Also include later anomalies that a fault
-      // caused, since a fault can still cause them after its repair. The totals in `counted`
-      // include those anomalies too.
+      // Include the harm from before the time window ends. A fault can still cause anomalies after
+      // its repair, so include those too, as the totals in `counted` do.
       (at < (until ?? Infinity) || (kind !== 'failed' && faults.length > 0)),
   );
   const blamed = [...new Set(harms.flatMap(({ faults }) => faults))];

@@ -6,9 +6,8 @@ import type { ShownOutcomes } from '../../../worker/shared/metrics.ts';
 import type { RunSummary } from '../../../worker/shared/summary-types.ts';
 
 /**
- * Returns true if the story counts the requests of the whole run. By default it counts only the
- * requests sent during the fault. It counts the whole run if the default would omit something that
- * the meters show:
+ * Returns true if the story counts the requests of the whole run, and not only those sent during
+ * the fault. It does so when the meters would otherwise show something that the story omits:
  * - The run has more than one period with faults.
  * - No request was sent during the fault.
  * - The run has anomalies, but none of them belongs to the fault.

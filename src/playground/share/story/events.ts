@@ -22,8 +22,8 @@ export interface StoryEvent {
 }
 
 /**
- * Faults that are less than this far apart form one event, for example several links that are cut
- * in quick succession. Repairs are grouped in the same way.
+ * Faults that are less than this far apart form one event, for example several cuts in quick
+ * succession. Repairs are grouped in the same way.
  */
 const GROUPING_GAP: Micros = SECOND;
 
@@ -83,7 +83,10 @@ function severityDuring({ series, wholeRun, periods }: RunSummary, from: Micros,
   ];
 }
 
-/** A base score for the kinds of event that are worth presenting even in a run without requests. */
+/**
+ * The base score of the kinds of intervention that are worth presenting even in a run without
+ * requests.
+ */
 const BASE_SCORES: Partial<Record<Intervention['kind'], number>> = {
   switch: 1,
   crash: 0.2,
@@ -127,8 +130,8 @@ export function mostHarmfulEvents(
     const repair = faults.some(({ until }) => until <= (lostAt ?? -1)) && latest(lostAt!, isRepair);
     const cause = faults.length > 0 ? causes : latest(at, (action) => action.kind === 'switch');
     const blamed = new Set([repair || cause].flat());
-    // Divide the harm among overlapping faults, in proportion to how much each one raised the rates
-    // of failures and anomalies.
+    // If several events are blamed, divide the harm among them in proportion to `worsening`: how
+    // much each event raised the rates of failures and anomalies.
     const total = [...blamed].reduce((sum, { worsening }) => sum + worsening, 0);
     for (const entry of blamed)
       entry.harm += HARM_WEIGHTS[kind] * requests * (entry.worsening / total);

@@ -51,7 +51,7 @@ const MEASURES = [
   ['other', countOtherViolations],
 ] as const;
 
-/** Returns true for a row that is a subtotal of the `failed` or `wrong` row above it. */
+/** Returns true for a row that breaks down the total in the `failed` or `wrong` row above it. */
 const isSubtotal = (name: string): boolean => name !== 'failed' && name !== 'wrong';
 
 function Modes({

@@ -65,8 +65,8 @@ const FAULTS_BY_CAUSE: Partial<
 };
 
 /**
- * Returns the faults that have begun so far. Each cut link is listed as a `cut`. If the cuts split
- * the network, the resulting `partition` is listed too.
+ * Returns the faults that have begun so far. Each cut network connection is listed as a `cut`. If
+ * the cuts split the network, the resulting `partition` is listed too.
  */
 export function faultsOf(state: State): FaultSpan[] {
   const { scenario, summary } = state;
@@ -109,8 +109,8 @@ export function attributeHarms(state: State): Harm[] {
   const wrong = violations.map(({ blame, time, cause }): Harm => {
     const kinds = FAULTS_BY_CAUSE[cause.kind] ?? FAILING;
     const missedAt = invoked.get(cause.missed ?? blame) ?? time;
-    // If no fault was active, blame the faults that had just ended. After a repair, replicas can
-    // still give stale answers until they have caught up.
+    // `ended` holds the faults that had just ended, which are blamed if none was active. After a
+    // repair, replicas can still give stale answers until they have caught up.
     const ended = during(FAILING, time - SETTLING_MICROS, time).filter(
       ({ until }) => until <= time,
     );
@@ -124,8 +124,9 @@ export function attributeHarms(state: State): Harm[] {
 
   const lost = lostWrites.map(({ version, cause, at: lostAt }): Harm => {
     const at = invoked.get(version) ?? lostAt;
-    // If no fault was active, blame the faults that had already ended. For example, a replica that
-    // has restarted still lacks the writes that were made while it was down.
+    // `ended` holds the faults that had already ended, which are blamed if none was active. For
+    // example, a replica that has restarted still lacks the writes that were made while it was
+    // down.
     const ended = during(FAILING, at - SETTLING_MICROS, lostAt).filter(
       ({ until }) => until <= lostAt,
     );

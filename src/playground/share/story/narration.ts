@@ -92,9 +92,9 @@ function startOf(wording: StoryWording, { end, skippedCount, original }: Story):
       lines: [skippedCount > 0 && text.skipped({ skippedCount })],
     };
   const actors = activeClientIds(end);
-  // Mention the clients that act in the run, and also the first `idleCount` clients even if they
-  // are idle. On a map of several cities, that is the first two, because the playground always
-  // shows them.
+  // The story mentions the clients that act in the run, and the first `idleCount` clients even if
+  // they are idle. Without background customers, that means all clients. Otherwise it means the
+  // first two on a map of several cities, because the playground always shows those.
   const idleCount = customerCount === 0 ? Infinity : isAcrossIndia(scenario) ? 2 : 0;
   const phones = summary.phones
     .map(({ client }) => client)
@@ -175,9 +175,9 @@ function situationOf(
 ): StepText {
   const { unansweredPayment: _, outcomes, expectedBalance: right, ...rest } = summary;
   const isRepaired = outcomes.window.until !== null;
-  // Keep the caption's example request only in the step that contains the repair, because the
-  // repair can change that request's result. In other steps the example is redundant, since the
-  // clients' replies are shown below the caption.
+  // The caption can quote one request as an `example`. Keep the example only in the step that
+  // contains the repair, which can change that request's result. Other steps do not need it,
+  // because the clients' replies are shown below the caption.
   const isOwnRepair = !!event && isRepaired && outcomes.window.until >= event.at;
   const general = isOwnRepair ? outcomes : { ...outcomes, example: null };
   const [headline, line] = captionOfRun(words, {

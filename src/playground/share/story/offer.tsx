@@ -32,6 +32,7 @@ const playStory = (app: App): void =>
       : app.actions.dismissSharedBanner(true),
   );
 
+/** Shows a one-sentence summary of a shared run, with a button that plays its story. */
 export function StoryIntro({ warning }: { readonly warning: string }) {
   const { app, words } = useShell();
   const text = useLazy(loadStoryCatalogues)?.text;
@@ -72,14 +73,15 @@ export function PlayStoryButton() {
   return text && <BarButton icon="play" label={text.show} onClick={() => playStory(app)} />;
 }
 
+/** Shows the Share panel's buttons that play the run's story and record it as a demo. */
 export function StoryButtons({ title }: { readonly title: string }) {
   const { app, words, language } = useShell();
   const teller = storyTellerOf(app);
   const catalogues = useLazy(loadStoryCatalogues);
   const telling = useStore(teller.store);
   const [isTooLong, setTooLong] = useState(false);
-  // When the Share panel closes, cancel any measurements that were started to record a demo. If the
-  // story is playing, let them continue, because the story needs them too.
+  // Recording a demo makes the worker measure the story's steps. Cancel that when the Share panel
+  // closes, unless the story is playing and needs the measurements too.
   useEffect(
     () => () => {
       if (!app.store.getState().guided) teller.stopMeasuring();

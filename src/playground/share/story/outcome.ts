@@ -77,8 +77,8 @@ function failedOnlyInElection(
 }
 
 /**
- * Returns a sentence that explains why some requests failed at sites that stayed available during a
- * partition. Such sites can have a few failures just after the partition begins. Returns false if
+ * Returns a sentence that explains the early failures at sites that stayed available during a
+ * partition. Such sites can fail a few requests just after the partition begins. Returns false if
  * they had no failures, or if they also had failures later.
  */
 function earlyFailuresText(

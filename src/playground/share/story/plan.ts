@@ -39,9 +39,8 @@ export interface StoryStep {
   /** True if the event crashes or pauses the leader. */
   readonly hitsLeader?: boolean;
   /**
-   * The event before `event`, if that earlier event has no step of its own. The map shows the
-   * skipped event's effects too. This step mentions the event, so that those effects do not go
-   * unexplained.
+   * The event before `event`, if it has no step of its own. Its effects are visible on the map, so
+   * this step mentions it.
    */
   readonly skipped?: StoryEvent | undefined;
 }
@@ -55,9 +54,8 @@ export interface Story {
   readonly skippedCount: number;
   readonly others: readonly RunInOtherMode[];
   /**
-   * A lost write that the outcome step illustrates with a picture of two balances, or null. The
-   * next field, `split`, is illustrated in the same way. It describes a balance that was wrong
-   * during a partition.
+   * `overwrite` is a lost write, and `split` is a balance that was wrong during a partition. The
+   * outcome step illustrates either with a picture of two balances. Each is null if there is none.
    */
   readonly overwrite: PaymentOverwrite | null;
   readonly split: DivergedBalances | null;
@@ -146,8 +144,8 @@ function othersOf(state: State): RunInOtherMode[] {
 export function planStory(end: State, original?: Story): Story {
   const { scenario, summary } = end;
   const { time, resolution } = summary;
-  // Leave out leadership transfers that the user did not make. A replay inserts such a transfer by
-  // itself, so that a fault that was aimed at the leader still hits the leader.
+  // When a run is replayed, the engine can insert leadership transfers, so that a fault aimed at
+  // the leader still hits the leader. Leave those out, because the user did not make them.
   const interventions = playedInterventions(scenario, runAsPlayed(end)).filter(
     (intervention) =>
       intervention.kind !== 'transfer' ||

@@ -105,8 +105,8 @@ function Step(props: Props) {
           linkGlossaryTerms(
             <>
               {/*
-               * Show the sentences even if playback has not yet reached the time that they
-               * describe. In that case they start by stating that time, so they cannot mislead.
+               * Show the sentences even if playback has not yet reached the time that they describe
+               * (`isLater`). They then begin by stating that time, so they cannot mislead.
                */}
               <p className="told-headline">
                 {isLater && (

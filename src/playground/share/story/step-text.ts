@@ -17,6 +17,7 @@ export async function loadStoryCatalogues(language: Language) {
   return { text, dashboard, faults, proof };
 }
 
+/** All the translated texts that are needed to narrate a story. */
 export type StoryWording = Awaited<ReturnType<typeof loadStoryCatalogues>> & {
   readonly words: Messages;
 };

@@ -23,7 +23,10 @@ import type { ReplayTasks } from '../../../worker/run/replay-runner.ts';
 import { momentsToSummarize, planStory } from './plan.ts';
 import type { Story } from './plan.ts';
 
-/** The state of a story that is being played or measured. */
+/**
+ * The state of a story that is being played or measured. To measure a story is to compute the run
+ * summaries that its steps describe.
+ */
 export interface StoryPlayback {
   readonly story: Story;
   /**
@@ -228,7 +231,8 @@ class Teller {
   private tryOtherMode(story: Story, loadStage: LoadStage): void {
     const { app } = this;
     if (app.store.getState().lock === 'none') return this.replay(story, loadStage, 0);
-    // A read-only link must not be changed, so compare the modes side by side instead of replaying.
+    // The run was opened from a read-only link, which allows no replay in another mode. Compare the
+    // modes side by side instead.
     this.leave();
     compareModes(app).catch(app.actions.reportPanelLoadFailure);
   }
@@ -264,4 +268,5 @@ class Teller {
   }
 }
 
+/** Returns the app's `Teller`, which plans and plays the story of the run on screen. */
 export const storyTellerOf = perApp((app) => new Teller(app));

@@ -25,8 +25,8 @@ export function BugBanner() {
   const [wasBroken, setWasBroken] = useState(false);
   if (names !== '' && !wasBroken) setWasBroken(true);
   const locked = useApp((state) => state.lock !== 'none');
-  // Hide the banner during the guided answer to a question, and for a whiteboard run. Those two
-  // views already name the bug, and they need the space for their diagrams.
+  // Hide the banner during a scripted run that answers a question, and for a whiteboard run. Those
+  // two views already name the bug, and they need the space for their diagrams.
   const isNamed = useApp((state) => isPlayingAnswer(state) || isBoardRun(state.run));
   const disableBugs = () => {
     for (const { store, actions } of apps) {

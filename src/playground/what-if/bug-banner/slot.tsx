@@ -18,7 +18,8 @@ export function BugBannerSlot() {
     wanted ? loadBugBanner : null,
     useActions().reportPanelLoadFailure,
   );
-  // Hide the banner during a demo, because the demo's own text mentions any bug that it injects.
+  // Hide the banner during a demo (a prepared run of a system), because the demo's own text
+  // mentions any bug that it injects.
   const isInDemo = useApp(currentDemoId) !== null;
   return !isInDemo && BugBannerComponent && createElement(BugBannerComponent);
 }

@@ -10,8 +10,8 @@ import { SettingOverrideNote } from './origin-note.tsx';
 const upTo = (most: number): number[] => Array.from({ length: most }, (_, index) => index + 1);
 
 /**
- * Shows the fields for the replication factor N and for the read and write consistency levels. R
- * and W are set as plain numbers elsewhere, with the steppers below the mode selector.
+ * Shows the fields for the replication factor N and for the read and write consistency levels. To
+ * set R and W as numbers, the user has the steppers below the mode selector instead.
  */
 export function QuorumFields({ tuner }: { readonly tuner: ModeSettingsEditor }) {
   const text = useTunableWords();

@@ -33,8 +33,8 @@ const canOf = ({ powers: { read, write } }: HostGroupAbility): PossibleOperation
   read ? (write ? 'both' : 'read') : write ? 'write' : 'neither';
 
 /**
- * Returns true if a side has only one host, and the engine named the side after a compass
- * direction. The text then uses the host's name for the side, as the map does.
+ * Returns true if a side of a partition has only one host, and a compass direction as its name. The
+ * text then uses the host's name instead, as the map does.
  */
 const isLone = ({ name, parts }: PartitionSideAbility): boolean =>
   COMPASS_DIRECTIONS.includes(name) && parts.flatMap(({ hosts }) => hosts).length === 1;

@@ -109,9 +109,8 @@ export const medianText = (median: number | null): string =>
   median === null ? '–' : shortDuration(median);
 
 /**
- * Returns a note with up to two caveats about the cells' median latencies. One says that unanswered
- * requests are left out. The other says that the map's links are artificially slowed. Returns '' if
- * neither applies.
+ * Returns a note with up to two caveats about the cells' median latencies: that unanswered requests
+ * are left out, and that the map's network is artificially slowed. Returns '' if neither applies.
  */
 export function mediansNote(
   words: Messages,

@@ -18,6 +18,7 @@ export function offeredQuorumSizes(replicaCount: number): number[] {
     .sort((a, b) => a - b);
 }
 
+/** Returns the setting changes that set the read and write quorums to `sizes`. */
 export const quorumChanges = (tunable: TunableService, sizes: QuorumSizes): SettingChange[] => [
   tunableFieldChange(tunable, 'read', sizes.read),
   tunableFieldChange(tunable, 'write', sizes.write),

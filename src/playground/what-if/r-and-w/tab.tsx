@@ -54,9 +54,9 @@ function moveFocus(event: KeyboardEvent<HTMLTableElement>): void {
 }
 
 /**
- * Prefixes `lead` with the label of the time window, if the window includes only some of the run's
- * faults. Normally the dashboard shows this label, but the dashboard is hidden while this panel is
- * open.
+ * Returns the text `lead`, prefixed with the label of the measured time window if that window
+ * covers only some of the run's faults. The dashboard normally shows this label, but is hidden
+ * while this panel is open.
  */
 const withWindow = (words: Messages, { window }: QuorumCell, lead: string): string =>
   window.partial ? `${windowLabel(words, window)}: ${lead}` : lead;

@@ -57,7 +57,7 @@ function Stepper({
     );
   };
   return (
-    // Stop the event, so that a press on the stepper does not start cutting links on the map below
+    // Stop the event, so that a press on the stepper does not start cutting cables on the map below
     // it.
     <span
       className="layout-stepper"

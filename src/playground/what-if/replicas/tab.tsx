@@ -47,9 +47,9 @@ export function ReplicasTab() {
   const hasPairFault = current?.run.interventions.some((intervention) => 'pairs' in intervention);
   const { rows, ...status } = useReplays('layoutRows', {
     runs: runnable.map(({ run }) => run),
-    // Pass the current hosts only if the run has a fault between two hosts, since only the replay
-    // of such a fault needs them. Passing them always would be wasteful. They change whenever the
-    // user picks another layout, and any change of input causes all rows to be measured again.
+    // The replays need `seenHosts` only if the run has a fault between two hosts, so omit it
+    // otherwise. The hosts change whenever the user picks another layout, and any change of input
+    // makes all rows be measured again.
     seenHosts: (hasPairFault && current?.scenario?.hosts.map(({ id }) => id)) || [],
   });
   if (!text || !current) return null;

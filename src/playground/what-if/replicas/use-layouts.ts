@@ -23,6 +23,10 @@ export interface LayoutOption {
   readonly scenario: Scenario | null;
 }
 
+/**
+ * Returns the replica layouts (numbers and placements of replicas) that the user can choose for the
+ * run on screen.
+ */
 export function useLayoutOptions(): readonly LayoutOption[] {
   const shown = useApp((state) => state.run);
   return useMemo(() => {
@@ -42,9 +46,8 @@ export function useLayoutOptions(): readonly LayoutOption[] {
 /**
  * Returns a function that applies a replica layout to the run.
  *
- * In the side-by-side view, a change to the main run's layout is copied to the runs that had the
- * same layout. If this run is one of them, the function changes the main run instead, so that they
- * all change together.
+ * In the side-by-side view, runs that have the main run's layout follow its changes. For such a
+ * run, the function changes the main run instead, so that they all change together.
  */
 export function useAdoptLayout(): (layout: ReplicaLayout) => void {
   const { app, mainApp = app } = useShell();

@@ -38,9 +38,9 @@ export function SafeguardCard(props: {
   };
   const compare = ({ alsoOff }: SafeguardRow): void => {
     const { run, savedTunableSettings } = store.getState();
-    // Compare the run on screen with a run that shows the opposite result. If the harm that this
-    // safeguard prevents is already on screen, the other run has the safeguard on. Otherwise the
-    // other run has it off.
+    // Build the run to compare with. `alsoOff` lists other safeguards that must be off too before
+    // the harm appears. If the harm is already on screen, the other run has this safeguard on.
+    // Otherwise it has this safeguard and `alsoOff` off.
     const other = withSafeguards(run, scope, [...alsoOff, id], !isOn && alsoOff.length === 0);
     const isBeside = (shell.runIndex ?? 1) > 1;
     actions.openPanel(null);

@@ -11,6 +11,7 @@ const AtWork = lazyComponent(async () => (await import('./at-work.tsx')).Safegua
  */
 export const appsThatOpenedSafeguards = new WeakSet<App>();
 
+/** Adds a sentence to the caption when a safeguard has just acted in a playground run. */
 export function SafeguardSlot() {
   const { app } = useShell();
   const isWanted = useApp(

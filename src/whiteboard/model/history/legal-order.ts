@@ -18,9 +18,9 @@ import type { TargetHistory } from './target.ts';
  * indexes: `[0, 1, 0]` means client 0's first operation, then client 1's first, then client 0's
  * second.
  *
- * A write that never completed need not take effect, but the order always includes it. That rules
- * out no history: no operation has to follow such a write, so it can come last, where no read sees
- * it.
+ * The order includes every write that never completed, although such a write need not take effect.
+ * This is harmless. No operation has to follow such a write, so it can come last, where no read
+ * sees it.
  */
 export function findLegalOrder(target: TargetHistory): number[] | null {
   const deadEnds = new Set<string>();
@@ -58,9 +58,9 @@ export function findLegalOrder(target: TargetHistory): number[] | null {
 }
 
 /**
- * Returns the replica that the client sends its requests to. If the protocol has a leader, all
- * clients use the leader, which takes the fewest steps. Otherwise the clients are spread over the
- * replicas.
+ * Returns the client's home, which is the replica that it sends its requests to. If the protocol
+ * has a leader, all clients use the leader, which takes the fewest steps. Otherwise the clients are
+ * spread over the replicas.
  */
 function homeOf({ settings, simulation }: Board, client: number): string | undefined {
   if (MODE_TRAITS[settings.mode].clientsCoordinate) return undefined;

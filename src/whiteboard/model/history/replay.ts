@@ -37,8 +37,8 @@ export function reproducesTarget(
 }
 
 /**
- * Some writes in the target never get a reply. For each of them, adds an action that drops the
- * reply. The write then stays unanswered, no matter how many replicas receive it.
+ * An open write is a write in the target that never gets a reply. For each one, adds an action that
+ * drops the reply, so that the write stays unanswered however many replicas receive it.
  */
 export function withOpenWriteRepliesDropped(
   actions: readonly BoardAction[],

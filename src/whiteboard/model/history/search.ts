@@ -39,9 +39,7 @@ import {
 } from './target.ts';
 import type { TargetHistory } from './target.ts';
 
-/**
- * Extra freedoms that the search may use if the system cannot reproduce the history without them.
- */
+/** Assumptions that the search may relax if the system cannot otherwise reproduce the history. */
 export interface SearchRelaxations {
   /** Allows one clock to be a minute slow. */
   readonly slowClock?: boolean;
@@ -197,8 +195,8 @@ class SystemSearch {
     if (anywhere.kind === 'unfinished') return { kind: 'undecided', limit: anywhere.limit };
     const actions = actionsAlong(anywhere);
     if (!hasHop(actions)) return this.yes(attempt, actions, 'none');
-    // Search again with each client fixed to one replica. Clients that switch replicas can read
-    // almost any value, so a run without switching is more informative.
+    // Search again with each client fixed to one replica (`sticky`). Clients that switch replicas
+    // can read almost any value, so a run without switching is more informative.
     const atHome = yield* this.explore(spaces.sticky, target);
     if (atHome.kind === 'found') return this.yes(attempt, actionsAlong(atHome), 'none');
     return this.yes(attempt, actions, atHome.kind === 'none' ? 'needed' : 'used');
@@ -211,7 +209,8 @@ class SystemSearch {
     const statesLeft = () => (this.search.maxStates ?? HISTORY_STATES) - this.states;
     const question = {
       isGoal: (state: TargetState) => hasCompletedTarget(state, target),
-      // Reserve steps for setting a clock, and for dropping one reply per client.
+      // Leave room within the step limit for the steps that are not searched: one to set a clock,
+      // and one per client to drop a reply.
       maxSteps: BOARD_LIMITS.steps - 1 - target.length,
     };
     const maxStates = Math.min(BREADTH_FIRST_STATES, statesLeft());

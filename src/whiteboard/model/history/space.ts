@@ -31,8 +31,8 @@ import type { TargetHistory } from './target.ts';
 /** A state of the search for a run that reproduces a target history. */
 export interface TargetState extends SearchState {
   /**
-   * The replica that each client is fixed to, packed into three bits per client. Replicas are
-   * numbered from 1, and 0 means that the client may use any replica.
+   * The home of each client, which is the replica that it is fixed to, packed into three bits per
+   * client. Replicas are numbered from 1, and 0 means that the client may use any replica.
    */
   readonly homes: number;
 }
@@ -57,7 +57,7 @@ export function buildTargetSearchSpaces(start: Board, target: TargetHistory) {
   const replicas = MODE_TRAITS[settings.mode].clientsCoordinate
     ? [undefined]
     : replicaIdsOf(settings);
-  /** The request moves, indexed by client, then operation, then replica. */
+  /** The search moves that send a request, indexed by client, then operation, then replica. */
   const moves: SearchMove[][][] = target.map((own, client) =>
     own.map((operation, at) =>
       replicas.map((replica) => space.moveOf(toRequestAction(operation, client, replica), at)),
@@ -73,8 +73,8 @@ export function buildTargetSearchSpaces(start: Board, target: TargetHistory) {
       const shift = client * HOME_BITS;
       const home = (homes >> shift) & HOME_MASK;
       const others = homes & ~(HOME_MASK << shift);
-      // Forget which replica the client is fixed to (its `home`) after its last request, because it
-      // no longer matters. States that differ only in that replica can then be merged.
+      // A client's `home` is the replica that it is fixed to. Forget it after the client's last
+      // request, so that states that differ only in that home can be merged.
       const keepsHome = isSticky && began + 1 < target[client]!.length;
       for (const [at, event] of moves[client]![began]!.entries())
         if (home === 0 || home === at + 1)

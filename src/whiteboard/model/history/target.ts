@@ -52,11 +52,12 @@ export function toRequestAction(
 }
 
 /**
- * Returns the clients whose last write is worth leaving unanswered. No operation has to wait for an
- * unanswered write, so this relaxes the target's real-time order. The write must meet two
- * conditions:
- * - It is the client's last operation. Otherwise it would block the client's later operations.
- * - It completed before some other operation began. Otherwise the order would stay the same.
+ * Returns the clients whose last operation is an awaited write: one that completed before some
+ * other operation began. Leaving such a write unanswered relaxes the target's real-time order,
+ * because no operation has to wait for an unanswered write.
+ *
+ * Only a client's last operation qualifies. An earlier unanswered write would block the client's
+ * later operations.
  */
 export const clientsWithAwaitedWrite = (target: TargetHistory): number[] =>
   [...target.keys()].filter((client) => {

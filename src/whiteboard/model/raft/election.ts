@@ -34,7 +34,7 @@ export interface Election {
 
 /**
  * Delivers vote requests and their replies until none are left, and returns the delivered messages.
- * Only messages with an id of at least `firstId` are delivered.
+ * Older messages, whose ids are below `firstId`, are left alone.
  */
 function deliverVotes(simulation: Simulation, firstId: number): Flight[] {
   const delivered: Flight[] = [];

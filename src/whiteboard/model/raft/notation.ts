@@ -38,8 +38,8 @@ const VOTED_FOR = /\bvoted[ _]?for\s*[:=]?\s*(\(\w\)|(?:server |node )?[^\s,;:|)
 const VOLATILE = /\b(?:commit(?:[ _]?index)?|last[ _]?applied)\s*[:=]?\s*(\d+)/gi;
 const NOTHING = /^(?:[-–—_∅]+|empty|none|null|nil|nobody)$/i;
 /**
- * Matches the mark that books put next to a leader. A board cannot start with a leader, so the
- * parser rejects the mark. Without this check, the mark would be read as a command.
+ * Matches the mark, such as `L`, that books put next to a leader. A board cannot start with a
+ * leader, so the parser rejects the mark, instead of reading it as a command.
  */
 const LEADER_MARK = /^(?:L|[Ll]eader|LEADER)$/;
 const NUMBER = /^t?(\d+)$/i;
@@ -65,8 +65,8 @@ const insideBrackets = (text: string): string | undefined => /^[([{⟨](.*)[)\]}
 const numberIn = (text: string): number => Number(NUMBER.exec(text)![1]);
 
 /**
- * Parses the text inside an entry's brackets. Either the numbers come before the command, or the
- * term comes after it.
+ * Parses the text inside a log entry's brackets. The numbers can come before the command, as in
+ * `(2, x=3)`, or the term can come after it, as in `(x=3, 2)`.
  */
 function bracketedEntry(inside: string): ParsedLogEntry {
   const parts = splitEntries(inside.replaceAll(/\b(?:term|index|cmd|command)[:= ]/gi, ''));
@@ -134,9 +134,9 @@ export const detectEntryBracket = (text: string): string | undefined =>
 export function parseServerLine(line: string, entryBracket?: string): ParsedServerLine | string {
   let rest = line;
   /**
-   * Removes a field of the server, such as `term=3`, from the rest of the line and returns its
-   * value. If the field occurs several times, as in `(term 1) (term 2)`, it describes the log's
-   * entries and not the server. It is then left in place.
+   * Cuts a field of the server, such as `term=3`, out of `rest` and returns its value. A field that
+   * occurs several times, as in `(term 1) (term 2)`, describes the log's entries and not the
+   * server, so it is left in place.
    */
   const take = (field: RegExp): string | undefined => {
     const [match, second] = rest.matchAll(field);

@@ -5,9 +5,9 @@
  * An exercise rarely gives a server's full state, so two things are filled in:
  * - A server's current term defaults to the highest term in the text. The logs alone then decide
  *   elections.
- * - A server's vote is filled in if some log has entries from the server's current term. That term
- *   already had a leader, and with no votes recorded it could elect a second one. So the vote
- *   defaults to the server that holds the most of those entries.
+ * - If some log has entries from a server's current term, that term already had a leader. With no
+ *   votes recorded, it could elect a second one. So the server's vote defaults to the server that
+ *   holds the most entries from that term.
  */
 import { LOG_COMMANDS_LABEL_KEY, LABEL_LENGTHS, logEntryId } from '../labels.ts';
 import type { BoardLabels } from '../labels.ts';
@@ -29,7 +29,10 @@ export type LogsProblem =
   | {
       readonly kind: 'logMatching';
       readonly names: readonly [string, string];
-      /** An index at which both logs have the same term, although they differ at `differsAt`. */
+      /**
+       * An index at which both logs have the same term. By the Log Matching property they must be
+       * identical up to here, but they differ at `differsAt`.
+       */
       readonly index: number;
       readonly differsAt: number;
     }
@@ -58,8 +61,8 @@ const TITLE =
 const NEXT_SERVER = /;(?![^([]*[)\]])(?!\s*(?:log|term|current|voted|commit|last))/i;
 
 /**
- * Finds out which number is the index when entries are written as pairs of numbers. Returns the
- * position (0 or 1) whose numbers count 1, 2, 3 in every log, or undefined if neither does.
+ * Log entries can be written as pairs of numbers, with the index either first or second. Returns
+ * the position (0 or 1) whose numbers count 1, 2, 3 in every log, or undefined if neither does.
  */
 const indexPosition = (lines: readonly ParsedServerLine[]): number | undefined =>
   [0, 1].find((position) =>
@@ -180,6 +183,10 @@ function problemOf(servers: readonly Server[]): LogsProblem | undefined {
   return 2 * reached.length > servers.length ? undefined : { kind: 'noMajority', term };
 }
 
+/**
+ * Parses Raft logs that the user typed. Returns the settings and labels of a board that starts with
+ * them, or the problem that rules them out.
+ */
 export function readTypedLogs(text: string): TypedLogsResult {
   if (text.length > LOG_LIMITS.characters) return { ok: false, problem: { kind: 'tooLong' } };
   const servers = serversIn(text);

@@ -59,6 +59,9 @@ function withEvent(
   return clients.with(event.client, next[event.kind]);
 }
 
+/**
+ * A tracker that tells apart any two client histories that a consistency checker could tell apart.
+ */
 export class FullHistoryTracker implements HistoryTracker {
   readonly empty: WholeHistory;
   private readonly known = new Map<string, WholeHistory>();

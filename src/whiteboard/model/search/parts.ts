@@ -73,10 +73,10 @@ export interface MessagePart extends Part {
   /** The index of that request among the requests of its client. */
   readonly ordinal: number;
   /**
-   * Some messages matter only while a replica is waiting for a certain reply. They are the reply
-   * itself, and the request that asks for it. For such a message, `reply` is the reply's id, and
-   * `awaitedBy` is the waiting replica. The search discards the message once that replica stops
-   * waiting. For all other messages, both fields are -1.
+   * A reply, and the request that asks for it, may matter only while a replica is waiting for that
+   * reply. For such a message, `reply` is the reply's id, and `awaitedBy` is the waiting replica.
+   * The search discards the message once that replica stops waiting. For all other messages, both
+   * fields are -1.
    */
   readonly reply: number;
   readonly awaitedBy: number;
@@ -157,9 +157,9 @@ export class StatePartTable {
   message(simulation: Simulation, flight: Flight, ticks: RankedTimes): MessagePart {
     const { from, to, serves, payload, cause, index } = flight as TransitMessage;
     const { timeout, loss } = this.allows;
-    // If exact times matter and timers can fire, make the message's cause part of its identity. A
-    // timer that the message sets gets a random deadline, which is seeded from that cause. So equal
-    // messages with different causes can behave differently.
+    // A message can set a timer, whose random deadline is seeded from the message's `cause`. Equal
+    // messages with different causes can therefore behave differently. So if exact times matter and
+    // timers can fire, make the cause part of the message's identity.
     const draws = this.isExact && timeout && [cause, index];
     const id = this.numberOf(this.context(simulation, ticks).text([from, to, payload, draws]));
     const known = this.messages.get(id);

@@ -17,7 +17,7 @@ export type SearchEvent =
 
 /**
  * A sequence of events, as a linked list from the last event backwards. Null is the empty path.
- * `ticks` is the number of distinct timestamps that states along the path have recorded.
+ * `ticks` counts the distinct timestamps that have been used along the path.
  */
 export type SearchPath = {
   readonly before: SearchPath;

@@ -83,8 +83,8 @@ const hasClockChange = (actions: readonly BoardAction[]): boolean =>
   );
 
 /**
- * A kind of fault that a board can contain but that the search never tries. `loss`, `crash` and
- * `timeout` here mean a second fault of that kind.
+ * A kind of fault that a board can contain but that the search never tries. The search injects at
+ * most one `loss`, `crash` and `timeout`, so here those mean a second fault of that kind.
  */
 export type UntriedFault = keyof AllowedFaults | 'resend' | 'promote' | 'clock';
 

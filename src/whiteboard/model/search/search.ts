@@ -62,9 +62,9 @@ interface Scope extends SearchCoverage {
 
 export type BoardSearchResult = Scope &
   /**
-   * In a `found` result, `actions` meet the goal and `run` plays them. Normally they are a shortest
-   * such run. But the board itself may already meet the goal, and the search may find nothing
-   * shorter. If `isShortest` is false, the result just repeats the board's own actions.
+   * In a `found` result, `actions` meet the goal and `run` plays them. `isShortest` is normally
+   * true. It is false if the board itself meets the goal and the result just repeats the board's
+   * own actions, with no proof that they are the shortest.
    */
   (
     | {
@@ -127,9 +127,9 @@ function goalTest(start: Board, goal: BoardGoal): SearchOptions['isGoal'] {
 }
 
 /**
- * Returns the board from which the search starts. It has no steps, except that each skewed clock is
- * set to its last non-zero offset. Clocks are ignored for log-based protocols, which do not use
- * timestamps.
+ * Returns the board from which the search starts. Its only steps set each skewed clock to the last
+ * non-zero offset that it had on `board`. Clocks are ignored for log-based protocols, which do not
+ * use timestamps.
  */
 function startOf(board: Board): Board {
   const wrong = board.steps.flatMap(({ action }) =>

@@ -74,9 +74,9 @@ interface SpaceOptions {
    */
   readonly histories?: HistoryTracker;
   /**
-   * True if every skewed clock in `start` is so far behind that it stays below zero for the whole
-   * run. Timestamps from such a clock simply count up from 1. Only the order of the steps then
-   * matters, and not their exact times.
+   * True if every skewed clock in `start` is effectively stopped: it is so far behind that it stays
+   * below zero for the whole run. Timestamps from such a clock simply count up from 1, so only the
+   * order of the steps matters, and not their exact times.
    */
   readonly hasOnlyStoppedClocks?: boolean;
 }
@@ -130,8 +130,8 @@ export class StateSpace {
     const { settings, simulation, steps } = start;
     const { promotes = false } = MODE_TRAITS[settings.mode];
     this.allows = allows;
-    // The search must track exact times if a follower can be promoted and timers can fire. A
-    // promoted primary uses the clock to decide how often to send snapshots.
+    // A promoted primary paces its snapshots by the clock. So the search must track exact times if
+    // a follower can be promoted and timers can fire.
     const isPaced = promotes && allows.crash === true && allows.timeout === true;
     const source = Object.values(simulation.scenario.services)[0]!.custom?.source ?? '';
     const isSkewed = steps.length > 0 && !options.hasOnlyStoppedClocks;
@@ -140,9 +140,9 @@ export class StateSpace {
     this.transitions = new TransitionSimulator(start, this.parts);
     this.hosts = simulation.scenario.hosts.map(({ id }) => id);
     this.clients = clientIdsOf(settings).map((client) => {
-      // Adapt the requests to the board's settings, so that each names the replica that will really
-      // receive it. When the search plays a request, it updates only the replica that the request
-      // names.
+      // When the search plays a request, it updates only the replica that the request names. So
+      // adapt the requests to the board's settings, to make each name the replica that will really
+      // receive it.
       const own = adaptRequestsToSettings(settings, requests).filter(
         (request) => request.client === client,
       );
@@ -280,8 +280,8 @@ export class StateSpace {
   }
 
   /**
-   * Returns a number that captures everything about the current time that can affect the next
-   * event.
+   * Returns the time component of the key for the cache of transitions. It captures everything
+   * about the current time that can affect the next event.
    */
   private clockOf({ now, path }: SearchState, isReply: boolean): number {
     if (!this.isExact) return 2 * (path?.ticks ?? 0) + Number(now >= MIN_TIMEOUT_MICROS);
@@ -294,9 +294,9 @@ export class StateSpace {
     slot: number,
     id: number,
   ): Transition | null {
-    // After a client fault, include the clients' history in the cache key. How a client handles a
-    // reply then depends on that history. Without such a fault, it depends only on the replica that
-    // sends the reply.
+    // Normally a client's handling of a reply depends only on the replica that sends it. After a
+    // client fault (see `USED`), it also depends on the clients' history, so include that history
+    // in the cache key.
     const history = state.faults & USED.clientFault ? state.history.id + 1 : 0;
     const context = history * 2 ** 20 + this.clockOf(state, event.kind === 'reply');
     const byContext = (this.known[state.replicas[slot]!.id] ??= new Map());

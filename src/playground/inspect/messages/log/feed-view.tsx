@@ -39,8 +39,8 @@ function Log({ inspectorText }: { readonly inspectorText: InspectorMessages }) {
   );
   const [kinds, setKinds] = useState<ReadonlySet<FeedKind>>(new Set());
   const [host, setHost] = useState('');
-  // A frozen copy of the log. It is shown while the list is hovered or focused, so that lines do
-  // not move when the user tries to click one.
+  // `held` is a frozen copy of the log (`feed`). It is shown while the list is hovered or focused,
+  // so that lines do not move when the user tries to click one.
   const [held, setHeld] = useState<EventLog | null>(null);
   const shown = playing && held ? held : feed;
   const about = useMemo(() => logFilterForDisplayedKey(scenario), [scenario]);

@@ -8,6 +8,7 @@ interface ChartProps {
   readonly samples: Measures['samples'];
 }
 
+/** Plots how many replicas are behind, and how many keys differ between replicas, over time. */
 export function DivergenceChart({ shared, samples }: ChartProps) {
   const { charts } = shared.metricsText;
   const { replicasBehind, divergedKeys } = divergenceSeries(shared.columns, samples);

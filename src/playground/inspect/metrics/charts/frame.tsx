@@ -207,7 +207,10 @@ function PlotView(props: ChartFrameProps) {
   );
 }
 
-/** Draws faults as full-height grey bands, with a labelled row for each kind of fault to tell them apart. */
+/**
+ * Draws each fault as a full-height grey band. All bands look alike, so each kind of fault also
+ * gets a labelled row above the plot.
+ */
 function Bands({ shared, plot }: { readonly shared: SharedChartState; readonly plot: Plot }) {
   const { bands } = shared.metricsText.charts;
   return faultStripRows(plot, shared.bands, (kind) => bands[kind]).map((row) => (
@@ -239,8 +242,8 @@ interface ViolationLayout {
   readonly at: readonly number[];
   readonly label: { readonly x: number; readonly anchor: 'start' | 'end' };
   /**
-   * The number of rows reserved for the violation markers. It is 0 if there are no markers, 2 if
-   * their label needs a separate row, and otherwise 1.
+   * The number of lanes (rows above the plot) reserved for the violation markers: 0 if there are no
+   * markers, 2 if their label needs its own lane, and otherwise 1.
    */
   readonly laneCount: 0 | 1 | 2;
 }

@@ -33,6 +33,7 @@ export function layOutPlot(
   };
 }
 
+/** One labelled row above a chart, with a bar for each fault of one kind. */
 export interface FaultStripRow {
   readonly y: number;
   readonly name: string;
@@ -40,6 +41,7 @@ export interface FaultStripRow {
   readonly label: { readonly x: number; readonly anchor: 'start' | 'end' };
 }
 
+/** Returns the y position of a row in the strip of fault markers above a chart. */
 export const stripRowY = (row: number): number => 4 + row * ROW_HEIGHT;
 
 /** Lays out the fault bars above a chart, in one labelled row for each kind of fault. */

@@ -216,6 +216,7 @@ const meterMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type MeterMessages = ReturnType<typeof meterMessages>;
+/** Returns the messages, worded for the kind of value that the run stores, such as rupees. */
 export const forValueKind = (subject: ValueSubject): MeterMessages =>
   meterMessages(valueNounsFor(subject));
 export const en = forValueKind('rupees');

@@ -190,6 +190,7 @@ const meterMessages = (nouns: ValueNounsHi): MeterMessages => ({
   },
 });
 
+/** Returns the messages, worded for the kind of value that the run stores, such as rupees. */
 export const forValueKind = (subject: ValueSubject): MeterMessages =>
   meterMessages(valueNounsFor(subject));
 export const hiLatn = forValueKind('rupees');

@@ -1,4 +1,7 @@
-/** A table that lists the individual occurrences behind a metric, such as each overdraft. */
+/**
+ * A table that lists the individual cases behind a reading (a number measured from the run), such
+ * as each overdraft.
+ */
 import { useState } from 'react';
 import type { MetricCase, MetricCaseGroup, NamedReading } from '../../../../engine/internal.ts';
 import { displayedDataOf, focusOptions } from '../../../../app/run/focus.ts';

@@ -1,5 +1,6 @@
 /**
- * Lists the items counted by a metric, such as payments, with their total, their cost and related metrics.
+ * Lists the cases, such as payments, that a reading counts. A reading is a named number measured
+ * from the run. The view also shows the cases' total, their cost and related readings.
  */
 import { useId } from 'react';
 import type { NamedReading } from '../../../../engine/internal.ts';
@@ -18,8 +19,8 @@ import { NOT_ANNOUNCED_PROPS } from '../../../../ui/kit/announced.ts';
 import './cases.css';
 
 /**
- * Returns true for the metric that totals all reconciliation discrepancies. The view shows that
- * metric by default.
+ * Returns true for the reading that totals all reconciliation discrepancies. The view shows that
+ * reading by default.
  */
 const isReconciliation = (reading: NamedReading | undefined): boolean =>
   reading !== undefined &&

@@ -109,8 +109,8 @@ class PayloadDescriber {
   request({ id, op }: Request): string {
     const { payloads: text } = this.textContext.text;
     const { serves } = this.message;
-    // `serves` is the id of the operation that this message belongs to. A request with a different
-    // id is a follow-up to that payment: a status check or a cancellation.
+    // `serves` is the id of the operation that this message belongs to. If the request has a
+    // different id, it is a follow-up to that operation: a status check or a cancellation.
     const followUp = op.f === 'read' ? text.statusCheck : text.callOff;
     return (id === serves ? text.request : followUp)(this.operationParams(serves));
   }

@@ -12,9 +12,8 @@ import { operationsWithReplies } from '../../../../ui/wording/evidence.ts';
 interface OperationChain {
   readonly operations: readonly OperationRecord[];
   /**
-   * The key by which chains are sorted. It is the earlier of two positions in the history: where
-   * the chain's first operation to finish completes, and where its last operation to start is
-   * invoked.
+   * The key by which chains are sorted. It is the smaller of two indices into the history: the
+   * earliest `finishedIndex` and the latest `invokedIndex` among the chain's operations.
    */
   readonly sortIndex: number;
 }

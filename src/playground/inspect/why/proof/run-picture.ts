@@ -103,8 +103,8 @@ function positionsOf(
 }
 
 /**
- * Returns the interval during which the links that caused a violation were cut. Returns null if the
- * violation was not caused by a cut.
+ * Returns the interval of the network cut that caused a violation. Returns null if the violation
+ * was not caused by a cut.
  */
 function cutAround(
   evidence: EvidenceContext,

@@ -98,8 +98,8 @@ function headlineOf(
 
 interface SimplifiedViolation {
   /**
-   * The violation to show. If the proof identifies a specific anomaly, such as a stale read, that
-   * anomaly replaces the generic `kind`.
+   * The violation to show. If the proof identifies a specific anomaly, such as a stale read, the
+   * violation's `kind` names that anomaly instead of the generic `order`.
    */
   readonly violation: FoundViolation;
   readonly operations: readonly OperationRecord[];
@@ -125,9 +125,9 @@ function simplify(evidence: EvidenceContext, violation: FoundViolation): Simplif
 /**
  * Returns the indices of the operations that the proof needs, which are those on the cycle.
  *
- * A step of the cycle may lead to a blind write, which sets a value without reading the previous
- * one. Unlike an update, such a write does not show which write came before it. The write that it
- * replaced is therefore included too, so that the proof can show the order of the two.
+ * If a step of the cycle leads to a blind write, the write that it `replaced` is included too. A
+ * blind write does not read the previous value, so the proof could not otherwise show the order of
+ * the two writes.
  */
 function neededIndices(
   operations: readonly OperationRecord[],

@@ -13,8 +13,7 @@ export function seekToViolationCause(
   const { playing, summary, violationMoment } = store.getState();
   const { missed, reader, at = violation.time } = violation.cause;
   actions.seekAndPause(at);
-  // A lost message caused the violation. Zoom out to the whole map, so that this message is in
-  // view.
+  // Zoom out to the whole map, so that the lost message that caused the violation is in view.
   screen.setState({ mapView: WHOLE_MAP_VIEW });
   store.setState({
     panel: null,
@@ -22,8 +21,8 @@ export function seekToViolationCause(
     violationMoment: {
       violation,
       at,
-      // Copy the missed write and the operation that missed it. Seeking back may remove both from
-      // the run's history, if they happened after the time sought.
+      // Keep a copy of the `missed` write and of the `reader` that missed it. If they happened
+      // after `at`, seeking back removes them from the run's history.
       operations: summary.operations.filter(({ id }) => id === missed || id === reader),
       resumesPlayback: violationMoment?.resumesPlayback ?? playing,
     },

@@ -1,4 +1,7 @@
-/** Says which reply would have kept the history linearizable, if that is certain. */
+/**
+ * Says which reply to the offending operation would have kept the history linearizable. Says
+ * nothing if that reply cannot be determined.
+ */
 import type { FoundViolation, OperationRecord } from '../../../../engine/internal.ts';
 import type { ProofMessages } from '../../../../ui/proof/text/en.ts';
 import { clientName, balanceOfVersion } from '../../../../ui/wording/evidence.ts';

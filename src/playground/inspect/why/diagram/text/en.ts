@@ -201,6 +201,7 @@ const spaceTimeMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type SpaceTimeMessages = ReturnType<typeof spaceTimeMessages>;
+/** Returns the messages, worded for the kind of value that the run stores, such as rupees. */
 export const forValueKind = (subject: ValueSubject): SpaceTimeMessages =>
   spaceTimeMessages(valueNounsFor(subject));
 export const en = forValueKind('rupees');

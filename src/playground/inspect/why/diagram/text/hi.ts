@@ -144,6 +144,7 @@ const spaceTimeMessages = (nouns: ValueNounsHi): SpaceTimeMessages => ({
   },
 });
 
+/** Returns the messages, worded for the kind of value that the run stores, such as rupees. */
 export const forValueKind = (subject: ValueSubject): SpaceTimeMessages =>
   spaceTimeMessages(valueNounsFor(subject));
 export const hi = forValueKind('rupees');
