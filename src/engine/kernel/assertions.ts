@@ -7,10 +7,14 @@ import type { FailAssertion, Micros } from '../model.ts';
 import type { Flight, ReplicaView, Slot } from './ports.ts';
 import type { KernelSpec } from './spec.ts';
 
+/**
+ * The checks that the kernel calls as it works. Each checks the invariants of one action, such as
+ * advancing the clock or sending a message.
+ */
 export interface KernelAssertions {
   /**
-   * Marks the start of a batch of events that a kernel is about to process. Returns a function that
-   * the kernel must call after the batch, even if an event threw.
+   * Called before a kernel processes a batch of events. Returns a function that the kernel must
+   * call after the batch, even if an event threw.
    */
   enter(spec: KernelSpec, clock: { readonly now: Micros }): () => void;
   advancing(now: Micros, to: Micros): void;
@@ -25,9 +29,10 @@ export interface KernelAssertions {
 export const kernelAssertions: { active: KernelAssertions | null } = { active: null };
 
 /**
- * Creates the kernel's invariant checks, which call `fail` when an invariant is broken. They also
- * call `setCurrentReplica` for each event, so that a failure can name the replica involved. Its
- * argument is the replica's index, or a negative number if the event concerns no replica.
+ * Creates the kernel's invariant checks, which call `fail` when an invariant is broken.
+ *
+ * So that a failure can name the replica involved, the checks pass each event's replica index (its
+ * `Slot`) to `setCurrentReplica`. They pass a negative number if the event concerns no replica.
  */
 export const createKernelAssertions = (
   fail: FailAssertion,

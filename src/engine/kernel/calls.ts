@@ -1,8 +1,9 @@
 /**
- * Builds the messages for calls between services. A call's destination, delay and loss are derived
- * from the call itself, and do not depend on other traffic. So they stay the same when a service
- * runs in another consistency mode, even though that mode sends different messages between its
- * replicas.
+ * Builds the messages for calls between services.
+ *
+ * Each consistency mode sends different messages between a service's replicas, and that must not
+ * change what happens to the service's calls. So a call's destination, delay and loss are derived
+ * from the call alone, and do not depend on other traffic.
  */
 import { CALL_IDS_PER_OPERATION, ordinalOf, parentOperation } from '../model.ts';
 import type { Request } from '../model.ts';
@@ -29,8 +30,8 @@ export type CallBuilderFactory = (all: readonly Replica[]) => CallBuilder;
 const CALL = hashText('call');
 
 /**
- * Returns a `CallBuilderFactory`. The argument `replicasFrom` must list the replicas of the called
- * service, in the order in which the calling replica tries them.
+ * Returns a `CallBuilderFactory`. `replicasFrom(from, service)` must list the replicas of `service`
+ * in the order in which the caller `from` tries them.
  */
 export const createCallBuilderFactory =
   (replicasFrom: (from: Slot, service: string) => readonly Slot[]): CallBuilderFactory =>

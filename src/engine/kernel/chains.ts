@@ -1,5 +1,5 @@
 /**
- * Works out which message caused which, so that the page can draw causal chains. A step is one
+ * Works out which message caused which, so that the UI can draw causal chains. A step is one
  * replica's handling of one input. Message A caused message B if the step that received A is the
  * step that sent B.
  */
@@ -40,8 +40,10 @@ const BOOT = 'boot';
 
 /**
  * Decodes a message's `cause` id into the origin of its causal chain: a client request, a timer or
- * a replica's boot. The id stores only a hash of a timer's name. To recover the name, the caller
- * passes the possible names in `timers`.
+ * a replica's boot.
+ *
+ * For a timer, the id holds only a hash of the timer's name and its replica. So the function tries
+ * each name in `timers` with each of the `slots` replicas, and returns null if no hash matches.
  */
 export function decodeChainOrigin(
   cause: number,

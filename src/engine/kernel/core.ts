@@ -24,7 +24,11 @@ export const EVENT_KINDS = {
 } as const;
 const KIND_BITS = 3;
 
+/** Extracts the kind (see `EVENT_KINDS`) from an event that is encoded as one integer. */
 export const eventKindOf = (value: number): number => value & ((1 << KIND_BITS) - 1);
+/**
+ * Extracts the index of the event's subject, such as a message or a timer, from an encoded event.
+ */
 export const eventIndexOf = (value: number): number => value >> KIND_BITS;
 
 /**
@@ -73,7 +77,10 @@ export class KernelCore {
     this.trace.event(this.now, kind, entity);
   }
 
-  /** Counts the delivery or loss of a message and adds it to the trace hash. */
+  /**
+   * Counts the event that ends a message's journey (its delivery or loss), and adds that event to
+   * the trace hash.
+   */
   ended(kind: number, transit: TransitMessage, numbers: readonly number[] | null): void {
     this.processed++;
     this.trace.message(this.now, kind, transit, numbers);

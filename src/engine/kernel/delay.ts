@@ -66,8 +66,8 @@ function sampleMixture(
 }
 
 /**
- * Returns the typical delay of a distribution, which routing uses as a link's cost. This is the
- * mean, or the median if the mean is infinite.
+ * Returns the expected delay of a distribution: its mean, or its median if the mean is infinite.
+ * Routing uses this as the cost of a connection between two sites.
  */
 export function expectedDelay(delay: DelayDistribution): Micros {
   switch (delay.kind) {

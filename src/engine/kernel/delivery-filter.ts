@@ -28,6 +28,10 @@ export interface DueTimer {
 /** The messages and timers that a paused host processes on resume, in order. */
 export type PausedHostBacklog = readonly (TransitMessage | DueTimer)[];
 
+/**
+ * Decides whether an arriving message is delivered, dropped or queued, given the faults that are
+ * active.
+ */
 export class DeliveryFilter {
   readonly pairs: HostPairFaults;
   private readonly core: KernelCore;
@@ -82,7 +86,10 @@ export class DeliveryFilter {
     return free;
   }
 
-  /** Takes a message out of the waiting queues, because the user has chosen to drop or hold that message. */
+  /**
+   * Removes a message from `held` or from a paused host's backlog. Called when the user chooses to
+   * drop or hold that particular message.
+   */
   withdraw(transit: TransitMessage): void {
     for (const list of [this.held, ...this.pausedBacklogs]) {
       const place = list.indexOf(transit);

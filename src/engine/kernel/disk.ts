@@ -1,7 +1,7 @@
 /**
  * A host's disk with group commit: one sync runs at a time, and makes many appended records durable
- * together. For simplicity, a sync flushes all earlier appends, including those that could have
- * waited for the next periodic sync.
+ * together. For simplicity, a sync flushes every record appended before it began, even a record
+ * that could have waited for the next periodic sync.
  */
 import type { Micros } from '../model.ts';
 import { sampleDelay } from './delay.ts';
@@ -40,8 +40,8 @@ export class Disk {
 
   /** Starts a sync if one is needed. Returns its end time, or Infinity if none was started. */
   beginSync(now: Micros, replicas: readonly Replica[], draws: KeyedRandom): Micros {
-    // If a sync is in progress, let it take its full time. Check this before `takesNoTime`, because
-    // the slow-disk fault may have ended since that sync began.
+    // Only one sync runs at a time. A running sync takes its full time, even if the fault that
+    // slowed the disk has ended since the sync began.
     if (this.syncEndsAt < Infinity) return Infinity;
     if (this.takesNoTime) {
       for (const replica of replicas) replica.sync(replica.appended);

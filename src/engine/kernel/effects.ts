@@ -38,11 +38,13 @@ export interface HostPort {
 }
 
 /**
- * The messages that a replica sends in one step are numbered from 0. Those sent after a disk sync are numbered from
- * this value instead, so that the two sets of numbers do not collide.
+ * Each message that a replica sends in a step gets an ordinal, normally counting from 0. In a step
+ * triggered by a finished disk sync, the ordinals start at this value instead, so that the two sets
+ * do not collide.
  */
 const AFTER_SYNC = 2 ** 16;
 
+/** Collects the messages, replies and notes that a protocol produces while it handles one input. */
 export class EffectCollector implements StepEffects<ProtocolTypes> {
   /**
    * The messages and notes of the current step. The array is reused between steps, so only its
@@ -161,8 +163,8 @@ export class EffectCollector implements StepEffects<ProtocolTypes> {
   }
 
   /**
-   * Returns the sequence number for the next message to replica `to` in this message class. The
-   * numbering restarts with each input.
+   * Returns the ordinal of the next message to replica `to` in `messageClass`, by counting the
+   * earlier such messages of the current step.
    */
   private nextOrdinal(to: number, messageClass: MessageClass): number {
     let count = this.firstOrdinal;

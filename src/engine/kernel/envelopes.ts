@@ -18,6 +18,7 @@ import type { Replica } from './replica.ts';
 import { TransitMessage } from './transit.ts';
 import type { CausalContext } from './transit.ts';
 
+/** The payload of a reply message: the reply, and the id of the operation that it answers. */
 export interface ReplyMessage {
   readonly id: OperationId;
   readonly reply: Reply;
@@ -103,8 +104,8 @@ export const isRequestOrReply = ({ kind }: Pick<Flight, 'kind'>): boolean =>
   kind === 'request' || kind === 'reply';
 
 /**
- * Returns true if one replica is forwarding the message to another, and the message is a client's
- * request or the reply to one.
+ * Returns true if the message is a client's request, or the reply to one, that one replica is
+ * relaying to another.
  */
 export function isRelayed(
   { from, to, payload }: Pick<Flight, 'from' | 'to' | 'payload'>,

@@ -21,7 +21,10 @@ export class EventQueue {
   private keys = new Float64Array(64).fill(Infinity);
   private values = new Int32Array(64);
   private heapEnd = ROOT;
-  /** True if a pop left the root empty. The next push fills the root directly, which saves a heap operation. */
+  /**
+   * True if `pop` left the heap's root empty. The next `push` then inserts its event at the root,
+   * which saves one heap operation.
+   */
   private isRootVacant = false;
   private baseTime: Micros = 0;
   private nextSequence = 0;

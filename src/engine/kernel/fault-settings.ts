@@ -4,6 +4,7 @@ import type { HostPair, HostPairFaults } from './pairs.ts';
 import type { ResolvedIntervention } from './spec.ts';
 import { TRACE_EVENT_CODES } from './trace.ts';
 
+/** An intervention that sets a number, such as a loss rate or a disk's extra latency. */
 export type SetIntervention = Extract<ResolvedIntervention, { kind: 'set' }>;
 
 /**

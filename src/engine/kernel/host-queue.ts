@@ -27,8 +27,8 @@ export interface QueueRejections {
 export const NO_REJECTIONS: QueueRejections = { count: 0, lastAt: 0 };
 
 /**
- * The limit on the total number of queued inputs. It applies if the configured limit (`capacity`)
- * counts only client requests.
+ * A fallback limit on the total number of queued inputs. It is needed when `capacity` limits only
+ * client requests, because other inputs would then be unbounded.
  */
 const INPUTS_MAX = 10_000;
 

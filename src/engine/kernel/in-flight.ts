@@ -18,7 +18,10 @@ export class InFlightMessages {
    */
   places: (TransitMessage | undefined)[] = [];
   private freeIndexes: number[] = [];
-  /** The newest batch of lost messages. Full batches move to `lossBatches` and never change, so clones share them. */
+  /**
+   * Lost messages are stored in batches, and this is the batch being filled. A full batch moves to
+   * `lossBatches` and never changes again, so clones of the kernel can share it.
+   */
   private recentLosses: TransitMessage[] = [];
   private lossBatches: readonly (readonly TransitMessage[])[] = [];
 

@@ -71,6 +71,10 @@ const MESSAGE_ACTIONS: readonly ResolvedMessageIntervention['action'][] = [
 /** Salt that gives a duplicate different random draws from the original. */
 const DUPLICATE_SALT = 0x51;
 
+/**
+ * Applies the user's interventions on single messages and timers, such as dropping or holding one
+ * message.
+ */
 export class MessageInterceptor {
   private readonly port: InterceptionPort;
   private readonly manualFrom: Micros;
@@ -83,7 +87,7 @@ export class MessageInterceptor {
   private held: readonly TransitMessage[];
   /** The interventions whose target message has not been sent yet. */
   private awaitingTarget: readonly ResolvedMessageIntervention[];
-  /** The times of the interventions whose target message does not exist. */
+  /** The times of the interventions that were abandoned because no message matched them. */
   private unmatchedInterventionTimes: readonly Micros[];
   private duplicateCount: number;
   /** Maps a duplicate message's id to the original's id, for messages that must take effect only once. */
@@ -162,9 +166,9 @@ export class MessageInterceptor {
     core.traced(TRACE_EVENT_CODES.message, transit?.id ?? -1);
     core.trace.integer(MESSAGE_ACTIONS.indexOf(act.action));
     if (transit) return this.handle(act, transit);
-    // No matching message was found. If `act` is the automatic release at the end of a timed hold
-    // (`isOwn`), its message is gone and there is nothing to do. Return now, because the code below
-    // could cancel a newer hold.
+    // No matching message was found. A timed hold schedules its own release, marked `isOwn`. If the
+    // held message is gone by then, ignore that release: the code below would let it cancel a newer
+    // hold.
     if (act.isOwn) return;
     if (act.action === 'release') {
       // A release cancels any hold that is still waiting for the message to be sent.
@@ -224,16 +228,15 @@ export class MessageInterceptor {
     const end = { at: now, why: 'loss', fibre: -1, where: -1 } as const;
     mail.die(transit, leg ? lossOnLeg(leg, now, 'loss') : end);
     const place = mail.inFlight.places.indexOf(transit);
-    // Remove the message from `inFlight` if it has no delivery event queued, because nothing else
-    // would remove it. That happens when the message is blocked behind an earlier message that was
-    // lost.
+    // A message normally leaves `inFlight` when its delivery event is processed. A message that is
+    // blocked behind an earlier, lost message has no such event queued, so remove it here.
     if (place >= 0 && transit.queued === 0) mail.inFlight.remove(place);
   }
 
   private duplicate(transit: TransitMessage): void {
     const { mail, clients, replicas } = this.port;
-    // If the service has switched to another protocol since the message was sent, the receiver
-    // cannot read the message. Do not duplicate it.
+    // A message with an id below the receiver's `since` was sent before the service switched
+    // protocol. The receiver cannot read such a message, so do not duplicate it.
     if (transit.id < (replicas[transit.to]?.since ?? 0)) return;
     const twin = transit.twin(mixHash(transit.index, DUPLICATE_SALT + this.duplicateCount++));
     mail.post(twin);
@@ -267,9 +270,11 @@ export class MessageInterceptor {
   }
 
   /**
-   * Returns true if a cut link blocks a message while the user is stepping the run by hand. In such
-   * a run, each message waits until the user delivers it, and counts as still on its way. So a link
-   * on its route blocks it even if that link was cut while the message was waiting.
+   * Returns true if the user is stepping the run by hand and the message's route crosses a cut
+   * fibre (a connection between two sites).
+   *
+   * In such a run, a message counts as still on its way until the user delivers it. So even a cut
+   * made after the message was sent blocks it.
    */
   private isBehindCut({ route }: TransitMessage): boolean {
     return this.isManual && crossesCut(route, this.port.mail.network.cuts);
@@ -328,8 +333,8 @@ export class MessageInterceptor {
 }
 
 /**
- * Returns true if any link on `route` is cut. `cuts` has an entry for each link, which is -1 if the
- * link is intact.
+ * Returns true if any fibre (connection between two sites) on `route` is cut. `cuts` has an entry
+ * for each fibre, which is -1 if the fibre is intact.
  */
 export const crossesCut = (route: readonly RouteLeg[], cuts: readonly number[]): boolean =>
   route.some(({ fibre }) => fibre >= 0 && cuts[fibre]! >= 0);

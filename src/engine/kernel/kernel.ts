@@ -40,7 +40,10 @@ import type { RunningTimer } from './timers.ts';
 import { TraceHasher, TRACE_EVENT_CODES } from './trace.ts';
 import type { TransitMessage } from './transit.ts';
 
-/** By default, a link is cut at its midpoint. The unit is thousandths of the link's length. */
+/**
+ * By default, a fibre (a connection between two sites) is cut at its midpoint. The unit is
+ * thousandths of the fibre's length.
+ */
 const DEFAULT_CUT_POSITION = 500;
 
 /** A timer that a client has set. `token` is passed back to the client when the timer fires. */
@@ -63,7 +66,10 @@ export class Kernel implements ClientActions {
   private pendingInterventions: readonly ResolvedIntervention[];
   private hasStarted: boolean;
 
-  /** Creates a stopped kernel at time 0. Attach observers before calling `start`. Only `clone` passes `original`. */
+  /**
+   * Creates a kernel at time 0 that has not started yet. Attach observers before calling `start`.
+   * `original` is the kernel to copy, and only `clone` passes it.
+   */
   constructor(spec: KernelSpec, original?: Kernel, observers?: readonly RunObserver[]) {
     this.spec = spec;
     this.clients = original?.clients.clone() ?? spec.clients;
@@ -129,14 +135,14 @@ export class Kernel implements ClientActions {
     return this.replicaSet.timers.running(this.replicaSet.all[slot]!, name);
   }
 
-  /** Returns the time on a replica's monotonic clock. */
+  /** Returns the time on a replica's steady (monotonic) clock. */
   steady(slot: Slot): Micros {
     return this.replicaSet.clocks.monotonicClock(this.replicaSet.all[slot]!);
   }
 
   /**
-   * The position at which each network link is cut, or -1 if the link is intact. A position is
-   * measured from the link's end `a`, in thousandths of the link's length.
+   * For each fibre (connection between two sites), the position at which it is cut, or -1 if it is
+   * intact. A position is measured from the fibre's end `a`, in thousandths of its length.
    */
   get cuts(): readonly number[] {
     return this.transport.network.cuts;
@@ -170,8 +176,9 @@ export class Kernel implements ClientActions {
   }
 
   /**
-   * Returns the current condition of a network link: its loss rate, its extra delay, and whether it
-   * is in a storm (a period of added delay and loss). A cut link has a condition too.
+   * Returns the current condition of a fibre (a connection between two sites): its loss rate, its
+   * extra delay, and whether it is in a storm (a period of added delay and loss). These are
+   * reported even while the fibre is cut.
    */
   fibre(index: number): FibreCondition {
     return this.transport.network.condition(this.core.now, index);
@@ -230,8 +237,9 @@ export class Kernel implements ClientActions {
   }
 
   /**
-   * Returns the time of the next event or intervention, or Infinity if there is none. The event may
-   * turn out to do nothing, because a postponed timer leaves its old event in the queue.
+   * Returns the time of the next event or intervention, or Infinity if there is none. Nothing may
+   * actually happen at that time: postponing a timer leaves an event for the old deadline in the
+   * queue.
    */
   nextAt(): Micros {
     return Math.min(this.core.queue.nextTime(), this.pendingInterventions[0]?.at ?? Infinity);
@@ -303,7 +311,8 @@ export class Kernel implements ClientActions {
   }
 
   /**
-   * The handler of interventions on single messages, or null if this build of the engine has none.
+   * The `MessageInterceptor`, which tracks the single messages that the user has dropped, held or
+   * duplicated. Null if this build of the engine has none.
    */
   get touched(): MessageInterceptor | null {
     return this.interception;

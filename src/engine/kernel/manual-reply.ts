@@ -10,6 +10,10 @@ import type { ResolvedAnswerIntervention } from './spec.ts';
 import { TRACE_EVENT_CODES } from './trace.ts';
 import type { TransitMessage } from './transit.ts';
 
+/**
+ * Stores the replies that the user has chosen, and sends each one when its request reaches a
+ * replica.
+ */
 export class ManualReplier {
   private readonly port: InterceptionPort;
   private pendingReplies: ReadonlyMap<ClientId, ResolvedAnswerIntervention>;
@@ -56,8 +60,10 @@ export class ManualReplier {
 
   /**
    * Builds the reply that the user chose: the value `replyValue`, or a refusal if `replyValue` is
-   * null. If an existing version has that value, the reply reuses its id, because the checkers
-   * compare version ids and not values.
+   * null.
+   *
+   * The consistency checkers identify a value by the id of the version that holds it. So if some
+   * version already holds `replyValue`, the reply uses that version's id.
    */
   private replyTo({ id, op }: Request, receiver: Replica, replyValue: number | null): Reply {
     if (replyValue === null) return { outcome: 'failed', answeredBy: [] };

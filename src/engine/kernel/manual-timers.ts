@@ -33,6 +33,7 @@ export const canApplyTimerIntervention = (
     ? timersOf(port, act).length > 0
     : Boolean(port.clients.openOperation?.(act.client));
 
+/** Fires a replica's timer now, or makes a client give up on or resend its open request. */
 export function applyTimerIntervention(
   port: InterceptionPort,
   act: ResolvedTimerIntervention,

@@ -6,6 +6,7 @@ import type { RunObserver } from './ports.ts';
 
 type Hook = Exclude<keyof RunObserver, 'clone' | 'isShared'>;
 type ObserverWith<H extends Hook> = RunObserver & Required<Pick<RunObserver, H>>;
+/** For each observer callback (hook), the observers that implement it. */
 export type ObserversByHook = { readonly [H in Hook]: readonly ObserverWith<H>[] };
 
 export function observersByHook(observers: readonly RunObserver[]): ObserversByHook {

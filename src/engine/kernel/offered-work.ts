@@ -1,6 +1,6 @@
 /**
- * Records a host's offered load, which is the processing time that the messages arriving in each
- * second require. A message counts even if the host's queue rejects it.
+ * Records a host's offered load: for each second, the total processing time needed by the messages
+ * that arrived in that second. A message counts even if the host's queue rejects it.
  */
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
@@ -18,8 +18,8 @@ export type WorkKind = 'reads' | 'writes' | 'replies' | 'replication';
 export interface OfferedWork extends Record<WorkKind, Micros> {
   readonly second: number;
   /**
-   * The previous entry, which may be several seconds older if no work arrived in between. Past
-   * entries never change, so the clones of a run share them.
+   * The entry for the last earlier second in which work arrived. Past entries never change, so the
+   * clones of a run share them.
    */
   readonly before: Readonly<OfferedWork> | null;
 }

@@ -3,6 +3,10 @@ import type { Input, Micros, ProtocolTypes, ReplicaId } from '../model.ts';
 import type { ReplicaView } from './ports.ts';
 import type { ResolvedIntervention } from './spec.ts';
 
+/**
+ * An administrator's request to change a service's members, force a takeover or transfer
+ * leadership.
+ */
 export type OperatorRequest = Extract<
   ResolvedIntervention,
   { kind: 'members' | 'takeover' | 'transfer' }
@@ -10,8 +14,8 @@ export type OperatorRequest = Extract<
 
 /**
  * Returns the highest epoch on any of the service's replicas. An epoch numbers a period of
- * leadership, like a Raft term. Each forced failover must start a higher epoch than the one
- * returned.
+ * leadership, like a Raft term. A forced failover uses this to choose an epoch that is higher
+ * still.
  */
 export const highestEpoch = (replicas: readonly ReplicaView[], service: number): number =>
   Math.max(

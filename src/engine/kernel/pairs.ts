@@ -12,6 +12,7 @@ export type PairFault = 'block' | 'hold';
 
 const BIT: Readonly<Record<PairFault, number>> = { block: 1, hold: 2 };
 
+/** Records which faults (`block` or `hold`) are active from each host to each other host. */
 export class HostPairFaults {
   private readonly hostCount: number;
   private readonly faultFlags: Uint8Array;

@@ -34,12 +34,12 @@ export type Endpoint = number;
 export const clientEndpoint = (client: ClientId): Endpoint => -(client + 1);
 
 /**
- * One hop of a message's route. `fibre` is the index of the network link, or -1 for the link
- * between a client and its site.
+ * One hop of a message's route. `fibre` is the index of the connection between two sites that the
+ * hop crosses, or -1 for the hop between a client and its site.
  */
 export interface RouteLeg {
   readonly fibre: number;
-  /** True when travelling from the link's end a to its end b. */
+  /** True when travelling from the fibre's end `a` to its end `b`. */
   readonly forward: boolean;
   readonly enter: Micros;
   readonly exit: Micros;
@@ -51,6 +51,9 @@ export interface RouteLeg {
  */
 export type LossReason = 'cut' | 'loss' | 'resent' | 'down' | 'overload' | 'block' | 'switch';
 
+/**
+ * What the user can do to a single message. `double` duplicates it, and `release` ends a `hold`.
+ */
 export type InterceptAction = 'drop' | 'double' | 'hold' | 'release';
 
 /**
@@ -78,8 +81,8 @@ export interface Flight {
   status: 'flying' | 'waiting' | 'delivered' | 'died';
   /**
    * When, why and where the message was lost, or null if it was not. `fibre` is the index of the
-   * link, or -1 if the message was lost at an endpoint. `where` is the position along the link,
-   * from 0 to 1000.
+   * connection on which it was lost, or -1 if it was lost at an endpoint. `where` is the position
+   * along that fibre, from 0 to 1000.
    */
   death: {
     readonly at: Micros;
@@ -96,11 +99,13 @@ export interface Flight {
  */
 export interface RoutingChange {
   /**
-   * What changed. `network` means that a link was cut or healed, or that a client moved. `hosts`
-   * means that a host crashed or restarted.
+   * What changed. `network` means that a fibre (a connection between two sites) was cut or healed,
+   * or that a client moved. `hosts` means that a host crashed or restarted.
    */
   readonly cause: 'network' | 'hosts';
-  /** For each network link, the position of its cut, or -1 if the link is intact. */
+  /**
+   * For each fibre (connection between two sites), the position of its cut, or -1 if it is intact.
+   */
   readonly cuts: readonly number[];
   readonly isUp: (slot: Slot) => boolean;
 }
@@ -118,11 +123,14 @@ export interface ClientPort {
   clone(): ClientPort;
   start(now: Micros, out: ClientActions): void;
   alarm(now: Micros, client: ClientId, token: number, out: ClientActions): void;
-  /** Called when a reply reaches a client, possibly after the operation has closed. */
+  /**
+   * Called when a reply reaches a client. The operation may already have ended, for example by
+   * timing out.
+   */
   reply(now: Micros, client: ClientId, id: OperationId, reply: Reply, out: ClientActions): void;
   /**
-   * Called when the network duplicates a request. A refusal of one copy is then not final, because the other copy may
-   * succeed.
+   * Called when the request of operation `id` is duplicated on the network. From then on, a refusal
+   * does not prove that the operation failed, because the other copy may succeed.
    */
   sentAgain(id: OperationId): void;
   /**

@@ -85,6 +85,10 @@ export function keyedDraw(prefix: number): number {
   return (h >>> 0) * 2 ** -32;
 }
 
+/**
+ * A seeded source of random numbers. Each number depends only on the seed and on a key that the
+ * caller passes.
+ */
 export class KeyedRandom {
   readonly seed: number;
   private readonly recorder: ((drawn: RecordedDraw) => void) | null;

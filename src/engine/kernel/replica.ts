@@ -63,8 +63,8 @@ export class Replica implements ReplicaView {
   boots = 0;
   paused = false;
   /**
-   * The time of the next periodic disk sync, or Infinity if none is scheduled. Periodic syncs are
-   * used only if `syncInterval` is not 0.
+   * The time of the next lazy (periodic) disk sync, or Infinity if none is scheduled. Lazy syncs
+   * are used only if `syncInterval` is not 0.
    */
   lazySyncAt: Micros = Infinity;
   private lazySyncDue = false;
@@ -163,9 +163,8 @@ export class Replica implements ReplicaView {
   }
 
   /**
-   * Returns the newest record in `syncsToReport` that is now on disk, and removes that record and
-   * all older ones from the list. The caller tells the protocol that the returned record has been
-   * synced.
+   * Returns the newest record in `syncsToReport` that is now on disk, so that the caller can give
+   * the protocol a `synced` input for it. Removes that record and all older ones from the list.
    */
   takeAnnounced(): SyncToReport | undefined {
     if (this.syncsToReport.length === 0) return undefined;
@@ -190,7 +189,8 @@ export class Replica implements ReplicaView {
   }
 
   /**
-   * Schedules a periodic disk sync and returns its time. Returns null if none is needed or one is already scheduled.
+   * Schedules a lazy (periodic) disk sync and returns its time. Returns null if none is needed or
+   * one is already scheduled.
    */
   planLazySync(now: Micros): Micros | null {
     if (!this.unsynced || this.lazySyncAt < Infinity) return null;
@@ -199,8 +199,8 @@ export class Replica implements ReplicaView {
   }
 
   /**
-   * Called when the periodic disk sync is due. Returns false if there is nothing to sync, or if a
-   * crash cancelled the sync.
+   * Called when the lazy (periodic) disk sync is due. Returns false if there is nothing to sync, or
+   * if a crash cancelled the sync.
    */
   lazySync(now: Micros): boolean {
     if (this.lazySyncAt !== now) return false;
@@ -227,7 +227,7 @@ export class Replica implements ReplicaView {
     // Never decrease `synced`. If a mode switch replaced the journal during the sync, `count`
     // refers to the old journal and may be too low.
     this.synced = Math.max(before, count - this.base);
-    // A pending periodic sync is no longer needed once all records are synced.
+    // Once all records are synced, a lazy (periodic) sync that was due is no longer needed.
     this.lazySyncDue &&= this.unsynced;
     let last = this.synced - 1;
     while (last >= before && this.records.at(last)!.kind !== 'snapshot') last--;
@@ -287,7 +287,7 @@ export class Replica implements ReplicaView {
   }
 }
 
-/** Creates the replicas of all services, in the order of their run-wide indices. */
+/** Creates the replicas of all services. A replica's index in the result is its `Slot`. */
 export function createReplicas(spec: KernelSpec): readonly Replica[] {
   const replicas: Replica[] = [];
   spec.services.forEach(({ protocol, replicas: members }, service) =>

@@ -44,6 +44,10 @@ const SWITCH = hashText('switch');
 
 type SwitchIntervention = Extract<ResolvedIntervention, { kind: 'switch' }>;
 
+/**
+ * Feeds inputs to the protocol of every replica, and applies host faults such as crashes and
+ * pauses.
+ */
 export class ReplicaRunner implements HostPort {
   readonly all: readonly Replica[];
   readonly byHost: readonly (readonly Replica[])[];
@@ -194,7 +198,8 @@ export class ReplicaRunner implements HostPort {
     core.traced(TRACE_EVENT_CODES.synced, host);
     for (const replica of replicas) this.flushSynced(replica);
     this.beginSync(host);
-    // Flush again: on a disk with zero latency, the sync that `beginSync` just started has already completed.
+    // On a disk with zero latency, `beginSync` completes its sync immediately. More messages may
+    // then be ready to send, so flush again.
     for (const replica of replicas) this.flushSynced(replica);
   }
 
@@ -210,7 +215,8 @@ export class ReplicaRunner implements HostPort {
       for (const observer of core.subscribers.crashed)
         observer.crashed(core.now, replica.slot, lost);
     }
-    // Pass on the messages queued while the host was paused, so that they fail like any sent to a crashed host.
+    // If the host was paused when it crashed, it has a backlog of messages. Receive them now, so
+    // that they fail like any message sent to a crashed host.
     for (const item of this.deliveryFilter.drain(host))
       if (item instanceof TransitMessage) this.receiveDeferred(item);
     for (const transit of this.hostQueues[host]?.clear() ?? []) {
@@ -285,9 +291,10 @@ export class ReplicaRunner implements HostPort {
   switchMode({ service, protocol, succeed }: SwitchIntervention): boolean {
     const protocolChanged = this.protocolNames[service] !== protocol.name;
     this.protocolNames[service] = protocol.name;
-    // Record the id of the next message in `replica.since`, so that the replica can recognise the
-    // old protocol's messages by their lower ids. Send times would not do, because messages from
-    // before and after the switch can have the same time.
+    // After the switch, each replica must recognise the messages of the old protocol. Message ids
+    // increase in send order, so store the next id (`sent`) in `replica.since`: any lower id is
+    // from before the switch. Send times would not do, because messages from before and after the
+    // switch can have the same time.
     const { sent } = this.transport;
     for (const replica of this.all) {
       if (replica.service !== service) continue;
@@ -336,8 +343,8 @@ export class ReplicaRunner implements HostPort {
   }
 
   /**
-   * Fires a timer that was postponed while its host was paused, or that the user triggers by hand.
-   * Does nothing if the timer's deadline has changed in the meantime.
+   * Fires a timer that expired while its host was paused, or that the user triggers by hand. Does
+   * nothing if the timer's deadline is no longer `deadline`.
    */
   fireDeferredTimer({ timer: timerIndex, deadline }: DueTimer): void {
     const timer = this.timers.fire(timerIndex, deadline, this.all);

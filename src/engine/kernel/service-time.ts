@@ -17,6 +17,10 @@ const isRequest = ({ protocol }: Replica, transit: TransitMessage): boolean =>
     ? transit.kind === 'request'
     : Boolean(protocol.refusal?.(transit.payload as ProtocolTypes['Message']));
 
+/**
+ * Classifies a message that arrives at `replica` as a read, a write, a reply or replication
+ * traffic.
+ */
 export function workKindOf(replica: Replica, transit: TransitMessage): WorkKind {
   if (!isRequest(replica, transit)) return isRequestOrReply(transit) ? 'replies' : 'replication';
   const payload = transit.payload as Partial<Request> & { readonly request?: Request };

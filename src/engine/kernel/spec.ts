@@ -24,8 +24,9 @@ export interface ReplicaSpec {
   readonly host: number;
   readonly config: object;
   /**
-   * The sync interval of a commit log that is synced periodically. A sync starts this long after
-   * the first unsynced record is appended. If the interval is 0, the journal is synced at once.
+   * How long the replica may delay syncing its journal to disk, as with a commit log that is synced
+   * periodically. A sync starts this long after the first unsynced record is appended. If it is 0,
+   * the journal is synced at once.
    */
   readonly syncInterval?: Micros;
   /**
@@ -56,7 +57,10 @@ export interface HostSpec {
   readonly queueCounts?: 'inputs' | 'requests';
 }
 
-/** The link between a client and the site at which it is located. */
+/**
+ * The access link, which is the network hop between a client and the site at which the client is
+ * located.
+ */
 export interface ClientAccessLinkSpec {
   readonly site: number;
   readonly delay: DelayDistribution;
@@ -77,13 +81,18 @@ export interface ReplicaAfterSwitch {
  */
 export type ModeTransition = (replica: ReplicaView) => ReplicaAfterSwitch | null;
 
-/** A scripted or user intervention, with the names of hosts and links resolved to indices. */
+/**
+ * A scripted or user intervention, with the names of hosts and fibres (connections between sites)
+ * resolved to indices.
+ */
 export type ResolvedIntervention =
   | {
       readonly kind: 'cut';
       readonly at: Micros;
       readonly fibres: readonly number[];
-      /** Where each link is cut, in thousandths of its length from its endpoint `a`. Defaults to 500. */
+      /**
+       * Where each fibre is cut, in thousandths of its length from its end `a`. Defaults to 500.
+       */
       readonly where?: readonly number[];
     }
   | { readonly kind: 'heal'; readonly at: Micros; readonly fibres: readonly number[] }
@@ -110,7 +119,10 @@ export type ResolvedIntervention =
       readonly kind: 'set';
       readonly at: Micros;
       readonly what: 'loss' | 'extra' | 'disk' | 'rate';
-      /** Which link (for `loss` and `extra`) or host (for `disk`) the setting applies to. Always 0 for `rate`. */
+      /**
+       * The index of the fibre (for `loss` and `extra`) or host (for `disk`) that the setting
+       * applies to. Always 0 for `rate`.
+       */
       readonly index: number;
       readonly value: number;
     }
@@ -162,10 +174,15 @@ export type ResolvedIntervention =
   | ResolvedAnswerIntervention
   | ResolvedTimerIntervention;
 
+/**
+ * An intervention that does by hand what a timer would do: fire a replica's timer, or make a client
+ * give up or resend.
+ */
 export type ResolvedTimerIntervention =
   | { readonly kind: 'timeout'; readonly at: Micros; readonly host: number; readonly timer: string }
   | { readonly kind: 'give-up' | 'resend'; readonly at: Micros; readonly client: ClientId };
 
+/** An intervention in which the user answers a client's next request in place of the replica. */
 export interface ResolvedAnswerIntervention {
   readonly kind: 'answer';
   readonly at: Micros;
@@ -174,6 +191,10 @@ export interface ResolvedAnswerIntervention {
   readonly replyValue: number | null;
 }
 
+/**
+ * An intervention that drops, duplicates, holds or releases one message. Its other fields identify
+ * that message.
+ */
 export interface ResolvedMessageIntervention {
   readonly kind: 'message';
   readonly at: Micros;
@@ -199,31 +220,33 @@ export interface ResolvedMessageIntervention {
   readonly duration: Micros;
 }
 
-/** The current message loss and extra latency of a network link (a fibre). */
+/** The current message loss and extra latency of a fibre (a connection between two sites). */
 export interface FibreCondition {
   /**
-   * The probability that a message entering the link is lost. It does not include the extra loss
+   * The probability that a message entering the fibre is lost. It does not include the extra loss
    * during a storm (see `stormUntil`).
    */
   readonly loss: number;
-  /** Extra latency each time a message crosses the link. */
+  /** Extra latency each time a message crosses the fibre. */
   readonly extra: Micros;
-  /** End time of the current storm (a period of added delay and loss on the link), or null. */
+  /** End time of the current storm (a period of added delay and loss on the fibre), or null. */
   readonly stormUntil: Micros | null;
 }
 
 /**
- * The network model. Several methods take `flying`, a sparse array of the messages in flight. These
- * methods update each affected message's route, arrival time (`dueAt`) and predicted loss (`doom`).
- * The kernel then acts on those changes.
+ * The network model: sites joined by connections called fibres.
+ *
+ * The methods that change the network take `flying`, a sparse array of the messages in flight. They
+ * update each affected message's route, arrival time (`dueAt`) and predicted loss (`doom`). The
+ * kernel then acts on those changes.
  */
 export interface Network {
   readonly detectionDelay: Micros;
-  /** Where each link is cut, in thousandths of its length from end `a`; -1 if it is intact. */
+  /** Where each fibre is cut, in thousandths of its length from end `a`; -1 if it is intact. */
   readonly cuts: readonly number[];
   send(now: Micros, transit: TransitMessage, draws: KeyedRandom): void;
   duplicates(transit: TransitMessage, draws: KeyedRandom): boolean;
-  /** Cuts a link, dropping the messages on it. Returns false if it was already cut. */
+  /** Cuts a fibre, dropping the messages on it. Returns false if it was already cut. */
   cut(
     now: Micros,
     fibre: number,
@@ -231,7 +254,7 @@ export interface Network {
     flying: readonly (TransitMessage | undefined)[],
     draws: KeyedRandom,
   ): boolean;
-  /** Heals a link. Returns false if it was not cut. */
+  /** Heals a cut fibre. Returns false if it was not cut. */
   heal(
     now: Micros,
     fibre: number,
@@ -244,7 +267,7 @@ export interface Network {
     flying: readonly (TransitMessage | undefined)[],
     draws: KeyedRandom,
   ): void;
-  /** Sets a link's loss probability (`loss`) or extra latency in microseconds (`extra`). */
+  /** Sets a fibre's loss probability (`loss`) or extra latency in microseconds (`extra`). */
   set(
     now: Micros,
     fibre: number,

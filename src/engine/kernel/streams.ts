@@ -31,6 +31,7 @@ const CONNECTION_TIMEOUT: Micros = 5_000_000;
 /** Salt that gives each retransmission different random draws. */
 const RESEND_SALT = 0x7c;
 
+/** The parts of the transport that `TcpStreams` uses. */
 export interface TcpStreamsPort {
   readonly network: Network;
   readonly inFlight: InFlightMessages;
@@ -57,6 +58,10 @@ const connectionOf = ({ from, to }: TransitMessage): number => from * MAX_ENDPOI
 
 export type TcpStreamsFactory = (core: KernelCore, port: TcpStreamsPort) => TcpStreams;
 
+/**
+ * Models TCP connections: resends randomly lost messages, and holds back later messages so that
+ * delivery is in order.
+ */
 export class TcpStreams {
   private readonly core: KernelCore;
   private readonly port: TcpStreamsPort;

@@ -15,10 +15,7 @@ import type { Replica } from './replica.ts';
 interface Timer {
   readonly replica: number;
   readonly name: string;
-  /**
-   * The hash of `name`, or null until it is first needed. Most timers that belong to one operation
-   * never need it.
-   */
+  /** The hash of `name`, or null until it is first needed. Most temporary timers never need it. */
   nameHash: number | null;
   readonly isTemporary: boolean;
   /** When the deadline was last set. */

@@ -208,8 +208,8 @@ export class TraceHasher {
     end = this.hashNumericFields(end, fields);
     for (const name in fields) {
       const field = fields[name];
-      // Skip the field `is` if it holds a CRDT's state. The neighbouring field `mark` already holds
-      // a hash of the CRDT's changes.
+      // An object with a `mark` field is a CRDT value. Its `is` field holds the CRDT's state, which
+      // need not be hashed, because `mark` is already a hash of the CRDT's changes.
       if (name === 'is' && 'mark' in fields) continue;
       if (typeof field === 'string' || typeof field === 'object') end = this.putDeeply(end, field);
     }

@@ -2,8 +2,9 @@ import type { MessageClass, Micros, OperationId, VersionId } from '../model.ts';
 import type { LossReason, Endpoint, Flight, RouteLeg } from './ports.ts';
 
 /**
- * When, why and where a message was lost. `fibre` is the index of the network link, or -1 at an
- * endpoint. `where` is the position along the link, from 0 to 1000.
+ * When, why and where a message was lost. `fibre` is the index of the connection between two sites
+ * on which it was lost, or -1 if it was lost at an endpoint. `where` is the position along that
+ * fibre, from 0 to 1000.
  */
 export interface MessageLoss {
   readonly at: Micros;
@@ -13,9 +14,12 @@ export interface MessageLoss {
 }
 
 /**
- * A position in a causal chain. Each message has one, and so does each step (a replica's handling
- * of one input). Random numbers, such as a message's delay, are derived from this position, so they
- * do not depend on unrelated traffic.
+ * A position in a causal chain, which is the sequence of messages that follows from one client
+ * request or timer. Each message has a position, and so does each step (a replica's handling of one
+ * input).
+ *
+ * Random numbers, such as a message's delay, are derived from this position, so they do not depend
+ * on unrelated traffic.
  */
 export interface CausalContext {
   /** The client attempt (`attemptCauseId`) or timer (`timerCauseId`) that started this chain of messages. */
@@ -43,10 +47,14 @@ export interface RetransmissionState {
    */
   readonly timeouts: number;
   readonly runsOutAt: Micros;
-  /** Salt that gives the retransmitted packet a different random delay and loss from the original. */
+  /**
+   * A salt for the random draws that decide the retransmission's network conditions (delay and
+   * loss), so that they differ from the original's.
+   */
   readonly weather: number;
 }
 
+/** Computes a message's route on demand. */
 export interface RouteResolver {
   routeOf(transit: TransitMessage): readonly RouteLeg[];
 }
@@ -82,8 +90,8 @@ export const routeLegAt = ({ route }: Flight, at: Micros): RouteLeg | undefined 
   route.find(({ enter, exit, fibre }) => enter <= at && at < exit && fibre >= 0);
 
 /**
- * Returns the record of a message's loss on hop `leg` at time `at`. The record's `where` is in
- * thousandths of the link's length.
+ * Builds the `MessageLoss` for a message that is lost on hop `leg` at time `at`. It works out how
+ * far along the hop's fibre (the connection between two sites) the message had got, in thousandths.
  */
 export function lossOnLeg(leg: RouteLeg, at: Micros, why: 'cut' | 'loss'): MessageLoss {
   const done = Math.floor((1000 * (at - leg.enter)) / (leg.exit - leg.enter));
@@ -108,8 +116,8 @@ export class TransitMessage implements Flight {
   readonly index: number;
   readonly payload: object;
   /**
-   * This message is not sent until the sender has this many journal records on disk. The records
-   * are counted from the start of the run.
+   * This message is not sent until the sender has `after` journal records on disk, counted from the
+   * start of the run.
    */
   readonly after: number;
   /** The message's id, which is assigned in send order. It is -1 until the message is sent. */
@@ -141,9 +149,9 @@ export class TransitMessage implements Flight {
   /** Number of queued events that refer to this message. */
   queued = 0;
   /**
-   * The number of delivery events that have fired for this message at its due time. There can be
-   * two, if the message was rescheduled and then moved back to its original time. Only the first
-   * event may deliver the message.
+   * How many of this message's queued events have fired at its current due time. If the message was
+   * rescheduled and then moved back to its original time, two events are queued for that time. Only
+   * the first may deliver the message.
    */
   arrivalEvents = 0;
   /** Retransmission state; null unless the message was lost and is still undelivered. */
@@ -196,7 +204,10 @@ export class TransitMessage implements Flight {
     return this.reason.depth;
   }
 
-  /** A salt that gives each message its own random delay and loss, even if one event caused several messages. */
+  /**
+   * The salt for the random draws that decide this message's network conditions (delay and loss).
+   * It differs between messages even if one event caused them all.
+   */
   get weather(): number {
     return this.resent === null ? this.index : this.resent.weather;
   }

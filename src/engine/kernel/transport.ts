@@ -3,8 +3,9 @@
  *
  * When a message is sent, the network model computes its whole route in advance. The model also
  * decides when the message will arrive, or when and where it will be lost. Each message therefore
- * needs only one queued event, however long its route is. When a link changes, the affected
- * messages get new events, and their old events are ignored when they fire.
+ * needs only one queued event, however long its route is. When a fibre (a connection between two
+ * sites) changes, the affected messages get new events, and their old events are ignored when they
+ * fire.
  */
 import { asSmallInteger } from '../model.ts';
 import type { Micros } from '../model.ts';
@@ -34,7 +35,10 @@ export class Transport implements TcpStreamsPort {
   private readonly core: KernelCore;
   private readonly accessLinks: readonly ClientAccessLinkSpec[];
   private readonly replicaSites: readonly number[];
-  /** Current site of each client; initially the site of its access link. */
+  /**
+   * The current site of each client. It starts as the site given in the client's entry of
+   * `accessLinks`.
+   */
   private readonly clientSites: number[];
   /**
    * The layer that retransmits lost messages as TCP does. If it is null, a lost message stays lost.
@@ -212,8 +216,9 @@ export class Transport implements TcpStreamsPort {
   }
 
   /**
-   * Updates the messages in flight after a link is cut or healed. Drops the messages that are lost
-   * immediately. Reschedules the messages whose arrival or loss now happens at a different time.
+   * Updates the messages in flight after a fibre (a connection between two sites) is cut or healed.
+   * Drops the messages that are lost immediately. Reschedules the messages whose arrival or loss
+   * now happens at a different time.
    */
   private updateInFlight(): void {
     this.inFlight.places.forEach((transit, place) => {

@@ -16,7 +16,9 @@ export const PROTOCOLS = {
 };
 
 /**
- * The same protocols, for looking one up by the name in a mode's preset.
+ * `PROTOCOLS` with a looser type, so that a protocol can be looked up by any string, such as the
+ * `protocol` field of a mode's preset.
+ *
  * @alias
  */
 export const PROTOCOL_RECORDS: Readonly<Record<string, ProtocolRecord>> = PROTOCOLS;

@@ -9,8 +9,8 @@ import { RAFT_MODES } from './raft/modes.ts';
 import type { ModePreset } from './record.ts';
 import { TENDERMINT_MODES } from './tendermint/modes.ts';
 
-// List `cp` first, then the Dynamo modes, then the other Raft modes. By default, a run is compared
-// with the first mode in this list other than its own. This order makes that `ap` for a `cp` run.
+// By default, a run is compared with the first mode in `SWITCHABLE` other than its own. A `cp` run
+// should be compared with `ap`, so the Dynamo modes go between `cp` and the other Raft modes.
 const { cp, ...FURTHER_RAFT_MODES } = RAFT_MODES;
 const SWITCHABLE = { cp, ...DYNAMO_MODES, ...FURTHER_RAFT_MODES };
 

@@ -111,9 +111,9 @@ export interface UpstreamDefault {
   /** The real system whose default setting this is, such as etcd or Cassandra. */
   readonly whose: string;
   /**
-   * Which consistency modes look better in the simulator than they would with the real system's
-   * default. `this` means the modes listed in `modes`, `others` means all other modes, and `nobody`
-   * means none.
+   * Which consistency modes the simulator's default flatters, that is, makes look better than the
+   * real system's default would. `this` means the modes listed in `modes`, `others` means all other
+   * modes, and `nobody` means none.
    */
   readonly flatters: 'this' | 'others' | 'nobody';
   /**
@@ -148,8 +148,8 @@ export interface BasicProtocolRecord {
   /** Returns the replicas that store this key. */
   readonly owners: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
   /**
-   * Returns this key's voters in the initial configuration. It is used when no replica is up to
-   * report the current voters.
+   * Returns the replicas that count towards a majority for this key in the initial configuration.
+   * It is used when no replica is up to report the current ones.
    */
   readonly deciders: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
   /**
@@ -187,12 +187,15 @@ export interface BasicProtocolRecord {
 /** Builds the replicas of a service that switches to this protocol during a run. */
 interface Entering {
   /**
-   * The new setup for a replica that already runs this protocol, as in a switch between two modes
-   * of Dynamo. Such a replica keeps its state. This field is null if the switch does not change the
-   * replica's setup.
+   * The result of the switch for a replica that already runs this protocol, as in a switch between
+   * two modes of Dynamo. Such a replica keeps its state. Null if the switch changes nothing for the
+   * replica.
    */
   readonly again: ReplicaAfterSwitch | null;
-  /** Builds the setup for a replica that switches from another protocol. `versions` is the replica's data. */
+  /**
+   * Returns the result of the switch for a replica that comes from another protocol. `versions` is
+   * the replica's data.
+   */
   readonly from: (replica: ReplicaId, versions: readonly HeldVersion[]) => ReplicaAfterSwitch;
 }
 
@@ -201,6 +204,10 @@ interface ProtocolTraffic {
   readonly perRequest: number;
 }
 
+/**
+ * Everything that the engine needs to know about one protocol: its modes and settings, and how to
+ * build, inspect and switch its replicas.
+ */
 export interface ProtocolRecord<Settings extends object = object>
   extends BasicProtocolRecord, ProtocolInfo {
   /** The modes that this protocol implements. The first is its default. */
@@ -217,8 +224,8 @@ export interface ProtocolRecord<Settings extends object = object>
    */
   readonly traffic?: (setup: ProtocolSetup) => ProtocolTraffic;
   /**
-   * Returns the maximum time that the replicas need to converge when there are no faults, measured
-   * on their own clocks.
+   * Returns the maximum time that the replicas need to settle (converge) when there are no faults,
+   * measured on their own clocks.
    */
   readonly settles: (setup: ProtocolSetup) => Micros;
   /**

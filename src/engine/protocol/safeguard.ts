@@ -24,8 +24,9 @@ export interface Safeguard<Settings = never> {
    */
   readonly hiddenBy?: readonly string[];
   /**
-   * `whose` names the real system to compare with, such as etcd. If that system has the safeguard
-   * off by default, `lacks` is the id of the matching entry in upstream-defaults.ts.
+   * How the real system handles this safeguard. `whose` names that system, such as etcd. `lacks` is
+   * set if it has the safeguard off by default, and is the id of the matching entry in
+   * upstream-defaults.ts.
    */
   readonly upstream: { readonly whose: string; readonly lacks?: string };
 }

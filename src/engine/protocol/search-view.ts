@@ -16,8 +16,8 @@ export interface SearchViewContext {
    */
   readonly order: (time: Micros) => number;
   /**
-   * Simplifies a time at which a timeout starts. The result tells only whether a timer had already
-   * fired by that time.
+   * Reduces the start time of a timeout to its era: whether or not a timer had already fired by
+   * that time. States that differ only in the exact time then compare equal.
    */
   readonly era: (time: Micros) => number | string;
   readonly text: (value: unknown) => string;
@@ -39,13 +39,14 @@ export interface SearchView {
    */
   readonly fields: Readonly<Record<string, FieldView>>;
   /**
-   * Functions that let the search discard messages that can no longer have an effect. An example is
-   * a late reply to a request that has already finished. The search uses them only if timeouts and
-   * message loss are off. A request or a reply then matters only while some replica is waiting for
-   * that reply.
-   * - `awaitedIn` lists the replies that a replica can still use.
-   * - `of` returns the reply that a message carries or asks for. It also says which replica waits
-   *   for that reply: the message's sender or its receiver.
+   * Functions that let the search discard messages that can no longer have an effect, such as a
+   * late reply to a request that has already finished.
+   *
+   * The search uses them only if timeouts and message loss are off. A request or a reply then
+   * matters only while some replica is waiting for that reply.
+   * - `awaitedIn(state)` lists the replies that a replica is waiting for.
+   * - `of(message)` returns the reply that the message carries or asks for. Its `by` field says
+   *   which replica would be waiting: the message's sender (`from`) or its receiver (`to`).
    */
   readonly replies?: {
     readonly awaitedIn: (state: never) => readonly string[];

@@ -76,7 +76,8 @@ function dispatch(
     return ['onTimer', JSON.stringify(name)];
   }
   if (input.kind !== 'invoke') return null;
-  // A client that retries expects another answer, so forget that this request has been answered.
+  // `state.answered` is used to warn the user about answering a request twice. A retried request
+  // does need a second answer, so remove it from that list.
   state.answered = state.answered.filter((id) => id !== input.request.id);
   const request = toUserRequest(input.request, state.self);
   if (request) return ['onRequest', JSON.stringify(request)];
@@ -84,6 +85,10 @@ function dispatch(
   return null;
 }
 
+/**
+ * The protocol that runs the user's own code. Each step calls one of the user's handlers in the
+ * sandbox.
+ */
 export const customProtocol: Protocol<CustomTypes> = {
   name: 'custom',
   agreesBy: 'versions',

@@ -13,8 +13,9 @@ const ROLES = ['follower', 'candidate', 'leader'] as const;
 const OPTIONAL = ['log', 'commitIndex'] as const;
 
 /**
- * The fields by which two log entries are compared. The user's code may store other fields in an
- * entry, and those may differ between replicas.
+ * A log entry as reported by the user's `raftState` function, reduced to the fields by which
+ * entries are compared across replicas. Any other fields that the user's code stores in an entry
+ * may differ between replicas.
  */
 export interface DeclaredLogEntry {
   readonly term: number;
@@ -59,6 +60,9 @@ function requestIn(entry: unknown): OperationId {
   return 0;
 }
 
+/**
+ * Reduces a log entry of the user's protocol to its term and the id of the client request in it.
+ */
 export const toDeclaredEntry = (entry: unknown, term: number): DeclaredLogEntry => ({
   term,
   request: requestIn(entry),

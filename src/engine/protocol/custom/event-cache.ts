@@ -61,9 +61,9 @@ interface Branch {
   readonly method: string;
   readonly json: string;
   /**
-   * The first result that the call returned. It is not stored in the Map `others`, because most
-   * calls only ever have one result. Creating a Map for every call would use most of the cache's
-   * memory.
+   * The first result that the call returned, with its continuation in `next`. Any further results
+   * go in `others`. Most calls only ever have one result, and a Map for each of them would use most
+   * of the cache's memory.
    */
   readonly result: string | undefined;
   readonly next: Continuation;
@@ -82,8 +82,8 @@ const continuationAfter = (branch: Branch, result: string | undefined): Continua
 /** The cached handler results for one protocol's source code. */
 export class HandlerResultCache {
   /**
-   * The number of events looked up so far. `misses` is the number of events that the interpreter
-   * had to run.
+   * `events` counts the lookups in the cache so far. `misses` counts those for which the
+   * interpreter had to run the handler.
    */
   events = 0;
   misses = 0;

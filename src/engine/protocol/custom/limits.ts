@@ -5,14 +5,16 @@
 export const PROTOCOL_LIMITS = {
   source: 30_000,
   /**
-   * The maximum number of loop iterations and function calls. No single event may exceed it, and
-   * neither may all the events of one replica within a `stepWindow`.
+   * The maximum number of steps (loop iterations and function calls) that the user's code may run.
+   * The limit applies to each event, and also to a replica's total within one `stepWindow`.
    */
   steps: 2_000_000,
   /**
-   * The length of the window over which `steps` is counted, in simulated µs. The window is short in
-   * order to stop slow code early. Every replica runs the same code and has its own allowance of
-   * steps. All of them may use up nearly their whole allowance before the first one is stopped.
+   * The length of the window over which `steps` is counted, in simulated µs.
+   *
+   * Each replica has its own allowance of steps per window, and all run the same code. So slow code
+   * may use nearly every replica's allowance before one of them reaches the limit. A short window
+   * stops such code early.
    */
   stepWindow: 100_000,
   memoryMegabytes: 32,

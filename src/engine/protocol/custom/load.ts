@@ -6,7 +6,10 @@ import type { Sandbox } from './types.ts';
 let sandbox: Sandbox | null = null;
 let loading: Promise<void> | null = null;
 
-/** Loads the interpreter that runs users' protocols. Await it once before simulating such a run. */
+/**
+ * Loads the interpreter that runs users' protocols. Await it once before simulating a run that uses
+ * one.
+ */
 export function loadSandbox(): Promise<void> {
   loading ??= import('./sandbox/sandbox.ts')
     .then(async ({ createSandbox }) => void (sandbox = await createSandbox()))
@@ -25,8 +28,8 @@ export async function findSourceProblem(source: string): Promise<ProtocolProblem
   const { loadParserFor, prepareSource } = await import('./sandbox/prepare.ts');
   try {
     assertSizeWithinLimit('source', source.length, PROTOCOL_LIMITS.source);
-    // Ignore a failure to load the TypeScript parser, so that syntax errors are still reported
-    // offline.
+    // The TypeScript parser is downloaded on demand, which can fail offline. Carry on without it,
+    // so that syntax errors are still reported.
     await loadParserFor(source).catch(() => {});
     prepareSource(source);
     return null;
@@ -45,6 +48,10 @@ export async function findSourceWarnings(source: string): Promise<readonly Proto
   return (await import('./sandbox/prepare.ts')).prepareSource(source).warnings;
 }
 
+/**
+ * Returns true if the sandbox is ready to run `source`: the interpreter is loaded, and so is the
+ * TypeScript parser if `source` needs it.
+ */
 export const isSandboxLoadedFor = (source: string): boolean =>
   sandbox?.hasParserFor(source) ?? false;
 

@@ -27,7 +27,7 @@ export interface ProtocolWarning {
 }
 
 /**
- * The reason why a user's protocol stopped the run. The page turns it into a sentence in the user's
+ * The reason why a user's protocol stopped the run. The UI turns it into a sentence in the user's
  * language.
  */
 export interface ProtocolProblem {

@@ -19,8 +19,8 @@ const schema = v.strictObject({ source: protocolSourceSchema });
 type Settings = v.InferOutput<typeof schema>;
 
 /**
- * The time that a user's protocol is given to converge. It is a fixed guess, because the protocol's
- * timers are unknown.
+ * How long the replicas of a user's protocol are given to settle (converge). It is a fixed guess,
+ * because the protocol's timers are unknown.
  */
 const SETTLING_TIME = 3 * SECOND;
 const ROWS_SHOWN = 12;
@@ -95,9 +95,9 @@ export const customProtocolRecord = {
   inside: (state) => inspect(state as CustomState),
   owners: replicaIdsOfSetup,
   deciders: replicaIdsOfSetup,
-  // The engine cannot know when the user's code will refuse a request, so report every replica as
-  // able to answer. This is only an assumption. The mode's `isUserCode` flag stops the UI from
-  // presenting it as a guarantee.
+  // The engine cannot know when the user's code will refuse a request, so assume that every replica
+  // can read and write. The UI does not present this assumption as a guarantee, because the mode
+  // has the `isUserCode` flag.
   abilities: (_setup, _key, joined) => joined.map(() => ({ read: true, write: true })),
   heartbeat: () => SECOND,
   settles: () => SETTLING_TIME,

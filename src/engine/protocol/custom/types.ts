@@ -49,6 +49,7 @@ export interface CustomJournalRecord {
   readonly entries: readonly string[];
 }
 
+/** A line that the user's code printed with `node.log`. */
 export interface PrintedLine {
   /** The time on the replica's clock when the line was printed, in milliseconds. */
   readonly now: number;
@@ -63,8 +64,8 @@ export interface CustomState {
   readonly self: ReplicaId;
   readonly replicas: readonly ReplicaId[];
   /**
-   * The JSON of `node.state`. Likewise, `disk` is the JSON of `node.disk`, and `list` has the JSON
-   * of each entry of `node.list`.
+   * `memory` is the JSON of what the user's code calls `node.state`. `disk` is the JSON of
+   * `node.disk`, and `list` has the JSON of each entry of `node.list`.
    */
   memory: string;
   disk: string;
@@ -93,7 +94,10 @@ export interface CustomState {
    * `PROTOCOL_LIMITS.stepWindow`.
    */
   work: { readonly windowIndex: number; readonly steps: number };
-  /** The keys that the last event changed. `created` holds the versions that it created. */
+  /**
+   * `changed` lists the keys that the last event changed, and `created` lists the versions that the
+   * event created.
+   */
   changed: readonly Key[];
   created: readonly HeldVersion[];
 }
@@ -114,6 +118,10 @@ export type HandlerName = (typeof HANDLER_NAMES)[number];
  */
 export const RAFT_STATE_FUNCTION_NAME = 'raftState';
 
+/**
+ * What the sandbox needs to run one of the user's handlers once: its name and arguments, the
+ * replica's state, and callbacks into the engine.
+ */
 export interface SandboxEvent {
   readonly handler: HandlerName;
   /**
@@ -165,6 +173,7 @@ export interface SandboxOptions {
   readonly onCall?: (call: TracedCall) => void;
 }
 
+/** Runs the handlers of users' protocols in an isolated JavaScript interpreter. */
 export interface Sandbox {
   hasParserFor(source: string): boolean;
   /**
@@ -175,8 +184,8 @@ export interface Sandbox {
   /** Runs one handler. Throws a `ProtocolError` if the user's code fails. */
   run(source: string, event: SandboxEvent): HandlerOutcome;
   /**
-   * Calls `body`, and applies `options` to the events that it runs. The options never change an
-   * event's result.
+   * Calls `body`, with `options` in effect for every handler that runs during the call. The options
+   * never change a handler's result.
    */
   using<Result>(options: SandboxOptions, body: () => Result): Result;
   /**

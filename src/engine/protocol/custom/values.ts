@@ -7,8 +7,9 @@
  * in a checksum. If the code makes up an object, the checksum is wrong, and the object is rejected
  * at the line that uses it.
  *
- * The code can also alter the amounts in a real object. To detect this, the tag holds the correct
- * amounts too, and the checker compares them with the object's amounts.
+ * The code could also keep a valid tag but change an amount in the object, such as the size of a
+ * payment. So the tag holds the original amounts too, and the checker compares them with the
+ * object's.
  */
 import { hashText32 } from '../../causality/hash.ts';
 import type { DataKindLookup } from '../../datatypes/record.ts';
@@ -73,6 +74,7 @@ export function toUserRequest({ id, client, op }: Request, replica: ReplicaId): 
   return { ...request, tag: requestTag(request) };
 }
 
+/** Validates a request object that the user's code passed back to the engine. */
 export function parseRequest(given: unknown): UserRequest {
   const request = (given ?? {}) as UserRequest;
   const { kind, amount, value, tag } = request;
@@ -135,6 +137,10 @@ function parseTag(tag: unknown): readonly string[] | null {
   return checksum(tag.slice(0, end)) === tag.slice(end + 1) ? tag.slice(1, end).split('_') : null;
 }
 
+/**
+ * Validates a version object that the user's code passed back, and converts it to the engine's
+ * form.
+ */
 export function parseVersion(given: unknown): HeldVersion {
   const { key, value, time, tag } = fieldsOf(given);
   const [own = '', base, baseValue, keyHash] = parseTag(tag) ?? [];
@@ -192,10 +198,10 @@ export function applyRequest(
     id,
     data: content.data,
     ...(derived !== content.data && { derived }),
-    // If `base` is already the result of this request, the request is being applied twice. Both
-    // applications give the same version id, so the linearizability checker cannot see the double
-    // charge. Record the amount after the first application, so that the checker can compare the
-    // amounts instead.
+    // If `base` was itself made by this request, the request is being applied twice, for example
+    // charging a payment twice. Both applications give the same version id, so the linearizability
+    // checker cannot detect this from ids. Keep in `appliedOnce` the amount that one application
+    // gave, so that the checker can compare amounts instead.
     ...(base.value.id === id && { appliedOnce: base.value.appliedOnce ?? before }),
   };
   const stamp = [Math.max(time, base.stamp[0] + 1), id] as const;

@@ -75,6 +75,10 @@ export function onMerkleNodes(
   step.out.send(from, { kind: 'merkle-versions', leaves: different, versions, answer: true });
 }
 
+/**
+ * Handles the versions that a peer sent for the Merkle tree leaves on which the two replicas
+ * differ.
+ */
 export function onMerkleVersions(
   step: DynamoStep,
   from: ReplicaId,

@@ -35,9 +35,9 @@ export function createDynamoAssertions(fail: FailAssertion) {
     },
 
     stamped(step: DynamoStep, read: DynamoVersion | null, stamp: Stamp): void {
-      // Skip the check if the settings take timestamps straight from a clock. With clock skew, a
-      // write may then get an older timestamp than the version that it read. The write is lost, but
-      // that is the intended behaviour.
+      // A write should be stamped later than the version that it read. Skip this check if the
+      // settings take timestamps straight from a clock. Clock skew can then give a write an older
+      // timestamp, so that the write is lost, and that is the intended behaviour.
       if (!read || step.config.rawTimestamps || step.config.timestampSource === 'client') return;
       if (compareStamps(stamp, read.stamp) > 0) return;
       broken(step, 'a-write-is-newer-than-its-read', { key: read.key, read: read.stamp, stamp });

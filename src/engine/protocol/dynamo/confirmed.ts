@@ -1,6 +1,6 @@
 /**
  * Tracks which versions each peer has confirmed to be on its disk. A data type can use this to
- * limit how many of its changes are unreplicated.
+ * limit how many of a replica's changes have not yet reached the peers.
  *
  * The confirmations are kept only in memory. After a crash, the replica assumes that its peers have
  * nothing. That is safe, because it can only overestimate the unreplicated changes.

@@ -160,8 +160,8 @@ function onAnswers(step: DynamoStep, reading: Reading): void {
   const versions = answers.map(({ version }) => version);
   const newest =
     config.bug === 'first-answer-wins' ? versions[0]! : newestVersionOf(versions, config);
-  // The result is at least as fresh as the freshest responder's data, so use the smallest staleness
-  // bound.
+  // Each answer has an upper bound on how stale its data is. The read returns the newest version
+  // among the answers, so the smallest of those bounds applies to the result.
   const stalenessBound = answers.reduce(
     (least, answer) => Math.min(least, answer.stalenessBound),
     Infinity,
@@ -261,8 +261,9 @@ function conclude(
   if (age > step.config.maxAge) {
     return step.out.respond(id, { outcome: 'failed', why: 'too-old', answeredBy: readFrom });
   }
-  // If the bug `stamp-of-send-time` is switched on, stamp the update with the time at which the
-  // request arrived. That stamp may be earlier than the stamp of the version that the update read.
+  // The injected bug `stamp-of-send-time` stamps the update with the time at which the request
+  // arrived, before the read phase. The update may then be stamped earlier than the version that it
+  // read.
   const late = step.config.bug === 'stamp-of-send-time' ? startedAtWallClock : null;
   const seen = newest.value;
   switch (op.f) {

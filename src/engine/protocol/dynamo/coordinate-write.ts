@@ -62,8 +62,8 @@ export function startWrite(
   state.recentWrites.add(version);
   out.note({ kind: 'coordinated', operation, key, phase: 'write', asked });
   trackUndelivered(step, version);
-  // If the service tracks staleness or the key is a CRDT, store the version locally before sending
-  // it. Both features assume that a replica has all of its own writes.
+  // Staleness tracking and CRDTs both assume that a replica has every write that it coordinated. If
+  // either is in use, store the version locally before sending it.
   if (tracksStaleness(config) || isCrdtVersion(version)) applyVersion(step, version);
   // Send to the other replicas without waiting for the local disk, so that all disks work in parallel.
   for (const { replica, owner } of targets) {
@@ -102,6 +102,11 @@ function storeOrHint(step: DynamoStep, owner: ReplicaId, version: DynamoVersion)
   else storeHint(step, owner, version);
 }
 
+/**
+ * Handles a copy of a write that the coordinator `from` sent to this replica. `owner` is the
+ * replica that the copy is meant for, which differs from this replica if it is acting as a
+ * fallback.
+ */
 export function onReplicaWrite(
   step: DynamoStep,
   from: ReplicaId,

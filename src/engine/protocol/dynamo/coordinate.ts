@@ -55,8 +55,8 @@ export function onOperationTimeout(step: DynamoStep, operation: OperationId): vo
       ? coordination.answers.map(({ from }) => from)
       : coordination.readFrom;
   out.note({ kind: 'timed-out', operation, key: op.key, phase: 'read', answered });
-  // The request timed out in its read phase. An update has written nothing by then, so report that
-  // it definitely failed. Report a read as `unknown`.
+  // The request timed out in its read phase. An update has not written anything yet, so its outcome
+  // is a definite `failed`. For a plain read, the outcome is `unknown`.
   const outcome = op.f === 'read' ? 'unknown' : 'failed';
   out.respond(operation, { outcome, why: 'timed-out', answeredBy: answered });
 }

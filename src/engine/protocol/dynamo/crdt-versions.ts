@@ -14,6 +14,7 @@ import type { VersionVector } from '../../causality/version-vector.ts';
 import type { Content, ReplicaId, Request } from '../../model.ts';
 import type { DynamoConfig, DynamoVersion } from './types.ts';
 
+/** A version of a CRDT. `merged` is the version vector of all the changes that it includes. */
 export interface CrdtVersion extends DynamoVersion {
   readonly merged: VersionVector;
 }
@@ -31,6 +32,7 @@ export const hasChangesMissingFrom = (a: CrdtVersion, b: CrdtVersion): boolean =
  */
 export const hashVersionVector = (merged: VersionVector): number => hashIntegers(merged);
 
+/** Merges two versions of a CRDT into one that includes the changes of both. */
 export function joinVersions(a: CrdtVersion, b: CrdtVersion, config: DynamoConfig): CrdtVersion {
   if (!hasChangesMissingFrom(b, a)) return a;
   if (!hasChangesMissingFrom(a, b)) return b;
@@ -65,7 +67,7 @@ export function withLocalChange(
   };
 }
 
-/** The version vector and its hash for a CRDT that has had no changes yet. */
+/** The version vector (`merged`) and its hash (`mark`) for a CRDT that has had no changes yet. */
 export const INITIAL_CRDT_METADATA = {
   merged: EMPTY_VERSION_VECTOR,
   mark: hashVersionVector(EMPTY_VERSION_VECTOR),

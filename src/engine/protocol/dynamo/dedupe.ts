@@ -15,8 +15,8 @@ const WRITES_PER_CLIENT = 16;
  */
 export class RecentWrites {
   /**
-   * Maps each client to its row number in `rowHeaders` and `versions`. Clients get their rows in
-   * the order in which they first appear.
+   * `rowHeaders` and `versions` are flat arrays with one row per client. This maps each client to
+   * its row number. Rows are assigned in the order in which clients first appear.
    */
   private rowOfClient = new Map<ClientId, number>();
   /** Two numbers per client: its highest write id at `2 * row`, and its write count at `2 * row + 1`. */

@@ -200,8 +200,9 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
   numbers: numericFieldsOf,
 
   responsible: (state, key) => isOwner(state, key, state.self),
-  // Only the key's owners count towards a majority. `since` is the log index from which this set of
-  // deciders applies. It is 0, because the owners never change.
+  // The replicas that count towards a majority for `key` are its owners. `since` is the log index
+  // from which that set applies, for protocols whose membership can change. Dynamo's owners never
+  // change, so it is 0.
   deciders: (state, key) => ({ groups: [preferenceListOf(state.ring, key).owners], since: 0 }),
 
   facts(state) {

@@ -9,6 +9,10 @@ import type { DynamoState, DynamoStep, SuspectTimer } from './types.ts';
 
 const SUSPECT = 'suspect:';
 
+/**
+ * Returns true if `timer` is one that marks a peer as suspected when that peer has been silent for
+ * too long.
+ */
 export const isSuspectTimer = (timer: string): timer is SuspectTimer => timer.startsWith(SUSPECT);
 
 export const peerOfSuspectTimer = (timer: SuspectTimer): ReplicaId =>

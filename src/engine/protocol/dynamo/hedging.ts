@@ -11,9 +11,9 @@ import { isOwner } from './store.ts';
 import type { CoordinatedOperation, DynamoStep } from './types.ts';
 
 /**
- * The numbers of the hedging rounds in one phase of an operation. One round is not enough, because
- * its messages can be lost while the network is still rerouting after a fault. But the number is
- * limited, because endless rounds would make an overload worse.
+ * A coordinator hedges up to three times in each phase of an operation. One round is not enough,
+ * because its messages can be lost while the network is still rerouting after a fault. Endless
+ * rounds would make an overload worse.
  */
 const ROUNDS = [1, 2, 3];
 

@@ -35,6 +35,7 @@ export function sendHints(step: DynamoStep, owner: ReplicaId): void {
   }
 }
 
+/** Handles a batch of hints from the replica `from`: the versions that this replica missed. */
 export function onHandoff(
   step: DynamoStep,
   from: ReplicaId,
@@ -44,6 +45,7 @@ export function onHandoff(
   step.out.send(from, { kind: 'handoff-ack', ids: versions.map(hintIdOf) });
 }
 
+/** Deletes the hints that `owner`, the replica they were meant for, has acknowledged. */
 export function onHandoffAck(step: DynamoStep, owner: ReplicaId, ids: readonly number[]): void {
   const handed = removeHints(step, owner, ids);
   if (handed.length === 0) return;

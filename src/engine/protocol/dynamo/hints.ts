@@ -53,6 +53,7 @@ export function putHint(hints: HintStore, hint: Hint): void {
 const latestOf = ({ highestHintedIds }: HintStore, owner: ReplicaId, client: ClientId): VersionId =>
   highestHintedIds[owner]?.get(client) ?? -Infinity;
 
+/** Removes and returns the hints for `owner` whose ids (see `hintIdOf`) are in `names`. */
 export function dropHints(
   hints: HintStore,
   owner: ReplicaId,

@@ -34,8 +34,8 @@ function versionOf(
  * Builds a replica's initial journal after its service switches to Dynamo. The replica stores the
  * keys that it owns, and keeps the other keys as hints for their owners.
  *
- * Some CRDTs convert their value at a switch (see their `move` function). If hinted handoff is on,
- * the converted values become hints too, so that they reach the peers sooner.
+ * Some CRDTs rewrite their value when the protocol changes (see their `move` function). If hinted
+ * handoff is on, a rewritten value is also stored as a hint, so that it reaches the peers sooner.
  */
 export function journalAfterSwitchToDynamo(
   self: ReplicaId,

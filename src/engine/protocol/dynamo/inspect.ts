@@ -35,6 +35,7 @@ interface InspectedProposer {
   readonly need: number;
 }
 
+/** A summary of a Dynamo replica's state, for display. */
 export interface DynamoInspection extends ReplicaInspection {
   readonly protocol: 'dynamo';
   readonly versions: readonly InspectedVersion[];
@@ -50,8 +51,8 @@ export interface DynamoInspection extends ReplicaInspection {
   })[];
   readonly hintCount: number;
   /**
-   * The Paxos acceptor states with the highest ballots. The list is truncated for display.
-   * `proposers` is truncated too, and keeps its oldest entries.
+   * This replica's Paxos acceptor state for each key, limited for display to the keys with the
+   * highest ballots. `proposers` is limited too, to its oldest entries.
    */
   readonly acceptors: readonly InspectedAcceptor[];
   readonly acceptorCount: number;

@@ -10,8 +10,8 @@ import { majorityThreshold } from '../../quorum.ts';
 export type ConsistencyLevel = LevelName | number;
 
 /**
- * A quorum within one region (null means any region): `requiredCount` replicas must respond, out of a total
- * `replicaCount`.
+ * A quorum within one region: `requiredCount` of its `replicaCount` replicas must respond. If
+ * `region` is null, replicas in any region count.
  */
 interface RegionQuorum {
   readonly region: string | null;
@@ -67,8 +67,9 @@ export function quorumRequirementFor(
 }
 
 /**
- * Finds the first quorum in `required` that `replicas` do not meet, and returns its counts. Returns
- * null if every quorum is met.
+ * Finds the first quorum in `required` that `replicas` do not meet. Returns how many replicas count
+ * towards it (`have`), how many it requires (`need`) and how many there are in total (`of`).
+ * Returns null if every quorum is met.
  */
 export function findQuorumShortfall(
   required: QuorumRequirement,

@@ -34,9 +34,9 @@ export function newVersion(
     state.contexts.get(key) ?? EMPTY_VERSION_VECTOR,
     base?.vector ?? EMPTY_VERSION_VECTOR,
   );
-  // Choose this replica's counter in the version vector, which is normally the timestamp. With
-  // `volatileTimestamps`, a timestamp can be lower than an earlier one. The counter must still
-  // increase, so raise it if necessary.
+  // This replica's counter in the version vector must always increase, and is normally just the
+  // timestamp. With `volatileTimestamps`, a timestamp can be lower than an earlier one, so keep the
+  // counter above its previous value.
   const counter = step.config.volatileTimestamps
     ? Math.max(stamp[0], (held[state.self] ?? 0) + 1)
     : stamp[0];
@@ -89,7 +89,8 @@ export function applyUpdateToCrdt(
   const { state, config } = step;
   const base = joinVersions(read, storedVersion(state, config, key) as CrdtVersion, config);
   const { change: changing, join: joining, limited, needsOthers } = config.kindOf(key);
-  // Merge in the state that the client has seen, which may not have reached this replica yet.
+  // `request.shown` is the CRDT state that the client has already seen. It may not have reached
+  // this replica yet, so merge it in.
   const { shown } = request;
   const known = shown ? joining!(base.value, shown) : base.value;
   const at = {

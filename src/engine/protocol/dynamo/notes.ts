@@ -8,6 +8,7 @@ interface Attempt {
   readonly ballot: Ballot;
 }
 
+/** An event that a Paxos proposer reports to explain what it did. */
 export type PaxosNote =
   /** A proposer started a Paxos prepare round. `again` is true for every attempt but the first. */
   | (Attempt & { readonly kind: 'paxos-prepared'; readonly again: boolean })
@@ -42,6 +43,7 @@ export type PaxosNote =
       readonly isPartial?: true;
     });
 
+/** An event that a Dynamo replica reports to explain what it did. */
 export type DynamoNote =
   | PaxosNote
   /** A coordinator started the read or write phase of an operation. */
@@ -101,8 +103,8 @@ export type DynamoNote =
       readonly replicas: readonly ReplicaId[];
     }
   /**
-   * Last-write-wins discarded a version. The winning write was made without knowledge of that
-   * version.
+   * Last-write-wins discarded the version `dropped`, although the `winner` was written without
+   * knowledge of it.
    */
   | {
       readonly kind: 'superseded';

@@ -45,8 +45,8 @@ export function regionLookupFor(config: DynamoConfig): RegionLookup {
 }
 
 /**
- * Ranks the other replicas by nearness: those in this replica's region first, then the rest. This ranking is used until
- * round-trip times have been measured.
+ * Splits the other replicas into those in this replica's region and the rest. Until round-trip
+ * times have been measured, the first group is assumed to be nearer.
  */
 export function groupPeersByRegion(
   self: ReplicaId,
@@ -83,8 +83,9 @@ export function placeReplicas(
  * be alive. The result is cached.
  */
 export function placementOf({ state, config }: DynamoStep, key: Key): KeyPlacement {
-  // Clear the placement cache if the configuration has changed. A mode switch may keep the
-  // replica's state but change its read and write consistency levels.
+  // Cached placements depend on the read and write consistency levels. A mode switch can change
+  // those levels while keeping the replica's state, so clear the cache if the configuration has
+  // changed.
   if (state.placementConfig !== config) {
     state.placementConfig = config;
     state.placements = new Map();

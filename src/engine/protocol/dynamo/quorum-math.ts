@@ -13,6 +13,10 @@ export function preferenceListForConfig(config: DynamoConfig, key: Key): Prefere
   return preferenceListOf(ringForConfig(config), key);
 }
 
+/**
+ * Returns whether `coordinator` can reach enough replicas to read a key, and to write it. `walk` is
+ * the key's preference list.
+ */
 export function readWriteAbilityOf(
   config: DynamoConfig,
   walk: PreferenceList,
@@ -59,9 +63,9 @@ export function leastOverlappingQuorums(
   owners: readonly ReplicaId[],
   region: RegionLookup,
 ): { readonly write: readonly ReplicaId[]; readonly read: readonly ReplicaId[] } {
-  // The code below picks the write quorum first, and the read quorum then avoids its replicas where
-  // it can. If only the read quorum is restricted to regions, swap the two, because the
-  // unrestricted quorum has more room to avoid the other.
+  // To minimise the overlap, the quorum that is restricted to regions should be picked first,
+  // because an unrestricted quorum has more room to avoid it. The code below picks the write quorum
+  // first, so swap the two if only the read quorum is restricted.
   if (isAnywhere(write) && !isAnywhere(read)) {
     const swapped = leastOverlappingQuorums(read, write, owners, region);
     return { write: swapped.read, read: swapped.write };

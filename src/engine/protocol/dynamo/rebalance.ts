@@ -31,7 +31,8 @@ function rebalanced(
   const content = tend(value, { replica: self, replicaCount: config.members.length, heard });
   if (!content) return null;
   state.lastStamp = Math.max(now, state.lastStamp + 1, stamp[0] + 1);
-  // Rebalancing is not a client operation, so the new version keeps the previous version's id.
+  // A version's id is normally that of the client operation that wrote it. Rebalancing has no such
+  // operation, so the new version keeps the previous version's id.
   return { ...withLocalChange(version, value, content, self, [state.lastStamp, self]), seen };
 }
 

@@ -32,7 +32,8 @@ function convergenceBound({
   readRepair,
 }: DynamoConfig): number {
   const noticed = heartbeat + suspectAfter;
-  // The longest delay before a hint is sent: the write must time out, then up to one `hintInterval` passes.
+  // The longest delay before a hint (a missed write) is sent: the write must time out, and then up
+  // to one `hintInterval` passes.
   const hints = hintedHandoff ? writeTimeout + hintInterval : 0;
   // Anti-entropy visits one peer per round, so comparing with all of them takes `members.length - 1` rounds.
   const compared = MAX_JITTER_FACTOR * antiEntropyInterval * (members.length - 1);

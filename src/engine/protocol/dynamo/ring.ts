@@ -8,8 +8,8 @@ import { hashText32 } from '../../causality/hash.ts';
 import type { Key, ReplicaId } from '../../model.ts';
 
 /**
- * The number of virtual nodes for each replica. It is large enough to balance the load, and small
- * enough to keep lookups cheap.
+ * The number of points (virtual nodes) that each replica has on the ring. It is large enough to
+ * balance the load, and small enough to keep lookups cheap.
  */
 const POINTS_PER_REPLICA = 32;
 
@@ -23,6 +23,7 @@ export interface PerRegionReplication {
   readonly regions: readonly string[];
 }
 
+/** A consistent hash ring, which determines the replicas that own each key. */
 export interface Ring {
   /** The virtual nodes, in ring order. */
   readonly virtualNodes: readonly RingToken[];

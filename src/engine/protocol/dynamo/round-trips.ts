@@ -20,6 +20,7 @@ export const UNMEASURED_ROUND_TRIP: PeerRoundTrip = {
   roundTripDeviation: FAR,
 };
 
+/** Builds the heartbeat message to send to `peer` now. */
 export function heartbeatFor(step: DynamoStep, peer: ReplicaId): Heartbeat {
   const { state, config, monotonicNow } = step;
   const { heartbeatSentAt, heardAt } = state.peerRoutes[peer]!;
@@ -43,8 +44,8 @@ export function measureRoundTrip(
 ): void {
   let { roundTrip, roundTripDeviation } = state.peerRoutes[from]!;
   if (echo !== null && held > suspectAfter) {
-    // The peer has received no heartbeat from this replica within the failure timeout, so treat it
-    // as the farthest peer.
+    // `held` is the time since the peer last received a heartbeat from this replica. It exceeds the
+    // failure timeout, so treat the peer as the farthest one.
     roundTrip = FAR;
     roundTripDeviation = 0;
   } else if (echo !== null) {
@@ -73,8 +74,8 @@ export function proximityRankOf(
 
 /**
  * Re-ranks the peers if their order by round-trip time has changed. Differences that jitter could
- * explain are ignored, because each re-ranking discards the cached choice of replicas for every
- * key.
+ * explain are ignored, because each re-ranking clears `placements`, the cache of which replicas to
+ * contact for each key.
  */
 export function rerankPeersByDistance(state: DynamoState): void {
   if (isInOrder(state)) return;

@@ -57,8 +57,8 @@ export const DYNAMO_SAFEGUARDS = [
   },
   {
     id: 'hedgedRequests',
-    // Return null (not applicable) instead of false if the scenario does not set `hedgeAfter`.
-    // Hedging is off by default, so in that case nobody has switched it off.
+    // Hedging is off by default, so an absent `hedgeAfter` does not mean that the user switched it
+    // off. Return null (not applicable) in that case, instead of false.
     isOn: ({ hedgeAfter }, { read, write }) =>
       hedgeAfter === undefined ||
       [read, write].every((level) => isOne(level) || isSerialLevel(level))

@@ -26,12 +26,15 @@ const mayTimeOutOrResend = ({ mayTimeOut, mayResend }: SearchViewContext): boole
 
 /**
  * Returns true for a write whose client already has its reply. Further acknowledgements of such a
- * write matter little: they only decide which replicas get a hint when the write times out.
+ * write only decide which replicas get a hint when the write times out.
  */
 const isSettled = (coordination: CoordinatedOperation): boolean =>
   coordination.kind === 'writing' && coordination.hasReplied;
 
-/** The phase in which a coordinator or a proposer counts each kind of reply. */
+/**
+ * For each kind of message, the phase that a coordinator or Paxos proposer must be in to count the
+ * reply.
+ */
 const PHASES: Partial<Record<DynamoMessage['kind'], string>> = {
   'read-request': 'reading',
   'read-reply': 'reading',
@@ -70,8 +73,8 @@ export const dynamoSearchView: SearchView = {
     // every replica and do not bound staleness.
     ...ignoreFields('readTimes', 'peerRoutes', 'peersByDistance', 'sentAt', 'echo', 'held'),
     ...ignoreFields('startedAt', 'startedAtWallClock', 'receivedUpTo', 'stalenessBound'),
-    // Ignore when a peer was last heard from. The search's runs use a timer to suspect a peer
-    // (`suspectByTimer`), so nothing reads this time.
+    // Ignore `heardAt`, the time at which a peer was last heard from. During the search, replicas
+    // detect silent peers with a timer (`suspectByTimer`), so nothing reads this time.
     ...ignoreFields('heardAt'),
     stamp: ([time, replica]: Stamp, { order }) => [order(time), replica],
     lastStamp: (time: Micros, { order }) => order(time),

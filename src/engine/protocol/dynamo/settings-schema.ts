@@ -29,8 +29,9 @@ export interface DynamoScenarioSettings {
   hintedHandoff?: boolean;
   hintInterval?: Micros;
   /**
-   * When hints are sent. With `interval`, they are sent only on a timer. With `return` (the
-   * default), they are also sent as soon as their target replica is back up.
+   * When a replica hands off its hints (writes that it keeps for an unreachable replica). With
+   * `interval`, it does so only on a timer. With `return` (the default), it also does so as soon as
+   * the other replica is back up.
    */
   handOffAt?: 'return' | 'interval';
   hintWindow?: Micros;
@@ -72,7 +73,7 @@ export interface DynamoScenarioSettings {
   coordinator?: 'member' | 'any-replica' | 'outside';
   /**
    * How long a read or a blocking read repair waits before trying more replicas. If this is absent
-   * or 0, no more replicas are tried. A string from "50p" to "99.9p" sets the delay to that
+   * or 0, no more replicas are tried. A string such as "99p" (from "50p" to "99.9p") means that
    * percentile of the coordinator's recent read latencies.
    */
   speculativeRetry?: Micros | Percentile;
@@ -161,8 +162,8 @@ true satisfies AreTypesIdentical<
 >;
 
 /**
- * Rejects the staleness settings (`reportsStaleness`, `maxAge`) if some host does not store every
- * key. Staleness can be tracked only with a full copy on every host.
+ * Rejects the staleness settings (`reportsStaleness`, `maxAge`) unless every host stores every key,
+ * which staleness tracking requires.
  */
 function checkStalenessSettings(
   { settings, hosts }: ProtocolSetup,

@@ -97,7 +97,10 @@ function askOneMore(
   state.coordinations.set(id, { ...reading, askedReplicas });
 }
 
-/** Extends a slow blocking read repair to the key's other replicas, whose acknowledgements also count. */
+/**
+ * Called when a blocking read repair is slow. Sends the newest version to the key's other replicas
+ * too, whose acknowledgements also count towards the repair.
+ */
 function repairOthers(
   step: DynamoStep,
   { request, newest, readFrom }: Extract<CoordinatedOperation, { kind: 'repairing' }>,

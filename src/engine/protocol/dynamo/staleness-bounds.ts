@@ -25,6 +25,9 @@ export const BEFORE_ALL_WRITES: Micros = -Infinity;
 export const tracksStaleness = ({ reportsStaleness, maxAge }: DynamoConfig): boolean =>
   reportsStaleness || maxAge < Infinity;
 
+/**
+ * Records that no peer has acknowledged `version` yet. Does nothing unless staleness is tracked.
+ */
 export function trackUndelivered(
   { state, config, monotonicNow }: DynamoStep,
   version: DynamoVersion,
@@ -50,6 +53,7 @@ export function markDelivered(
   );
 }
 
+/** Records that the peer `owner` has every version that it was still missing from this replica. */
 export function markAllDelivered({ state }: DynamoStep, owner: ReplicaId): void {
   if (state.undelivered.length > 0)
     state.undelivered = state.undelivered.filter((entry) => entry.owner !== owner);

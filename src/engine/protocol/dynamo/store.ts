@@ -106,8 +106,8 @@ export function applyVersion(
     state.changedKeys = withItemAppended(state.changedKeys, key);
     out.persist(journalRecordForVersion(taken), config.commitLog === 'batch');
   }
-  // Two versions with the same id are the same write, not a conflict. A retry through another
-  // coordinator has only given that write a second timestamp.
+  // If a client retries through another coordinator, the same write gets a second timestamp. So two
+  // versions with the same id are one write, and do not conflict.
   const sameId = current.value.id === version.value.id;
   // Report a concurrent version that last-write-wins discards, but only the first time it is seen.
   if (!knew && !sameId && !dominates(winner.vector, dropped.vector)) {
@@ -140,6 +140,7 @@ function withTombstoneBug(version: DynamoVersion, { bug }: DynamoConfig): Dynamo
   return dropped ? { ...version, stamp: INITIAL_STAMP } : version;
 }
 
+/** Stores and journals a hint: a copy of `version` to deliver later to the replica `absent`. */
 export function storeHint(step: DynamoStep, absent: ReplicaId, version: DynamoVersion): void {
   const { state, config, now, out } = step;
   const { members } = config;
@@ -157,6 +158,7 @@ export function storeHint(step: DynamoStep, absent: ReplicaId, version: DynamoVe
   out.note({ kind: 'hint-stored', owner, key: version.key, version: id });
 }
 
+/** Adds a hint to the replica's in-memory state, without journaling it. */
 export function addHint(state: DynamoState, hint: Hint): void {
   putHint(state.hints, hint);
   recordSeen(state, hint.version);
@@ -198,9 +200,9 @@ export function replayJournalRecord(state: DynamoState, record: DynamoJournalRec
 }
 
 /**
- * The limit below which a timestamp is assumed to come from a counter instead of the clock. Clock
- * skew can make a replica's clock negative. Timestamps must be positive, so the replica then counts
- * 1 µs, 2 µs and so on instead.
+ * A timestamp below this limit is assumed to come from a counter instead of the clock. Clock skew
+ * can make a replica's clock negative, but timestamps must be positive. Such a replica stamps its
+ * writes 1 µs, 2 µs and so on instead.
  */
 const MAX_COUNTED_STAMP = 1000;
 
@@ -213,10 +215,10 @@ function recordSeen(state: DynamoState, version: DynamoVersion): boolean {
   // Raise `lastStamp` to the latest timestamp that this replica has issued, so that no timestamp is
   // reused after a crash.
   //
-  // With `volatileTimestamps`, skip this, because a crash is meant to forget the issued timestamps.
-  // But never skip it for a timestamp below `MAX_COUNTED_STAMP`. Such a timestamp came from a
-  // counter, used while the clock was negative. Forgetting the counter would reorder writes that a
-  // real clock would have kept in order.
+  // With `volatileTimestamps`, a crash is meant to forget the issued timestamps, so this is
+  // skipped. The exception is a timestamp below `MAX_COUNTED_STAMP`, which came from a counter that
+  // stands in for a negative clock. Restarting that counter would reorder writes that a real clock
+  // would have kept in order.
   const issued = vector[state.self] ?? 0;
   if (!state.placementConfig.volatileTimestamps || issued < MAX_COUNTED_STAMP)
     state.lastStamp = Math.max(state.lastStamp, issued);

@@ -51,13 +51,14 @@ export interface DynamoConfig {
   readonly hintedHandoff: boolean;
   readonly hintInterval: Micros;
   /**
-   * When hints are sent. With `interval`, they are sent only periodically. With `return`, they are
-   * also sent as soon as their target replica is back.
+   * When a replica hands off its hints (writes that it keeps for an unreachable replica). With
+   * `interval`, it does so only periodically. With `return`, it also does so as soon as the other
+   * replica is back.
    */
   readonly handOffAt: 'return' | 'interval';
   /**
-   * No new hints are stored for an owner that has been down for longer than this. Its existing
-   * hints are kept.
+   * No new hints are stored for a replica that has been down for longer than this. Hints already
+   * stored for it are kept.
    */
   readonly hintWindow: Micros;
   /** Interval between Merkle tree comparisons with the next peer; 0 disables them. */
@@ -76,26 +77,29 @@ export interface DynamoConfig {
   /** If true, writes get the coordinator's clock time even when a stored timestamp is later, as in Cassandra. */
   readonly rawTimestamps: boolean;
   /**
-   * If true, a restart forgets the last timestamp that the replica issued. `DynamoScenarioSettings`
-   * describes this setting and the next two in detail.
+   * If true, a restart forgets the last timestamp that the replica issued. For details of this
+   * setting, `suspectByTimer` and `localUpdates`, see `DynamoScenarioSettings`.
    */
   readonly volatileTimestamps?: boolean;
   readonly suspectByTimer?: boolean;
   readonly localUpdates?: boolean;
   /**
-   * The longest backoff of a Paxos proposer. `DynamoScenarioSettings` describes this setting and
-   * the next two, which also control how Paxos handles contention.
+   * The longest backoff of a Paxos proposer. For details of this setting, `contentionTimeout` and
+   * `partialAccept`, see `DynamoScenarioSettings`.
    */
   readonly contentionBackoff?: Micros;
   readonly contentionTimeout?: Micros;
   readonly partialAccept?: 'retry' | 'unknown';
   readonly readFanout: Fanout;
   readonly writeFanout: Fanout;
-  /** Seed for random quorums, the same for all replicas of a run. */
+  /** The salt for the hash that picks a random quorum. It is the same for all replicas of a run. */
   readonly salt: number;
   /** Members that coordinate requests but store no data. */
   readonly outside: readonly ReplicaId[];
-  /** If true, only replicas on a key's preference list coordinate; others forward the request. */
+  /**
+   * If true, only the replicas on a key's preference list coordinate requests for that key. Any
+   * other replica forwards the request to one of them.
+   */
   readonly membersCoordinate: boolean;
   /**
    * How long a read waits before it asks one more replica. This is a fixed delay, or a percentile
@@ -150,6 +154,7 @@ export const DYNAMO_BUGS = [
 ] as const;
 export type DynamoBug = (typeof DYNAMO_BUGS)[number];
 
+/** One version of a key's value, with the metadata that Dynamo stores for it. */
 export interface DynamoVersion extends HeldVersion {
   readonly stamp: Stamp;
   /** Version vector, used only to detect lost writes. Last-write-wins ignores it. */
@@ -170,8 +175,9 @@ export interface HintStore {
   /** All hints, oldest first. */
   list: Hint[];
   /**
-   * For each target replica and client, the highest write id that has been stored as a hint. A new
-   * hint with a higher id cannot be a duplicate, so it can be added without searching `list`.
+   * For each replica that hints are meant for, maps each client to the highest id among that
+   * client's hinted writes. A write with a higher id cannot be in `list` yet, so its hint can be
+   * added without a search.
    */
   readonly highestHintedIds: Map<ClientId, VersionId>[];
 }
@@ -214,7 +220,10 @@ export type DynamoMessage =
       /** Upper bound on the version's staleness, if the sender knows one. */
       readonly age?: Micros;
     }
-  /** A replicated write. If `owner` is not the receiver, the receiver stores it as a hint. */
+  /**
+   * A copy of a write, meant for the replica `owner`. If the receiver is a different replica, it
+   * stores the copy as a hint for `owner`.
+   */
   | { readonly kind: 'copy'; readonly owner: ReplicaId; readonly version: DynamoVersion }
   | { readonly kind: 'copy-ack'; readonly operation: OperationId }
   /** A read repair. `operation` is the read that waits for the acknowledgement, or 0 if none does. */
@@ -262,7 +271,7 @@ export type DynamoTimer =
   | 'tend'
   | SuspectTimer
   | `operation/${OperationId}`
-  /** The speculative retry timer. */
+  /** The speculative retry timer, which makes a slow read ask one more replica. */
   | `operation/${OperationId}/more`
   | `operation/${OperationId}/hedge/${number}`;
 
@@ -284,6 +293,7 @@ export interface WriteTarget {
   readonly owner: ReplicaId;
 }
 
+/** Where a write goes, given which of the key's owners are reachable. */
 export interface WritePlacement {
   /** The live replicas that receive the write: owners of the key, or fallbacks for unreachable owners. */
   readonly targets: readonly WriteTarget[];
@@ -399,8 +409,8 @@ export interface DynamoState {
   /** For each key, the version that each replica is known to hold. Tracked only for data types that need it. */
   readonly knownPeerVersions: Map<Key, readonly (DynamoVersion | null)[]>;
   /**
-   * For each peer, a time on this replica's monotonic clock. This replica has every write that the
-   * peer had made by then.
+   * For each peer, the time up to which this replica has received all of that peer's writes. The
+   * time is on this replica's monotonic clock.
    */
   readonly receivedUpTo: Micros[];
   /**

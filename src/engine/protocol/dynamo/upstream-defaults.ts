@@ -13,6 +13,10 @@ const forPaxos =
   ({ write }: ProtocolSetup): UpstreamSettings =>
     isSerialLevel(write) ? { own } : {};
 
+/**
+ * The settings whose defaults here differ from the real system's, each with the values that
+ * reproduce the real default.
+ */
 export const DYNAMO_UPSTREAM_DEFAULTS = [
   {
     // Dynamo §6: "The common (N,R,W) configuration ... is (3,2,2)". §4.6 spreads those replicas across data
@@ -151,8 +155,8 @@ const USUAL_REPLICATION = 3;
 
 /**
  * Returns settings that store each key on three replicas, in total or in each region. Returns null
- * if three replicas would be too few. That is the case if a configured quorum is larger, or if
- * staleness tracking needs a copy on every host.
+ * if three would be too few: a configured quorum is larger than that, or staleness tracking needs a
+ * copy on every host.
  */
 function threeReplicas(
   setup: ProtocolSetup,

@@ -97,6 +97,10 @@ export function carriedVersionIds(message: DynamoMessage): readonly VersionId[] 
   return versions.map(({ value }) => value.id);
 }
 
+/**
+ * Returns the id of the client operation on whose behalf `message` is sent, or 0 for background
+ * traffic.
+ */
 export function servedOperationId(message: DynamoMessage): OperationId {
   // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- the rest are Paxos messages
   switch (message.kind) {

@@ -6,8 +6,8 @@ export type NakamotoMessage =
   /** Carries a newly mined block, or the blocks requested by `get-blocks`, oldest first. */
   | { readonly kind: 'blocks'; readonly blocks: readonly LedgerBlock[] }
   /**
-   * The sender's chain height and mempool (its pending requests). This message is sent at every
-   * heartbeat, so it also serves to relay and rebroadcast transactions.
+   * Announces the sender's chain tip by its height, and carries the sender's mempool (its pending
+   * requests). It is sent at every heartbeat, so it also relays and rebroadcasts transactions.
    */
   | { readonly kind: 'tip'; readonly height: number; readonly requests: readonly Request[] }
   /**

@@ -349,8 +349,9 @@ function chainOnDisk(journal: readonly NakamotoTypes['Record'][]): LedgerBlock[]
 }
 
 const branches: LogBranchInspector<NakamotoTypes> = {
-  // All forks rank equally, because any of them could still become the longest chain. As a result,
-  // a payment counts as lost only if no fork has it.
+  // The metrics look for surviving payments on the highest-ranked chains. Any fork could still
+  // become the longest chain, so all rank equally. A payment then counts as lost only if no fork
+  // has it.
   rank: () => 1,
   operations: ({ state, journal }, from) =>
     requestIdsIn((state?.chain.map(({ block }) => block) ?? chainOnDisk(journal)).slice(from)),
@@ -376,9 +377,8 @@ export const nakamotoProtocol: Protocol<NakamotoTypes> = {
     for (const { blocks } of journal) {
       store(state, blocks);
       followIfLonger(state, blocks.at(-1)!);
-      // Drop the pending payments that have become unaffordable, and do so after each replayed
-      // record instead of once at the end. Otherwise a later deposit could revive a payment that
-      // was already refused.
+      // Drop unaffordable pending payments after each replayed record, not just once at the end.
+      // Otherwise a later deposit could make a payment affordable again after it had been refused.
       dropConflicts(state);
     }
     return state;

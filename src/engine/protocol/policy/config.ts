@@ -41,12 +41,14 @@ export interface PolicyConfig {
   readonly tracksLateReplies: boolean;
 }
 
+/** Returns the policy's rules that are not switched off. */
 export const activeRules = (policy: PolicySettings | undefined): readonly PolicyRule[] =>
   policy && !policy.off ? policy.rules.filter(({ off }) => !off) : [];
 
 /**
- * Returns the interval between health checks. It is a third of the shortest failure-detection
- * timeout (`silentAfter`), so that a reachable peer is never mistaken for a silent one.
+ * Returns the interval between health checks (keep-alive messages). It is a third of the shortest
+ * `silentAfter`, the time after which a rule counts a peer as silent. A reachable peer is therefore
+ * never mistaken for a silent one.
  */
 export const healthCheckInterval = (policy: PolicySettings | undefined): Micros =>
   Math.min(

@@ -5,8 +5,9 @@ import type { PolicyConfig, ResolvedPolicyRule } from './config.ts';
 import type { PolicyMeasurements } from './notes.ts';
 
 /**
- * Counters for one interval between evaluations of the rules. `timelyReplies` and `lateReplies`
- * count the replies from peers. A reply that is overdue counts as late, even if it has not arrived.
+ * Counters for one interval between evaluations of the policy rules. `timelyReplies` and
+ * `lateReplies` count the replies from peers. An overdue reply counts as late even before it
+ * arrives.
  */
 interface MonitorInterval {
   readonly since: Micros;
@@ -20,8 +21,8 @@ export interface PolicyMonitor {
   /** The intervals in the averaging window, oldest first. Only the last is still being updated. */
   readonly intervals: MonitorInterval[];
   /**
-   * For each peer, the time at which its last message arrived. `pendingRequestTimes` records when
-   * each unanswered request to that peer was sent.
+   * `heardAt` holds the time at which each peer's last message arrived. `pendingRequestTimes`
+   * holds, for each peer, the send time of each request that the peer has not answered.
    */
   readonly heardAt: Micros[];
   readonly pendingRequestTimes: Map<OperationId, Micros>[];

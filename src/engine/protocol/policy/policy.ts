@@ -79,8 +79,8 @@ function evaluate(policy: PolicyState, config: PolicyConfig, now: Micros, out: E
 }
 
 /**
- * A newly active rule may ask for a membership change or a forced takeover. Returns the input that
- * makes the protocol carry it out, if there is one.
+ * Returns the input that makes the protocol carry out the membership change or forced takeover that
+ * a newly active rule asks for. Returns undefined if there is nothing to carry out.
  */
 function commandFor(
   protocol: Protocol<ProtocolTypes>,
@@ -95,11 +95,12 @@ function commandFor(
   if (protocol.facts(state).role !== 'leader')
     return { kind: 'takeover', now, steady, members, delay: rule.delay ?? 0 };
   if (protocol.deciders(state, '').groups.join(' ') === members.join()) return undefined;
-  // This replica is already the leader, so the forced takeover only changes the voters. If another
-  // replica takes over at the same time, `yields` lets the other replica win.
+  // This replica is already the leader, so the forced takeover only changes the voters. `yields`
+  // makes it lose to any takeover that another replica starts at the same time.
   return { kind: 'takeover', now, steady, members, delay: 0, yields: true };
 }
 
+/** Wraps the protocol `inner` so that each replica applies the policy rules in `settings`. */
 export function createPolicyWrapper(
   inner: Protocol<ProtocolTypes>,
   settings: PolicySettings,
@@ -113,7 +114,8 @@ export function createPolicyWrapper(
     return kind === 'request' || kind === 'copy';
   };
 
-  // Cache each rule's config object, because the wrapped protocol may use that object as a cache key.
+  // A rule can override the consistency levels, which needs a modified copy of the config. Reuse
+  // one copy per rule, because the wrapped protocol may use the config object as a cache key.
   const derived = new WeakMap<
     ActivePolicyRule,
     { readonly from: object; readonly config: object }

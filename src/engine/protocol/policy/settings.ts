@@ -58,7 +58,7 @@ export interface PolicySettings {
   every?: Micros;
   /** The time window over which a replica averages its request rate (`load`) and late replies (`late`). */
   window?: Micros;
-  /** Minimum time between two changes of a replica's active rule. */
+  /** The minimum time for which a replica holds on to its active rule before changing it again. */
   hold?: Micros;
   lateAfter?: Micros;
   rules: PolicyRule[];

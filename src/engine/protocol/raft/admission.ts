@@ -68,6 +68,7 @@ export function admitOrRefuse(
   return null;
 }
 
+/** Updates the called service's circuit breaker with the result of one call. */
 export function recordCallResult(
   admission: AdmissionState,
   { id, service }: ServiceCall,

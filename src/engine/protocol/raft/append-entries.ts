@@ -83,7 +83,8 @@ function storeEntries(
   entries: readonly RaftEntry[],
 ): void {
   const { log } = state;
-  // Skip the entries that the snapshot covers. They are committed, so they must match.
+  // `agreed` counts the message's leading entries that this log already has. Start with those that
+  // the snapshot covers: they are committed, so they must match.
   let agreed = Math.min(entries.length, Math.max(0, log.first + 1 - from));
   if (config.bug !== 'truncate-always') {
     while (termAt(log, from + agreed) === entries[agreed]?.term) agreed++;
@@ -177,7 +178,8 @@ export function onLogSynced(
   if (lead.kind !== 'leader' || record.kind !== 'entries') return;
   const { from, entries } = record;
   // Ignore the sync if the record's entries are from an earlier term. Another leader may since have
-  // removed those entries from this replica's log, so they must not advance `match`.
+  // removed them from this replica's log, so they must not count towards this leader's own `match`
+  // index.
   if (entries[0]!.term !== term) return;
   const match = from + entries.length - 1;
   lead.progress[self]!.match = match;

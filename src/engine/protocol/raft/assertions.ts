@@ -37,8 +37,8 @@ function brokenBy(before: Facts, after: Facts, { log }: RaftState): string | nul
   if (after.lastApplied > after.commitIndex) return 'only-committed-entries-are-applied';
   if (after.commitIndex > after.lastIndex) return 'commit-index-is-within-the-log';
   if (after.epoch < before.epoch) return 'epoch-never-goes-back';
-  // A higher epoch means that the replica has learned of a forced takeover. It then adopts the new
-  // leader's term and log, whatever it had before, so skip the remaining checks.
+  // The epoch rises when a replica learns of a forced takeover. The replica then adopts the new
+  // leader's term and log, whatever it had before, so the remaining checks do not apply.
   if (after.epoch > before.epoch) return null;
   if (after.term < before.term) return 'term-never-goes-back';
   if (after.commitIndex < before.commitIndex) return 'commit-index-never-goes-back';

@@ -8,8 +8,8 @@ import type { Key, Micros, OperationId, Protocol, Request } from '../../model.ts
 import type { RaftTypes } from './state.ts';
 
 /**
- * An offset that is added to a client id, to give each batch an operation id that no other request
- * has.
+ * A batch is logged as a request, so it needs an operation id that no real request has. The id is
+ * built from a client id plus this offset.
  */
 const BATCH_CLIENT_OFFSET = 4 * FIRST_SERVICE_CLIENT_ID;
 
@@ -20,6 +20,7 @@ function batchOf(key: Key, first: OperationId, at: Micros): Request {
   return { id: operationId(client, ordinalOf(first)), client, op: { f: 'update', key, change } };
 }
 
+/** Wraps `raft` so that the leader periodically applies each key's queued changes as one batch. */
 export function createBatchingRaft(
   raft: Protocol<RaftTypes>,
   keys: readonly Key[],

@@ -53,6 +53,7 @@ export function recordedBreakerState(
   return breaker.trialRequest !== undefined ? 'half-open' : 'open';
 }
 
+/** A client request that asks to be admitted, with the services that it will need to call. */
 export interface AdmissionRequest {
   readonly id: OperationId;
   readonly requiredServices: readonly string[];

@@ -56,8 +56,9 @@ const isEstablishedLeader = ({ role, log, commitIndex, term }: RaftState): boole
   role.kind === 'leader' && termAt(log, commitIndex) === term;
 
 /**
- * Returns true if the operation is in progress and is sure to end. That is the case if this leader
- * is committing the operation, or if the operation waits for a service call with a timeout.
+ * Returns true if the operation is in progress and will eventually get a result. That is the case
+ * if this leader is committing it, or if it waits for a call to another service and that call has a
+ * timeout (`patience`).
  */
 function isUnderWay({ role, outboundCalls }: CallingState, operation: OperationId): boolean {
   if (role.kind === 'leader' && role.writes.has(operation)) return true;

@@ -38,9 +38,9 @@ export function onElectionTimeout(state: RaftState, context: RaftContext): void 
 }
 
 /**
- * Returns true if this replica may start an election. Every voter may do so. A removed voter may
- * also do so until its removal commits. It may be the only replica whose log has the removal, and
- * may then be the only one that can win an election (dissertation 4.2.2, Figure 4.6).
+ * Returns true if this replica may start an election. Every voter may do so, and so may a removed
+ * voter until its removal commits. The removed voter may be the only replica with the newest log
+ * entry (its removal), and thus the only one that can win (dissertation 4.2.2, Figure 4.6).
  */
 const mayCampaign = ({ self, configuration, commitIndex }: RaftState): boolean =>
   configuration.index > commitIndex || configuration.groups.some((group) => group.includes(self));
@@ -130,8 +130,8 @@ export function onHeartbeatTimeout(state: RaftState, context: RaftContext): void
   const { config, out } = context;
   if (state.role.kind !== 'leader') return;
   startHeartbeatRound(state, state.role, context);
-  // Try to confirm the round at once. A sole voter is its own majority, so it need not wait for any
-  // reply.
+  // A heartbeat round is confirmed once a majority has acknowledged it. A sole voter is a majority
+  // by itself, so try to confirm the round without waiting for replies.
   confirmHeartbeatRounds(state, state.role, context);
   out.setTimer('heartbeat', config.heartbeat, config.heartbeat);
 }
@@ -193,9 +193,9 @@ export function onRequestVoteReply(
  * Returns true if this replica is the leader or has recently heard from a leader (dissertation
  * 4.2.3).
  *
- * Normally, a recent message counts only while this replica still knows who the leader is. If
- * leases are on, it counts regardless. The leader's lease relies on its followers not voting for
- * anyone else soon after they heard from it.
+ * A follower that has since forgotten who the leader is normally returns false. With leases on, it
+ * still returns true, because the lease relies on followers not voting for anyone else soon after
+ * they heard from the leader.
  */
 function hearsLeader({ role, leader, heardAt }: RaftState, { config, now }: RaftContext): boolean {
   const since = now - heardAt;

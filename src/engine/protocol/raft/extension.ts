@@ -39,8 +39,8 @@ function interceptInput(state: RaftState, input: Input<RaftTypes>, context: Raft
     if (sent !== 'forward' || !isDrainingForTransfer(state)) return false;
     context.out.send(from, { kind: 'not-leader', id: message.request.id });
   } else if (kind === 'timeout') {
-    // Report the `ship` timer as handled without doing anything. It only serves to wake the leader:
-    // after every input, the leader sends the learners any entries that are due.
+    // The `ship` timer needs no handler, so just report it as handled. The leader ships any due
+    // entries to its learners after every input, and the timer only provides such an input.
     if (input.timer !== 'election' || !state.opening) return input.timer === 'ship';
     completeTakeover(state, context);
   } else if (kind === 'invoke') {
@@ -61,8 +61,9 @@ export const raftExtension: RaftExtension = {
     if (state.role.kind !== 'leader') return;
     confirmAsSoleVoter(state, context);
     advanceTransfer(state, context);
-    // Postpone membership changes while a leadership transfer waits for pending requests. Otherwise
-    // a leader that is removed from the voters would step down in the middle of the transfer.
+    // A leadership transfer is "draining" while it waits for pending requests to finish. Postpone
+    // membership changes during that phase, or a leader that is removed from the voters would step
+    // down in the middle of the transfer.
     if (!isDrainingForTransfer(state)) advanceMembershipChange(state, context);
     shipLogToLearners(state, context);
   },

@@ -6,6 +6,9 @@ import type { OperationId } from '../../model.ts';
 import { markAnsweredBySelf } from './roles.ts';
 import type { RaftContext, RaftState } from './state.ts';
 
+/**
+ * Stores the read index that the leader sent for the read `id`, which this follower had forwarded.
+ */
 export function onReadIndex(state: RaftState, id: OperationId, readIndex: number): void {
   const pending = state.forwarded.get(id);
   if (pending) state.forwarded.set(id, { ...pending, readIndex });

@@ -13,9 +13,9 @@ import type { RaftState } from './state.ts';
  * such data if it switched to Raft, and switches away again before its old data was merged into the
  * log.
  *
- * In the next protocol, data from the log must win over that old data. The log's timestamps are
- * terms, so they are 1 or more, and this factor brings the old timestamps below 1. It is a power of
- * two, so no precision is lost.
+ * In the next protocol, data from the log must win over that old data under last-write-wins. Log
+ * data is stamped with its Raft term, which is at least 1, so this factor brings the old timestamps
+ * below 1. It is a power of two, so no precision is lost.
  */
 const UNMERGED_STAMP_SCALE = 2 ** -50;
 

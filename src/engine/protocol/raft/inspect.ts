@@ -32,9 +32,9 @@ export interface RaftInspection extends ReplicaInspection {
    */
   readonly votes: readonly ReplicaId[];
   /**
-   * The requests that are waiting at this replica for a leader. While they wait, the replica probes
-   * which voters it can reach, and the counts show how many have answered. The field is absent if
-   * no request is waiting.
+   * The requests that are waiting at this replica for a leader. Meanwhile the replica probes the
+   * voters, and the other fields say how many have answered (`have`), out of how many (`of`), and
+   * how many are needed (`need`). Absent if no request is waiting.
    */
   readonly gathering?: NonNullable<Reply['gathered']> & {
     readonly requests: readonly OperationId[];

@@ -38,8 +38,9 @@ export interface SwitchedRaftState extends RaftState {
 }
 
 /**
- * After a switch to Raft, a log command opens the service to clients. Raft deduplicates retried
- * commands by client id, but no client sends this command. So the command gets this made-up id.
+ * The made-up client id of the `open` command, the log entry that lets the service start serving
+ * clients after a switch to Raft. No client sends this command, but Raft needs a client id to
+ * deduplicate it.
  */
 const OPEN_COMMAND_CLIENT_ID = -2;
 const mergeClientIdOf = (replica: ReplicaId): number => OPEN_COMMAND_CLIENT_ID - 1 - replica;
@@ -106,6 +107,10 @@ function versionsIn(message: RaftMessage): readonly VersionId[] {
   });
 }
 
+/**
+ * Creates the Raft protocol for a service that has switched to it from another protocol. It merges
+ * the replicas' earlier data into the log before it serves clients.
+ */
 export function createRaftAfterSwitch<S extends object>(
   machine: StateMachine<S>,
   voters: readonly ReplicaId[],
@@ -143,9 +148,9 @@ export function createRaftAfterSwitch<S extends object>(
       isPreSwitchDataApplied(state)
         ? raft.versions(state)
         : (state as SwitchedRaftState).preSwitchVersions,
-    // After a switch to Raft, this replica's earlier data must first be committed through the log.
-    // Until then, report that data as hints (as in hinted handoff), so that the metrics count it as
-    // pending.
+    // The metrics count hints (as in hinted handoff) as data that is still on its way. Report this
+    // replica's data from before the switch to Raft as hints, until that data has been committed
+    // and applied.
     hintsFor: (state) =>
       isPreSwitchDataApplied(state)
         ? []

@@ -90,9 +90,9 @@ function markFor(state: AgedState, to: ReplicaId): FreshnessMark | null {
     confirmedReading = unconfirmedReading.time;
     unconfirmedReading = null;
   }
-  // `mark` tells the follower that the log up to `index` was current at `time`. Move it to the
-  // commit index, but only if the follower can reach that index. A follower that gets its entries
-  // in periodic batches (`pace`) cannot, if its current batch ends earlier.
+  // `mark` tells the follower that the log up to `index` was current at `time`. Advance the mark to
+  // the commit index only if the follower is being sent the log that far. A follower that gets its
+  // entries in periodic batches (`pace`) is sent them only up to `pace.upTo`.
   const isReachable = state.commitIndex <= (lead.progress[to]!.pace?.upTo ?? Infinity);
   if (isReachable && confirmedReading > -Infinity)
     mark = { time: confirmedReading, index: state.commitIndex };
@@ -117,6 +117,10 @@ function recordFreshness(
   }
 }
 
+/**
+ * Wraps `raft` so that local reads respect the staleness limit and session guarantees in
+ * `settings`.
+ */
 export function createLocalReadsRaft(
   raft: Protocol<RaftTypes>,
   settings: ReadSettings,
@@ -181,9 +185,10 @@ export function createLocalReadsRaft(
             effects(state, now, stalenessBoundOf(state, now), out),
           );
         // This replica is too stale for the read, so refuse the read or forward it to the leader,
-        // as `whenStale` says. But always refuse if the client has seen a later epoch, which means
-        // a forced failover that this replica has missed. Forwarding would then send the request to
-        // a deposed leader.
+        // as `whenStale` says.
+        //
+        // Always refuse if the client has seen a later epoch (`request.after[0]`). This replica has
+        // then missed a forced failover, and would forward the read to a deposed leader.
         if (whenStale === 'refuse' || (request.after?.[0] ?? 0) > epoch) {
           out.note({ kind: 'refused', id: request.id, why: 'too-old' });
           return out.respond(request.id, { outcome: 'failed', why: 'too-old', answeredBy: [] });

@@ -15,7 +15,10 @@ export type RaftEntry =
       readonly members: readonly ReplicaId[];
       /** The new voters during joint consensus (§6). */
       readonly next?: readonly ReplicaId[];
-      /** The sequence number of the operator's request that caused this membership change, if any. */
+      /**
+       * The sequence number of the operator's request for this membership change, if there was such
+       * a request. It orders competing requests.
+       */
       readonly order?: number;
     }
   | { readonly term: number; readonly kind: 'no-op' }
@@ -82,6 +85,10 @@ export function firstIndexOfTerm(log: RaftLog, index: number): number {
   return first;
 }
 
+/**
+ * Returns the last index, at or before `index`, whose entry has this `term`. Returns -1 if there is
+ * none.
+ */
 export function lastIndexOfTerm(log: RaftLog, index: number, term: number): number {
   let last = Math.min(index, lastIndex(log));
   // Search backwards. Terms never decrease along a log, so the search can stop at `term` or below.

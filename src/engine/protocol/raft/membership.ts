@@ -27,6 +27,7 @@ const configurationOf = (
   index: number,
 ): VoterConfiguration => ({ index, groups: next ? [members, next] : [members], order });
 
+/** Returns the voter configuration that is in effect at log index `index`. */
 export function configurationAt({ log, settled }: RaftState, index: number): VoterConfiguration {
   for (let at = index; at > Math.max(settled.index, log.first); at--) {
     const entry = entryAt(log, at);
@@ -48,6 +49,7 @@ export function refreshConfiguration(state: RaftState, from: number): void {
 export const isSameMemberSet = (a: Members, b: Members): boolean =>
   a.length === b.length && a.every((id) => b.includes(id));
 
+/** Returns true if replica `id` lags the commit index by at most `MAX_LEARNER_LAG` entries. */
 export const isCaughtUp = ({ commitIndex }: RaftState, lead: LeaderState, id: ReplicaId): boolean =>
   lead.progress[id]!.match + MAX_LEARNER_LAG >= commitIndex;
 
@@ -70,9 +72,10 @@ export function isSoleVoter({ configuration, self }: RaftState): boolean {
 
 /**
  * If the leader is the only voter, confirms its heartbeat rounds at once. The leader is then a
- * majority by itself, and need not wait for replies from the learners (non-voters). A service with
- * just one replica is left out, because confirming its rounds here would change how saved runs
- * replay.
+ * majority by itself, and need not wait for replies from the learners (non-voters).
+ *
+ * This is skipped if the service has just one replica, because it would change how saved runs of
+ * such a service replay.
  */
 export function confirmAsSoleVoter(state: RaftState, context: RaftContext): void {
   const { members, role: lead } = state;
@@ -112,8 +115,9 @@ export function advanceMembershipChange(state: RaftState, context: RaftContext):
     stepDown(state, lead, context, 'removed');
     return;
   }
-  // Do nothing if the requested membership (`wanted`) is outdated or already in effect. Do not
-  // clear `wanted`, though, because this leader's view of the membership may be stale.
+  // Do nothing if the requested membership (`wanted`) is older than the current configuration, or
+  // already in effect. Keep `wanted` anyway, because this leader's configuration may itself be out
+  // of date.
   if (!wanted || wanted.order < order || isSameMemberSet(members, wanted.members)) return;
   // Wait until the leader has committed an entry in its own term before changing voters. Without
   // this rule, the algorithm in dissertation 4.1 is unsafe.

@@ -24,8 +24,8 @@ import type { StateMachine } from '../state-machine/types.ts';
 import { majoritySizeOf } from './state.ts';
 
 /**
- * A log command for a switch to Raft. `merge` is either one replica's data from before the switch, or 'open', the
- * signal to start serving clients. The inherited `op` is unused.
+ * A log command used after a switch to Raft. `merge` is either one replica's data from before the
+ * switch, or 'open', the signal to start serving clients. The `op` field of `Request` is unused.
  */
 export interface MergeRequest extends Request {
   readonly merge: { readonly from: ReplicaId; readonly versions: readonly HeldVersion[] } | 'open';

@@ -31,6 +31,7 @@ export interface VoterConfiguration {
   readonly order: number;
 }
 
+/** An operator's request to make `members` the voters. `order` is the request's sequence number. */
 export interface MembershipRequest {
   readonly members: readonly ReplicaId[];
   readonly order: number;
@@ -55,9 +56,10 @@ export interface RaftSnapshot {
    * The operation ids of the entries that had no effect, because they were declined, refused or
    * skipped as outdated. They are stored in chunks, like `operations`.
    *
-   * A forced takeover splits the log into branches, and a retried operation can reach two of them.
-   * It may succeed on one branch and have no effect on the other. Being in the surviving log then
-   * does not prove that the write survived, so the metrics check this list too.
+   * The metrics use this list to detect lost writes. After a forced takeover there are two
+   * diverging logs, and a retried operation can be in both. If it succeeded in the discarded log
+   * but had no effect in the surviving one, the write is lost even though the surviving log
+   * contains it.
    */
   readonly rejected: RaftSnapshot['operations'] | undefined;
 }
@@ -96,8 +98,8 @@ type RaftPayload =
       readonly lastLogIndex: number;
       readonly lastLogTerm: number;
       /**
-       * This is 0 for a real pre-vote. Any other value identifies a probe, which is sent only to
-       * count the reachable peers.
+       * 0 for a real pre-vote. A replica that knows no leader also sends this message as a probe,
+       * only to count the peers that it can reach. `round` is then the probe's number.
        */
       readonly round: number;
       readonly serves: OperationId;
@@ -267,6 +269,7 @@ interface AboutCall {
   readonly act: string;
 }
 
+/** An event that a leader reports about a call to another service. */
 export type CallNote =
   | (AboutCall & { readonly kind: 'called'; readonly again: boolean })
   | (AboutCall & { readonly kind: 'call-returned'; readonly answer: 'yes' | 'no' | 'silent' })

@@ -17,16 +17,15 @@ import type { RaftTypes } from './state.ts';
 export interface OutboundCall {
   readonly call: ServiceCall;
   /**
-   * This call is made on behalf of a pending client request. `requestKey` is the key under which
-   * that request is stored.
+   * The key of the data that the client's request updates. The pending request, on whose behalf
+   * this call is made, is stored in that key's value.
    */
   readonly requestKey: Key;
   readonly startedAt: Micros;
   readonly attempts: number;
   /**
-   * True once the call has been sent. `attempts > 0` would not show this. The attempt number also
-   * selects the replica to call, so a call that must skip the nearest replica starts with
-   * `attempts` at 1.
+   * True once the call has been sent. `attempts` cannot show this, because it also selects the
+   * replica to call: a call that must skip the nearest replica starts with `attempts` at 1.
    */
   readonly wasSent: boolean;
   /** The leader's term when the call was started. */
@@ -57,7 +56,10 @@ const dueAt = ({ call, startedAt, nextAttemptAt, isTimeoutRecorded }: OutboundCa
     ? nextAttemptAt
     : Math.min(nextAttemptAt, startedAt + call.patience);
 
-/** Returns the fields that identify a call between services in the event log's notes. */
+/**
+ * Returns the fields that identify a call between services in a note (an event that Raft reports
+ * for the event log).
+ */
 export const callNoteFields = ({ id, service, change }: ServiceCall) => ({
   id: parentOperation(id),
   call: id,
@@ -123,8 +125,8 @@ export function reconcileOutboundCalls(
     } else if (known.call.stage === call.stage) {
       outboundCalls.set(call.id, { ...known, call });
     } else {
-      // The payment has moved to a new stage, but still waits for the same call. Restart the call's
-      // backoff and timeout.
+      // The payment that needs this call has moved to a new stage, but still waits for the same
+      // call. Restart the call's backoff and timeout.
       const nextAttemptAt = now + pauseOf(call, 0);
       outboundCalls.set(call.id, {
         ...known,
@@ -152,6 +154,7 @@ export function retryDueCalls(
   return silent;
 }
 
+/** Brings a refused call's next attempt forward, to at most `RETRY_AFTER_REFUSAL` from now. */
 export function retryCallSoon(
   outboundCalls: OutboundCalls,
   outbound: OutboundCall,

@@ -14,6 +14,10 @@ import { createDelegatingEffects } from '../delegate-out.ts';
 import { isPlaceholderReply, recordedReply } from '../state-machine/idempotent.ts';
 import type { RaftTypes } from './state.ts';
 
+/**
+ * A client request whose reply is postponed until the calls that it makes to other services have
+ * finished.
+ */
 export interface PendingReply {
   readonly key: Key;
   readonly change: Change;
@@ -35,9 +39,9 @@ export function clientRequestIn(
 }
 
 /**
- * Wraps `out` so that it sends no placeholder replies. A request gets a placeholder reply while it
- * is still waiting for another service. The wrapper adds such a request to `waiting`, to be
- * answered later.
+ * Wraps `out` so that it sends no placeholder replies. The state machine returns a placeholder for
+ * a request that is still waiting for another service. The wrapper adds such a request to `waiting`
+ * instead, to be answered later.
  */
 export function withholdPendingReplies(
   waiting: Map<OperationId, PendingReply>,

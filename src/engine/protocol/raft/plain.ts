@@ -30,8 +30,8 @@ const identicalConfigs = (setup: ProtocolSetup): readonly RaftConfig[] => {
 };
 
 /**
- * Describes how the engine creates and inspects Raft replicas. Without an `extension`, they support neither snapshots
- * nor membership changes.
+ * Creates Raft's protocol record, through which the engine builds and inspects Raft replicas.
+ * Without an `extension`, the replicas support neither snapshots nor membership changes.
  */
 export const createBasicRaftRecord = (
   extension: RaftExtension | null,

@@ -97,8 +97,8 @@ function dequeue({ pendingRequests, term, leader }: QueueingState, now: Micros):
   const requests: Request[] = [];
   if (leader === null) return requests;
   for (const [id, { request, deadline, lastRefusal }] of pendingRequests) {
-    // Forget a request that is past its deadline. Keep it if it is waiting to be retried
-    // (`lastRefusal`), because `expire` must still send that refusal to the client.
+    // Forget a request that is past its deadline, unless it has a `lastRefusal`. That refusal has
+    // not been sent to the client yet, and `expire` still has to send it.
     if (!lastRefusal && deadline <= now) pendingRequests.delete(id);
     if (lastRefusal?.reply.outcome !== 'failed' || deadline <= now) continue;
     if (lastRefusal.term === term && lastRefusal.leader === leader) continue;

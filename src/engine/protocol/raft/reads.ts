@@ -22,9 +22,9 @@ function answerRead(
   origin: ReplicaId,
   { id, op }: Request,
 ): void {
-  // With follower reads, the replica that forwarded a read normally answers it. But a learner that
-  // gets the log in periodic batches (`pace`) lags behind, so the leader answers that learner's
-  // reads itself.
+  // With follower reads, the replica that forwarded a read normally answers it. The exception is a
+  // paced learner, one that gets the log in periodic batches. It lags behind, so the leader answers
+  // its reads.
   const isPaced = state.role.kind === 'leader' && state.role.progress[origin]!.pace;
   if (context.config.reads === 'follower' && origin !== state.self && !isPaced) {
     // The follower serves the read itself once it has applied this index (follower-reads.ts).
@@ -50,6 +50,7 @@ export function beginRead(
   advanceReads(state, lead, context);
 }
 
+/** Gives waiting reads their read index, if possible, and answers those that are ready. */
 export function advanceReads(state: RaftState, lead: LeaderState, context: RaftContext): void {
   if (lead.reads.length === 0) return;
   // A new leader does not know which entries are committed until its own no-op entry commits. Until

@@ -43,9 +43,9 @@ export function sendAppend(
     context.extension?.sendSnapshot(state, lead, context, to);
     return;
   }
-  // If `isCompacted` still holds here, the follower's next entry has been compacted away, but no
-  // snapshot is due yet. The message is then just a heartbeat, so refer to index 0, where all logs
-  // match.
+  // `isCompacted` can be true here only for a learner that gets the log in batches and has no batch
+  // due. The message is then just a heartbeat. The entry before `next` may no longer be in the log,
+  // so refer to index 0, where all logs match.
   const prevLogIndex = isCompacted ? 0 : progress.next - 1;
   const keepsUp = due > 0 && lead.newest.length > 0 && progress.next === lastIndex(state.log);
   const entries = keepsUp
@@ -188,8 +188,8 @@ export function confirmHeartbeatRounds(
   lead.confirmed = round;
   if (!config.checkQuorum) return;
   // The leader steps down if no majority acknowledges a heartbeat within `limit`. Count that time
-  // from when the heartbeat was sent (`round`), not from the replies, so that network delay cannot
-  // extend leadership.
+  // from `round`, which is when the acknowledged heartbeat was sent. Counting from the replies
+  // would let network delay extend the leadership.
   const limit = config.electionTimeoutMax;
   // Wait at most twice the limit. If the clock was set back, `round` is in the future, and the
   // leader would otherwise step down far too late.

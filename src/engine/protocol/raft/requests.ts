@@ -22,6 +22,10 @@ import {
 import { tallyVoters } from './state.ts';
 import type { RaftContext, LeaderState, RaftState } from './state.ts';
 
+/**
+ * Returns true if the request is a read that any replica may answer from its own, possibly stale,
+ * state.
+ */
 export const isLocalRead = ({ config }: RaftContext, { op, linearizable }: Request): boolean =>
   config.reads === 'local' && op.f === 'read' && !linearizable;
 
@@ -103,6 +107,10 @@ function probePeers(state: RaftState, context: RaftContext, serves: OperationId)
   }
 }
 
+/**
+ * Counts the voters that answered this replica's latest probe, along with the total and the
+ * majority needed.
+ */
 export const countReachableVoters = (state: RaftState): NonNullable<Reply['gathered']> =>
   tallyVoters(state, (id) => state.asking.answers.has(id));
 

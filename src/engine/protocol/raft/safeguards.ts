@@ -26,8 +26,8 @@ export const RAFT_SAFEGUARDS = [
     isOn: ({ reads, bug }) => {
       if (reads === 'local' || bug === NO_READ_INDEX) return false;
       // Switching ReadIndex off works by injecting a bug, and a service can have only one injected
-      // bug. So if the service already has a different bug, return null (not applicable), to keep
-      // that bug from being replaced.
+      // bug. If the service already has a different one, the switch would replace it, so return
+      // null (not applicable).
       return reads === 'lease' || bug !== undefined ? null : true;
     },
     on: ({ reads, bug }) => ({
@@ -43,9 +43,10 @@ export const RAFT_SAFEGUARDS = [
     id: 'randomTimeouts',
     isOn: (own) => raftTiming(own).electionTimeoutMin < raftTiming(own).electionTimeoutMax,
     on: (own) => ({ 'raft.electionTimeoutMax': 2 * raftTiming(own).electionTimeoutMin }),
-    // Make the election timeout fixed by lowering its maximum to its minimum. Also set the other
-    // two timers explicitly to their current values. They may come from etcd's defaults, which stop
-    // applying when any of the three timers is changed.
+    // Switch randomization off by lowering the election timeout's maximum to its minimum.
+    //
+    // Also write out the current `heartbeat` and `electionTimeoutMin`. They may come from etcd's
+    // defaults, which stop applying as soon as any of these three settings is changed.
     off: (own) => ({
       ...(own.heartbeat !== undefined && { 'raft.heartbeat': own.heartbeat }),
       ...(own.electionTimeoutMin !== undefined && {

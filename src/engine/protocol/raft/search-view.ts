@@ -14,8 +14,8 @@ const era = (time: Micros, context: SearchViewContext) => context.era(time);
 export const raftSearchView: SearchView = {
   fields: {
     ...ignoreFields('answeredBy', 'gathered', 'newest'),
-    // These fields are ids of heartbeat rounds and of operators' requests. Each id is a time, but
-    // only the order of the ids matters.
+    // The first four fields identify heartbeat rounds or operators' requests by a time. Only the
+    // relative order of those times matters, so `order` replaces each with its rank.
     round: order,
     acked: order,
     confirmed: order,

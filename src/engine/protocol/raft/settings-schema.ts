@@ -82,7 +82,7 @@ export interface RaftScenarioSettings {
    * `reportsStaleness: true`.
    */
   maxAge?: Micros;
-  /** If true, local reads guarantee read-your-writes and monotonic reads. */
+  /** If true, local reads give the session guarantees read-your-writes and monotonic reads. */
   session?: boolean;
   /**
    * What a replica does with a read if its own data is too stale for `maxAge` or `session`. By

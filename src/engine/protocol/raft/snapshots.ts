@@ -17,9 +17,9 @@ export const operationIdOfEntry = (entry: RaftEntry | undefined): OperationId =>
   entry?.kind === 'command' ? entry.request.id : 0;
 
 /**
- * Returns the chunks in `earlier` with `ids` appended as a new chunk. Trailing chunks that are no
- * larger than the new chunk are merged into it. The number of chunks thus stays small, and most of
- * them remain shared with `earlier`.
+ * Appends `ids` as a new chunk to `earlier`, a list of ids stored in chunks, and returns the new
+ * list. Trailing chunks that are no larger than the new chunk are merged into it. This keeps the
+ * number of chunks small, while most of them stay shared with `earlier`.
  */
 export function appendIdChunk(
   earlier: RaftSnapshot['operations'],
@@ -161,15 +161,18 @@ export function onInstallSnapshot(
     term: state.term,
     round,
     index,
-    // If the snapshot was sent in an old term, mark the reply as a refusal. Replying with the
-    // higher term alone is not enough, because the sender may since have become the leader of that
-    // term. It would then take the reply for a success.
+    // If the snapshot is from an old term, mark the reply as a refusal. The reply's higher term
+    // would normally reveal the failure. But the sender may since have become the leader of that
+    // higher term, and would then take the reply for a success.
     refused: old ? { conflictTerm: -1, conflictIndex: state.log.length } : null,
     copied: true,
     serves,
   });
 }
 
+/**
+ * Replaces the replica's log and state machine state with `snapshot`, and persists the snapshot.
+ */
 export function installSnapshot(
   state: RaftState,
   context: RaftContext,

@@ -22,6 +22,10 @@ function withOwnCommit(state: RaftState, message: RaftMessage): RaftMessage {
   return isCommitted ? { ...message, leaderCommit: match } : message;
 }
 
+/**
+ * Wraps `raft` so that a leader that is the only voter marks entries as committed in the message
+ * that replicates them.
+ */
 export const createEagerCommitRaft = (raft: Protocol<RaftTypes>): Protocol<RaftTypes> => ({
   ...raft,
   step: (state, input, config, out) =>

@@ -38,8 +38,8 @@ export interface ReplicationProgress {
   /** The newest heartbeat round that this follower has acknowledged. */
   acked: HeartbeatRound;
   /**
-   * Set if this is a learner that gets the log in batches. The current batch ends at index `upTo`, and the next is due
-   * at `nextAt`.
+   * Set if this replica is a learner that gets the log at a slower pace, in periodic batches. The
+   * current batch ends at index `upTo`, and the next is due at `nextAt`.
    */
   pace?: { readonly upTo: number; readonly nextAt: Micros } | undefined;
 }
@@ -109,7 +109,8 @@ interface ForwardedRequest {
   /** For a follower read: the log index that must be applied before the read is served (dissertation 6.4). */
   readonly readIndex?: number;
   /**
-   * Set during a leadership transfer, to keep the request pending when the leader changes. The old leader will reply.
+   * Set during a leadership transfer. A forwarded request normally ends when the leader changes,
+   * but this one stays pending, because the old leader will still reply.
    */
   readonly outlastsLeader?: true;
 }
@@ -121,7 +122,8 @@ export interface RaftState {
   /** The latest configuration in the log, committed or not (dissertation 4.1). */
   configuration: VoterConfiguration;
   /**
-   * The membership as of the last snapshot. It applies again if later membership entries are truncated from the log.
+   * The configuration as of the last snapshot. The replica falls back to it if all later
+   * configuration entries are truncated from the log.
    */
   settled: VoterConfiguration;
   /** The operator's latest membership request. Not persisted. */
@@ -129,11 +131,14 @@ export interface RaftState {
   /** Identifies the latest forced takeover in this log's history; 0 if there was none (takeover.ts). */
   epoch: number;
   /**
-   * True while this replica waits to become leader after forcing a takeover. The wait lasts for the
-   * takeover's `delay`.
+   * True after this replica has forced a takeover, while it waits out the takeover's `delay` before
+   * becoming leader.
    */
   opening: boolean;
-  /** When a snapshot was last sent to each replica that missed the latest forced takeover. */
+  /**
+   * For each replica that missed the latest forced takeover, when it was last invited to rejoin by
+   * being sent a snapshot.
+   */
   invitedAt: Readonly<Record<ReplicaId, Micros>>;
   /** The operation ids of the log entries that the last snapshot replaced. */
   compacted: RaftSnapshot['operations'];
@@ -195,6 +200,7 @@ export interface RaftExtension {
   sendSnapshot(state: RaftState, lead: LeaderState, context: RaftContext, to: ReplicaId): void;
 }
 
+/** Everything besides its state that a Raft replica needs while it handles one input. */
 export interface RaftContext {
   readonly config: RaftConfig;
   readonly extension: RaftExtension | null;

@@ -61,7 +61,10 @@ function becomeFollower(state: RaftState, context: RaftContext): void {
   forgetLeader(state, context);
 }
 
-/** Each takeover reserves this many epoch numbers for the forced membership changes that may follow it. */
+/**
+ * An epoch number counts both takeovers and forced membership changes (see `nextEpoch`). Each
+ * takeover reserves this many numbers for the membership changes that may follow it.
+ */
 const EPOCHS_PER_TAKEOVER = 2 ** 20;
 
 /**
@@ -101,8 +104,8 @@ export function takeOver(state: RaftState, context: RaftContext, takeover: Takeo
   refreshConfiguration(state, lastIndex(log));
   state.commitIndex = lastIndex(log);
   applyCommitted(state, context);
-  // `installSnapshot` replaces the state machine's state with a copy. Put the original back afterwards,
-  // because only the original records which keys just changed.
+  // `installSnapshot` replaces `state.machine` with a copy, which lacks the list of keys that just
+  // changed. Put the original back afterwards.
   const { machine } = state;
   installSnapshot(state, context, takeSnapshot(state, context)!);
   state.machine = machine;
@@ -143,7 +146,10 @@ function join(
   resetElectionTimer(context);
 }
 
-/** Sends a snapshot to a replica that missed a forced takeover. Sends at most one per heartbeat. */
+/**
+ * Invites a replica that missed a forced takeover to rejoin, by sending it a snapshot. Sends at
+ * most one invitation per heartbeat interval.
+ */
 function invite(state: RaftState, context: RaftContext, to: ReplicaId): void {
   const { config, now, out } = context;
   if (state.opening || now - (state.invitedAt[to] ?? -Infinity) < config.heartbeat) return;
@@ -190,6 +196,10 @@ export function interceptOtherEpochMessage(
   return true;
 }
 
+/**
+ * Lets the metrics compare the replicas' logs after a forced takeover has made them diverge into
+ * branches.
+ */
 export const raftBranchInspector: LogBranchInspector<RaftTypes> = {
   rank: ({ state, journal }) =>
     state?.epoch ?? journal.findLast((record) => record.kind === 'snapshot')?.snapshot.epoch ?? 0,
@@ -219,10 +229,11 @@ export const raftBranchInspector: LogBranchInspector<RaftTypes> = {
 };
 
 /**
- * Records that a request had no effect when it was applied. A takeover splits the log into
- * branches, and a retried request can reach two of them. It may succeed on the losing branch, but
- * have no effect on the surviving one. The write is then lost although it is in the surviving log,
- * and only this record reveals that.
+ * Records that a request had no effect when it was applied, so that lost writes can be detected.
+ *
+ * After a takeover there are two diverging logs, and a retried request can be in both. If it
+ * succeeded in the discarded log but had no effect in the surviving one, the write is lost even
+ * though the surviving log contains it.
  */
 export function recordRejection(
   state: RaftState,

@@ -1,8 +1,9 @@
 /**
  * Implements leadership transfer (dissertation 3.10). The leader stops taking requests, brings its
- * successor up to date, and sends the successor TimeoutNow. The leader then steps down at once.
- * Otherwise it could still serve reads under its lease, although TimeoutNow lets the successor be
- * elected before that lease expires.
+ * successor up to date, and sends the successor TimeoutNow.
+ *
+ * The leader then steps down at once. TimeoutNow lets the successor be elected before the old
+ * leader's lease expires, so the old leader must stop serving reads under that lease.
  */
 import type { Input, ReplicaId, Request } from '../../model.ts';
 import { becomeCandidate } from './election.ts';
@@ -74,6 +75,7 @@ function advanced(
   return { ...transfer, phase: 'draining', until: context.now + context.config.electionTimeoutMax };
 }
 
+/** On the leader, moves a leadership transfer forward if it can. */
 export function advanceTransfer(state: RaftState, context: RaftContext): void {
   const { role: lead, wanted } = state;
   if (lead.kind !== 'leader' || !lead.transfer) return;
@@ -88,6 +90,10 @@ export function advanceTransfer(state: RaftState, context: RaftContext): void {
   stepDown(state, lead, context, 'transfer');
 }
 
+/**
+ * Returns true if this replica is a leader whose leadership transfer is waiting for pending
+ * requests to finish.
+ */
 export const isDrainingForTransfer = ({ role }: RaftState): boolean =>
   role.kind === 'leader' && role.transfer?.phase === 'draining';
 

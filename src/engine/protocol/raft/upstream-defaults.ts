@@ -1,6 +1,10 @@
 /** How this simulator's Raft defaults differ from etcd's. */
 import type { UpstreamDefault } from '../record.ts';
 
+/**
+ * The settings whose defaults here differ from etcd's, each with the values that reproduce etcd's
+ * default.
+ */
 export const RAFT_UPSTREAM_DEFAULTS = [
   {
     // etcd randomizes its election timeout between 1x and 2x the setting (raft.go; etcd.io/docs/v3.6/tuning).

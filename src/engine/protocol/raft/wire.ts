@@ -73,6 +73,7 @@ export function overloadReplyTo(message: RaftMessage): RaftMessage | null {
 export const mustNotBeDuplicated = ({ kind }: RaftMessage): boolean =>
   kind === 'forward' || kind === 'forward-reply' || kind === 'not-leader';
 
+/** Returns the ids of the data versions (client writes) that `message` carries. */
 export function carriedVersionIds(message: RaftMessage): readonly VersionId[] {
   const { kind } = message;
   if (kind === 'install-snapshot') return message.ids;
@@ -86,6 +87,10 @@ export function carriedVersionIds(message: RaftMessage): readonly VersionId[] {
   return count === entries.length ? versions : versions.slice(0, count);
 }
 
+/**
+ * Returns the id of the client operation on whose behalf `message` is sent, or 0 for background
+ * traffic.
+ */
 export function servedOperationId(message: RaftMessage): OperationId {
   switch (message.kind) {
     case 'append-entries':

@@ -40,6 +40,7 @@ export function addToMempool(mempool: Map<OperationId, Request>, request: Reques
   return mempool.has(request.id);
 }
 
+/** The state machine that computes wallet balances from the requests in blocks. */
 export type WalletStateMachine = StateMachine<RegisterMachineState>;
 
 /** The state of the wallets after applying `block` and all its ancestors. */
@@ -64,6 +65,7 @@ interface InspectedBlock extends Omit<LedgerBlock, 'requests'> {
   readonly requests: readonly OperationId[];
 }
 
+/** A summary of a replica's blockchain, for display. */
 export interface ChainInspection extends ReplicaInspection {
   /** The newest blocks of the replica's chain, newest first. */
   readonly blocks: readonly InspectedBlock[];

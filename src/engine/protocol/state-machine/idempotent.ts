@@ -35,6 +35,10 @@ export function recordedReply(
   return { ...reply, outcome: isFailure ? 'failed' : 'declined', why: result };
 }
 
+/**
+ * Wraps the state machine `registers` for data types that store each operation's result, so that a
+ * retry gets the stored result.
+ */
 export function createIdempotentMachine<S extends object>(
   registers: StateMachine<S>,
   kindOf: DataKindLookup,

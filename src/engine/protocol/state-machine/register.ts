@@ -65,9 +65,10 @@ const TERMS = 2 ** 16;
 
 /**
  * A CRDT records each change under an author id, which is normally the replica's id. Under Raft,
- * the leader instead uses a base number plus its term. This function returns the base number for a
- * Raft log that began at time `since`. The resulting ids never clash with replica ids or with
- * another log's ids.
+ * the author id is instead a base number plus the leader's term.
+ *
+ * Returns that base number for a Raft log that began at time `since`. The resulting ids never clash
+ * with replica ids, or with the ids of a log that began at another time.
  */
 export const crdtAuthorIdBase = (replicaCount: number, since: Micros): ReplicaId =>
   replicaCount + since * TERMS;
@@ -159,8 +160,8 @@ export function createRegisterMachine(
   });
   return {
     initial: first,
-    // For a call from another service, leave deduplication to the data type. Raft's client sessions
-    // cannot do it, because such calls arrive out of order.
+    // Raft's client sessions remember only each client's latest request, but calls from another
+    // service (`act`) arrive out of order. So the data type deduplicates those calls itself.
     deduplicates: ({ op }) =>
       op.f === 'update' && op.change.kind === 'act' && kindOf(op.key).serves !== undefined,
     apply: cachedApply(kindOf, writer),

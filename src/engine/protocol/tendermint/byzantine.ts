@@ -13,15 +13,16 @@ interface Equivocation {
   /** Returns the proposals to send to replica `to` instead of the real proposal. */
   proposals(state: TendermintState, real: BlockProposal, to: ReplicaId): BlockProposal[];
   /**
-   * Returns the votes that a Byzantine replica sends in response to the vote `heard`. They go to
-   * the correct replica that sent `heard`.
+   * Returns the votes with which a Byzantine replica answers the vote `heard`. They go to the
+   * honest replica that sent `heard`.
    */
   votes(state: TendermintState, heard: Vote): Vote[];
 }
 
 /**
- * A Byzantine strategy: propose a different block to each half of the replicas, and echo every vote received. At every
- * third height, one of the two blocks also repeats requests that were already decided.
+ * The `split` strategy: propose a different block to each half of the replicas, and echo every vote
+ * back to its sender. At every third height, one of the two blocks also repeats requests that were
+ * already decided.
  */
 const split: Equivocation = {
   proposals(state, real, to) {
@@ -64,8 +65,8 @@ function forgeries(state: TendermintState, real: BlockProposal): BlockProposal[]
 }
 
 /**
- * A Byzantine replica that acts at random. It picks two proposals, possibly forged, and sends each peer one, both or
- * neither. It also votes at random.
+ * The `random` strategy: pick two proposals, possibly forged, and send each peer one, both or
+ * neither. Votes are random too.
  */
 const random: Equivocation = {
   proposals(state, real, to) {

@@ -163,10 +163,10 @@ const uponPrevotesForBlock: Rule = (state, out) => {
 };
 
 /**
- * Handles 2f + 1 prevotes for a past round that arrive late (Algorithm 1, lines 42-43). Other
- * replicas may have seen these prevotes in time and locked on their block, and would then refuse
- * any other block. So this replica adopts that block as the one that it will propose (the paper's
- * `validValue`).
+ * Handles 2f + 1 prevotes for a block that arrive after their round has passed (Algorithm 1, lines
+ * 42-43). Other replicas may have seen these prevotes in time and locked on the block, and would
+ * then refuse any other. So this replica will propose that block too: it stores it in `state.valid`
+ * (the paper's `validValue`).
  */
 const uponEarlierPrevotes: Rule = (state) => {
   const proposal = proposalsIn(state).find(
@@ -270,6 +270,7 @@ function pruneLog(state: TendermintState): void {
   state.log = log.filter((message) => isNeeded(message) || isLatest(message));
 }
 
+/** Runs the `upon` rules of the Tendermint algorithm until none fires. */
 export function applyConsensusRules(state: TendermintState, out: TendermintEffects): void {
   while (RULES.some((rule) => rule(state, out)));
   pruneLog(state);

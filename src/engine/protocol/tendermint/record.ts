@@ -70,8 +70,8 @@ function configOf(setup: ProtocolSetup): TendermintConfig {
 }
 
 /**
- * Returns the vote count of the leading value in the current prevote or precommit phase, together
- * with the count that is needed. Nil counts as a value.
+ * Returns the number of votes for the block (or nil) that has the most votes in the current prevote
+ * or precommit step, and the number needed for a quorum.
  */
 function tallyOf(state: TendermintState): VoteTally {
   const step = state.step === 'precommit' ? 'precommit' : 'prevote';

@@ -31,8 +31,8 @@ export interface TendermintConfig {
   readonly timeoutDelta: Micros;
   readonly heartbeat: Micros;
   /**
-   * The Byzantine replicas. The list only tells a replica whether to misbehave. Correct replicas
-   * never use it to identify the Byzantine ones.
+   * The Byzantine replicas. A replica reads this list only to learn whether it should misbehave
+   * itself. Correct replicas never use it to identify the Byzantine ones.
    */
   readonly byzantine: readonly ReplicaId[];
   readonly equivocation: (typeof EQUIVOCATION_STRATEGIES)[number];
@@ -101,6 +101,7 @@ export interface TendermintTypes {
 }
 export type TendermintEffects = StepEffects<TendermintTypes>;
 
+/** Returns the height of the block that the replica is now deciding. */
 export const currentHeightOf = (state: TendermintState): number => state.block.height + 1;
 
 export const isByzantine = ({ config, self }: TendermintState): boolean =>
@@ -115,6 +116,10 @@ export const maxByzantineReplicas = (n: number): number => Math.floor((n - 1) / 
  */
 export const bftQuorumSize = (n: number): number => Math.floor((2 * n) / 3) + 1;
 
+/**
+ * Returns the number of votes that the replica treats as a quorum. This is `bftQuorumSize`, unless
+ * an injected bug changes it.
+ */
 export function effectiveQuorumSize({
   config: { replicas, bug },
   recentlyHeardFrom,

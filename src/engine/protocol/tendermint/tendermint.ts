@@ -56,8 +56,8 @@ function gossip(state: TendermintState, out: TendermintEffects): void {
   const log = isByzantine(state) ? [] : state.log;
   const requests = [...state.awaitingReply].map((id) => state.mempool.get(id)!);
   sendToOthers(state, { kind: 'gossip', height: currentHeightOf(state), log, requests }, out);
-  // Resend the votes and proposals that this replica has sent to itself but not yet received. They
-  // travel as ordinary messages, so a full queue may have dropped them.
+  // A replica receives its own votes and proposals as ordinary messages, so a full queue may have
+  // dropped them. Resend those that have not arrived yet.
   for (const message of state.messagesToSelf) out.send(state.self, message);
   state.recentlyHeardFrom = [[], state.recentlyHeardFrom[0]];
 }

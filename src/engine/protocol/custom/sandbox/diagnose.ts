@@ -50,6 +50,7 @@ function assignsConstant(message: string, source: string): boolean {
   );
 }
 
+/** Converts an exception thrown by the user's code into the `ProtocolProblem` to report. */
 export function diagnoseException(thrown: unknown, source: string): ProtocolProblem {
   // Treat null and the empty string as running out of memory. With no memory left for an error
   // object, QuickJS either throws null, or cannot describe what it threw and gives an empty string.
@@ -71,10 +72,10 @@ export function diagnoseException(thrown: unknown, source: string): ProtocolProb
 }
 
 /**
- * Guesses the source line that set `field`, a part of the state that cannot be stored as JSON. No
- * stack trace is available, because the state is converted after the handler has returned. This
- * function instead searches the source for an assignment to the field's name, preferably at or
- * after `handlerLine`.
+ * Guesses the source line that set `field`, the path to a value in the replica's state that cannot
+ * be stored as JSON. No stack trace is available, because the state is converted to JSON after the
+ * handler has returned. So this function searches the source for an assignment to the field's name,
+ * preferably at or after `handlerLine`.
  */
 export function findLineThatSetsField(
   field: string,

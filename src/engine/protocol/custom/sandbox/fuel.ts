@@ -41,9 +41,9 @@ const FUEL = 1;
 const BYTE_COUNT = 2;
 const PREAMBLE_BYTES = 8;
 /**
- * The initial fuel, which the module's start function consumes. WebAssembly expects this constant
- * in signed LEB128, but `leb128` writes the unsigned form. The value is chosen so that both forms
- * are the same.
+ * The initial value of the fuel counter, which pays for the module's start function. WebAssembly
+ * expects this constant in signed LEB128, but `leb128` writes the unsigned form. The value is
+ * chosen so that both forms are the same.
  */
 const START_FUEL = 2 ** 24;
 
@@ -110,8 +110,8 @@ class Reader {
 }
 
 /**
- * Returns how many integers follow an opcode. Throws on an unknown opcode, which a newer build of
- * QuickJS might use.
+ * Returns the number of immediates (integer operands in the bytecode) that follow an opcode. Throws
+ * on an unknown opcode, which a newer build of QuickJS might use.
  */
 function immediateCount(op: number): number {
   // Arithmetic instructions have no immediates, and neither do unreachable, nop, else, end, return,
@@ -176,6 +176,7 @@ function meterSection(id: number, section: Reader): Uint8Array {
   return concat([leb128(count), ...functions]);
 }
 
+/** The WebAssembly globals that a module exports after `addFuelMetering` has rewritten it. */
 export interface MeteredExports {
   readonly fuel: { value: number };
   readonly stackPointer: { value: number };

@@ -32,8 +32,8 @@ const PAGES_PER_MEGABYTE = 16;
  */
 const STACK_BYTES = 96 * 1024;
 /**
- * The number of iterations that the loops inside the interpreter itself may run in one event. This
- * is far more than the interpreter needs to run `PROTOCOL_LIMITS.steps` steps of the user's code.
+ * The fuel for one event: how many loop iterations the interpreter's own WebAssembly code may run.
+ * This is far more than it needs to run `PROTOCOL_LIMITS.steps` steps of the user's code.
  */
 const FUEL = 50_000_000;
 
@@ -68,8 +68,8 @@ export async function startInterpreter() {
     context: quickJs.newRuntime({ maxStackSizeBytes: STACK_BYTES }).newContext(),
     refuel,
     /**
-     * Returns the fuel used since `refuel`, converted to steps of the user's code. Unlike QuickJS's
-     * own count, this includes work in built-in functions.
+     * Returns the fuel used since `refuel`, converted to steps (loop iterations and calls) of the
+     * user's code. Unlike QuickJS's own step count, this includes work in built-in functions.
      */
     stepsBurnt: (): number => (1 - meters.fuel.value / FUEL) * PROTOCOL_LIMITS.steps,
     isOutOfFuel: (): boolean => meters.fuel.value < 0,

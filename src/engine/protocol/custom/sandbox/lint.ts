@@ -51,10 +51,12 @@ function missingSender(handler?: AnyNode): ProtocolWarning[] {
 }
 
 /**
- * Returns true if a class or factory function creates objects with hidden state, meaning that they
- * change a private field or a captured variable. The sandbox evaluates the top level of the source
- * afresh for each event, so changes to top-level objects are lost. It freezes those objects to
- * reveal this mistake, but freezing does not protect hidden state.
+ * Returns true if `maker`, a class or factory function, creates objects that change a private field
+ * or a captured variable.
+ *
+ * The sandbox evaluates the top level of the source afresh for each event, so any change to a
+ * top-level object is lost. To expose that mistake, it freezes top-level objects. But freezing does
+ * not cover private fields or captured variables, so changes to them would be lost silently.
  */
 function hidesState(maker: AnyNode): boolean {
   const nodes = listSyntaxNodes(maker);
@@ -87,8 +89,9 @@ function hidesState(maker: AnyNode): boolean {
 }
 
 /**
- * Warns about code that builds a version by hand. It looks for two patterns: `{ ...version, value,
- * time }` anywhere, and `{ ...version, value }` as a direct argument of `put` or `reply`.
+ * Warns if the user's code builds its own version object (a value of a key, with its timestamp) by
+ * copying another. It looks for two patterns: `{ ...version, value, time }` anywhere, and `{
+ * ...version, value }` as a direct argument of `put` or `reply`.
  */
 function ownVersions(program: Program): ProtocolWarning[] {
   const nodes = listSyntaxNodes(program);

@@ -51,6 +51,9 @@ export function hasParserFor(source: string): boolean {
   }
 }
 
+/**
+ * Loads the TypeScript parser, unless `source` is plain JavaScript or the parser is already loaded.
+ */
 export async function loadParserFor(source: string): Promise<void> {
   if (!hasParserFor(source)) ({ stripTypes } = await import('./strip-types.ts'));
 }
@@ -112,9 +115,9 @@ function namesIn(pattern: Pattern | null): string[] {
  * Replaces each `export` keyword with spaces, so that lines and columns do not change, and returns
  * the exported names.
  *
- * `raftState` has a special meaning only if it is exported. Protocols written for earlier releases
- * could not use `export`, so a helper named `raftState` in such a protocol stays an ordinary
- * function.
+ * The names are needed because a function called `raftState` has a special meaning only if it is
+ * exported. Protocols saved by earlier releases contain no `export`, so a helper of theirs with
+ * that name stays an ordinary function.
  */
 function withoutExports(program: Program, text: string) {
   const exported = new Set<string>();
@@ -140,6 +143,7 @@ function withoutExports(program: Program, text: string) {
   return { program: { ...program, body }, plain, exported };
 }
 
+/** A user's protocol, checked and converted into code that the sandbox can run. */
 export interface PreparedSource {
   readonly code: string;
   /** The line number of each top-level declaration, by name. */
@@ -149,6 +153,10 @@ export interface PreparedSource {
   readonly warnings: readonly ProtocolWarning[];
 }
 
+/**
+ * Checks a user's protocol and converts it into code that the sandbox can run. Throws a
+ * `ProtocolError` if the source is invalid.
+ */
 export function prepareSource(source: string): PreparedSource {
   const { text, parsed } = asJavaScript(source);
   const { program, plain, exported } = withoutExports(parsed, STRICT + text);

@@ -112,10 +112,11 @@ class QuickJsSandbox implements Sandbox {
   }
 
   /**
-   * Runs a handler in the interpreter. For speed, the handler's calls to the `node` API are
-   * normally queued and performed in batches. An error in such a call surfaces after the handler
-   * has moved on, and so has no line number. If the handler fails, it is therefore run again
-   * without queueing, to find the line.
+   * Runs a handler in the interpreter.
+   *
+   * For speed, the handler's calls to the `node` API are queued and performed in batches. If a
+   * queued call fails, the handler has already moved on, so the error has no line number. To find
+   * the line, a handler that fails is run again, this time call by call.
    */
   private interpret(source: string, input: string, calls: HandlerCallLog): HandlerOutcome {
     if (this.options.onCall) return this.attempt(source, input, calls, CALL_BY_CALL | WITH_STACKS);
@@ -234,9 +235,9 @@ class QuickJsSandbox implements Sandbox {
   }
 
   /**
-   * Performs the `node` API calls that `guest.js` passes out of the interpreter. On an error, this
-   * method returns null to `guest.js`, which then throws. The stack trace of that exception gives
-   * the problem a line number.
+   * Performs the `node` API calls that `guest.js` (the code inside the interpreter) passes out as
+   * text. If a call fails, returns null. That makes `guest.js` throw, and the stack trace of its
+   * exception gives the line number of the failed call.
    */
   private answerCalls(text: QuickJSHandle): QuickJSHandle | undefined {
     const { context } = this.interpreter;

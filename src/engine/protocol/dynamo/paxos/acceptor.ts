@@ -11,6 +11,10 @@ import type { Acceptor, PaxosMessageOfKind, PaxosMessage, ProposalWithVersion } 
 
 const UNUSED: Acceptor = { promised: NO_BALLOT, accepted: null, committed: false };
 
+/**
+ * Returns this replica's Paxos acceptor state for `key`, or a blank state if the key has not been
+ * used.
+ */
 export const acceptorOf = ({ paxos }: DynamoState, key: Key): Acceptor =>
   paxos.acceptors.get(key) ?? UNUSED;
 
@@ -86,6 +90,7 @@ function learn(step: DynamoStep, key: Key, chosen: ProposalWithVersion): void {
   save(step, key, isOld ? before : { promised, accepted: chosen, committed: true });
 }
 
+/** A Paxos message that a proposer sends to an acceptor. */
 export type AcceptorRequest = PaxosMessageOfKind<
   'paxos-prepare' | 'paxos-read' | 'paxos-propose' | 'paxos-commit'
 >;

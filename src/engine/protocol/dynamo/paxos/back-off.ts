@@ -9,8 +9,8 @@ import type { Proposer } from './types.ts';
 
 const SHORTEST_ROUND: Micros = 2000;
 /**
- * The maximum number of round trips in one Paxos attempt. The first backoff also lasts at most this
- * many round trips.
+ * One Paxos attempt takes at most this many rounds, each of one round trip. The same number of
+ * round trips is the upper bound on the first backoff.
  */
 const ROUNDS = 4;
 

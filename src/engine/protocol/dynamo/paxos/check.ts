@@ -13,9 +13,9 @@ export function validatePaxosSettings(
   if (!isSerialLevel(read) && !isSerialLevel(write)) return null;
   const [level, other] = isSerialLevel(write) ? ['write', 'read'] : ['read', 'write'];
   const field = `${path}.${level}`;
-  // If reads use a serial level, writes must use the same level, because a plain write would bypass
-  // Paxos. Serial writes with plain reads are allowed, because a plain read sees only committed
-  // versions.
+  // If reads use a serial level, writes must use the same level, because a non-serial write would
+  // bypass Paxos. The reverse (serial writes with non-serial reads) is allowed, because a
+  // non-serial read sees only committed versions.
   if (isSerialLevel(read) && read !== write)
     return fieldConflictFailure(field, 'serial-mixed', `${path}.${other}`);
   if (quorum === 'sloppy') return fieldConflictFailure(field, 'serial-sloppy', `${path}.quorum`);

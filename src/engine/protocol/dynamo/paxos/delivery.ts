@@ -42,6 +42,7 @@ export function markCommitDelivered(
   }
 }
 
+/** Stores hints for the replicas that have not acknowledged the committed version `id` in time. */
 export function onCommitDeliveryTimeout(step: DynamoStep, id: VersionId): void {
   const { pendingCommits } = step.state.paxos;
   const delivery = pendingCommits.get(id);

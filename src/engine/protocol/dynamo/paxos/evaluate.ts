@@ -66,7 +66,8 @@ function evaluateWrite(
   if (op.f === 'cas' && op.expected !== seen.id)
     return { version: null, reply: { outcome: 'failed', why: 'mismatch', seen } };
   const version = newVersion(step, request, { data: 'data' in op ? op.data : null }, current, time);
-  // A blind write does not read the version that it replaces, so clear `seen`.
+  // `seen` records the value that an operation read. A blind write (`write`) reads nothing, so
+  // clear that field.
   return written(op.f === 'write' ? { ...version, seen: null } : version);
 }
 

@@ -161,8 +161,9 @@ function onPromised(
     .toSorted((a, b) => compareBallots(b.ballot, a.ballot));
   if (latest && isAbandoned(latest.results, header.operation))
     return abandonPaxosOperation(step, header.operation);
-  // Paxos must first complete any earlier write that an acceptor has accepted. There is none if no
-  // proposal was accepted, or if the latest one writes nothing, so go straight to the read round.
+  // `latest` is the highest proposal that the acceptors reported. If it writes a version, Paxos
+  // must complete that write first. If there is no such proposal, or it writes nothing, go straight
+  // to the read round.
   if (latest === undefined || !hasNewVersion(latest)) return read(step, proposer, latest, null);
   const commits = promises.filter(
     ({ accepted, committed }) => committed && !isHigherBallot(latest.ballot, accepted!.ballot),
@@ -191,10 +192,12 @@ function read(
 }
 
 /**
- * Called once a majority has answered the read round. An operation that writes nothing still makes
- * a no-op proposal (CASSANDRA-12126). An earlier write may have been accepted by only a minority,
- * which this operation did not hear from. A later proposer could complete that write, and so
- * contradict this operation's reply. The no-op has a higher ballot, which rules that out.
+ * Called once a majority has answered the read round.
+ *
+ * Even an operation that writes nothing makes a proposal, a no-op (CASSANDRA-12126). Suppose that
+ * an earlier write was accepted only by a minority, which this operation did not hear from. A later
+ * proposer could complete that write, and so contradict this operation's reply. The no-op prevents
+ * this, because its higher ballot supersedes that write.
  */
 function onRead(
   step: DynamoStep,
@@ -283,9 +286,9 @@ function respond(step: DynamoStep, proposer: Proposer, reply: ClientResult['repl
  * Handles an acceptor's rejection. A prepare round aborts at once. A propose round aborts only when
  * it can no longer reach a majority. After an abort, the proposer backs off and tries again.
  *
- * With `partialAccept: 'unknown'`, the request is proposed again only if every acceptor has
- * rejected it. If some acceptor accepted it, the request may still take effect, and its outcome is
- * reported as unknown.
+ * With the setting `partialAccept: 'unknown'`, the proposer tries again only if every acceptor
+ * rejected its proposal. If even one accepted it, the request may still take effect, so its outcome
+ * is reported as unknown.
  */
 function onReject(
   step: DynamoStep,

@@ -104,7 +104,8 @@ export type PaxosRound =
       readonly name: 'propose';
       readonly proposal: Proposal;
       /**
-       * For a read, the reply to send once this proposal is chosen. A write's reply is stored in the proposal itself.
+       * For a read, the reply to send once this proposal is chosen. A write's reply is stored in
+       * the proposal's `results` instead.
        */
       readonly reply: ClientResult['reply'] | null;
       /** The acceptors that were sent the proposal and have not rejected it. */

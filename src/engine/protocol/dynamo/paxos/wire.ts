@@ -20,6 +20,7 @@ function proposalIn(message: PaxosMessage): Proposal | null {
   return 'proposal' in message ? message.proposal : null;
 }
 
+/** Returns the data versions that a Paxos message carries. */
 export function paxosVersionsIn(message: PaxosMessage): readonly DynamoVersion[] {
   const version =
     message.kind === 'paxos-read-reply' ? message.version : proposalIn(message)?.version;
