@@ -1,5 +1,5 @@
 /**
- * Re-exports the parts of the engine that the page and the command line use. Unlike the public
+ * Re-exports the parts of the engine that the UI and the command line use. Unlike the public
  * library (src/library.ts), this list may change at any time.
  */
 

@@ -102,7 +102,7 @@ export interface Content {
 }
 
 /**
- * Returns true if `data` is the content's only field. Callers can then copy that field alone, which
+ * Returns true if `data` is the content's only field. Callers can then copy that one field, which
  * is much faster than an object spread.
  */
 export const hasOnlyData = (content: Content): boolean =>
@@ -117,8 +117,8 @@ export interface Value extends Content {
    */
   readonly mark?: number;
   /**
-   * The amount that the clients' requests should have produced. It is set only if a user-written
-   * protocol stored a different amount in `data`.
+   * The amount that `data` should hold, given the clients' requests. It is set only if a
+   * user-written protocol stored a different amount.
    */
   readonly derived?: number | null;
   /**
@@ -153,6 +153,7 @@ export type Change =
 export const amountOf = (change: Change | OverwriteRequest): number =>
   change.kind === 'act' ? 0 : change.amount;
 
+/** The named arguments of an `act` change, such as the item to add to a set. */
 export type ChangeFields = Readonly<Record<string, string | number>>;
 
 /** A user's or script's request to overwrite the value with `amount`. Sent as a `write`. */
@@ -187,8 +188,8 @@ export interface Request {
 export type Outcome = 'ok' | 'declined' | 'failed' | 'unknown';
 
 /**
- * The reason for an outcome other than `ok`. Each reason needs a description in the page's
- * translated texts.
+ * The reason for an outcome other than `ok`. Each reason needs a description in the UI's translated
+ * texts.
  */
 export type OutcomeReason =
   | 'no-leader' // Raft: this replica knows no leader and cannot reach a majority.
@@ -238,8 +239,8 @@ export interface Reply {
 }
 
 /**
- * A message's purpose. It determines the shape with which the UI draws the message. It is also an
- * input to the message's random delay and loss.
+ * A message's purpose, which determines the shape that the UI draws for it. The class also affects
+ * the message's random delay and loss.
  */
 export type MessageClass = 'request' | 'copy' | 'vote' | 'answer' | 'beat' | 'repair';
 
@@ -308,11 +309,11 @@ export type Input<T extends ProtocolTypes> =
       readonly delay: Micros;
       /** Sequence number of this takeover request. Always positive; later requests have higher numbers. */
       readonly order?: number;
-      /** The highest epoch on any replica. The takeover starts a higher epoch than this. */
+      /** The highest epoch that any replica has reached. The takeover must start a higher one. */
       readonly after?: number;
       /**
-       * Set if the current leader requests this takeover only to change the voters. If another
-       * replica takes over at the same time, the other takeover has priority.
+       * Set if the current leader requests this takeover only to change the voters. Such a takeover
+       * gives way to any takeover that another replica starts at the same time.
        */
       readonly yields?: true;
     }
@@ -480,7 +481,7 @@ export interface ReplicaLog {
 /**
  * The interface that every replication protocol implements. The kernel runs a protocol with `boot`,
  * `step` and `clone`. The other methods describe its messages and state, for the network model, the
- * metrics and the page.
+ * metrics and the UI.
  */
 export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   /** Rebuilds a replica from its journal (empty on first start). A `started` input follows. */
@@ -517,9 +518,9 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
    */
   serves(message: T['Message']): OperationId;
   /**
-   * Lists a message's top-level numeric fields in order, with `true` as 1. This speeds up the trace
-   * hash, the run's fingerprint (kernel/trace.ts). If the method returns null, the hasher scans the
-   * message itself.
+   * Returns the values of a message's top-level numeric fields, in order, with `true` as 1. This is
+   * a shortcut for computing the trace hash, which is the run's fingerprint (kernel/trace.ts). If
+   * the method returns null, the hasher scans the message itself.
    */
   numbers?(message: T['Message']): readonly number[] | null;
   facts(state: T['State']): ReplicaStatusFacts;
@@ -561,8 +562,8 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
    */
   created?(state: T['State']): readonly HeldVersion[];
   /**
-   * Returns the version that `key` had when the service switched to Raft. The operations in the
-   * Raft log are applied on top of this version.
+   * Returns the version that `key` had when the service switched to Raft at run time. The
+   * operations in the Raft log are applied on top of this version.
    */
   inherited?(state: T['State'], key: Key): VersionId | undefined;
   /**

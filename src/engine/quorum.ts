@@ -1,4 +1,4 @@
-/** Quorum arithmetic that is shared by the protocols, the metrics and the page. */
+/** Quorum arithmetic that is shared by the protocols, the metrics and the UI. */
 
 export const majorityThreshold = (total: number): number => Math.floor(total / 2) + 1;
 

@@ -4,7 +4,7 @@
  *
  * This file has both ends of the message protocol. `TaskRunner` runs on the calling thread and
  * assigns inputs to workers, and `serveTask` runs on a worker. The caller supplies the function
- * that starts a worker, so that both the page and the command line can use this code.
+ * that starts a worker, so that both the browser and the command line can use this code.
  */
 import { ProtocolError } from './protocol/custom/problem.ts';
 import type { ProtocolProblem } from './protocol/custom/problem.ts';

@@ -26,7 +26,8 @@ import { playedInterventions } from '../scenario/layout/absent.ts';
 interface FaultSpan {
   readonly kind: WindowFaultKind;
   /**
-   * The id of the affected link or host, or the ids of a pair of hosts. It is empty for a storm.
+   * The id of the affected fibre or host, or the ids of a pair of hosts. It is empty for a `storm`
+   * fault, which has no single target.
    */
   readonly target: string;
   readonly since: Micros;
@@ -74,10 +75,11 @@ const affectsReachability = (span: FaultSpan): boolean =>
   isDowntime(span) || span.kind === 'block' || span.kind === 'hold';
 
 /**
- * Returns true if a fault window can start with this period. A window normally starts with a new
- * fault. But with `OutcomeScope.followsSides`, a new window starts whenever the sides of the
- * partition change. A partial repair changes the sides too, so a period can also start a window if
- * some hosts are still cut off.
+ * Returns true if a fault window can start with this period: either a new fault begins in it, or
+ * some hosts cannot reach each other.
+ *
+ * The second case is needed for `OutcomeScope.followsSides`, which starts a new window whenever the
+ * sides of the partition change. A partial repair changes the sides although no new fault begins.
  */
 const canBeginWindow = ({ begun, sidesKey }: FaultPeriod): boolean =>
   begun.length > 0 || sidesKey !== '';
@@ -158,6 +160,7 @@ function partitionOf(
   return { sides, sideOf: (place) => component[place]! };
 }
 
+/** Answers questions about a run's faults, such as which hosts were down at a given time. */
 export class FaultTimeline {
   private readonly faultPeriods: readonly FaultPeriod[];
   /**
@@ -238,8 +241,8 @@ export class FaultTimeline {
    * same hosts could reach each other. A cut, a crash or a blocked pair of hosts can change the
    * sides, and so start a new part.
    *
-   * A repair that reconnects all hosts does not start a new part, even if some cable is still cut.
-   * The part before that repair is returned until another fault begins.
+   * A repair that reconnects all hosts does not start a new part, even if some fibre is still cut.
+   * Until another fault begins, the result remains the part before that repair.
    */
   latestSidesWindow(now: Micros): OutcomeWindow | null {
     const periods = this.latestFaultPeriods(now);
@@ -254,7 +257,8 @@ export class FaultTimeline {
     const hasSameFault = ({ since, until, faultKinds }: FaultPeriod): boolean =>
       until - since >= MIN_LABELLED_FAULT_MICROS &&
       faultKinds.some((kind) => window.faults.includes(kind));
-    // Mark the window as partial if it leaves out an earlier period with the same kind of fault.
+    // Mark the window as `partial` if the same kind of fault was already active in a period before
+    // the window.
     if (!periods.slice(0, start).some(hasSameFault)) return window;
     const [span, other] = periods[start]!.begun;
     return { ...window, partial: span?.kind === 'crash' && !other ? { crashed: span.target } : {} };

@@ -29,10 +29,10 @@ import type { OutcomeCounter, OutcomeScope } from './outcomes.ts';
 /** The counts of the most recent requests, which the availability and consistency meters show. */
 export interface RecentOutcomes extends RecentCounts {
   /**
-   * The time window that these counts cover. A lesson step or a system may specify the window.
-   * Otherwise the counts cover the latest period that had any requests; a period lasts until a
-   * fault begins or ends. If that period is still going on, the counts describe the present, and
-   * this field is null.
+   * The time window that these counts cover. It is the window that a lesson step or a system
+   * specifies, if there is one. Otherwise the run is divided into periods at every fault and
+   * repair, and the window is the latest period that had requests. The field is null if that period
+   * has not ended, because the counts then describe the present.
    */
   readonly window: OutcomeWindow | null;
   readonly answers: AnswerCounts;
@@ -41,7 +41,7 @@ export interface RecentOutcomes extends RecentCounts {
    * partition.
    */
   readonly lanes: readonly (SideLane & RecentCounts & { readonly answers: AnswerCounts })[];
-  /** The counts for each site, indexed by the site of the request's client. */
+  /** The request counts for the clients at each site, indexed by site. */
   readonly byPlace: readonly RequestSummary[];
   /** The number of requests that were answered without a retry. */
   readonly firstTry: number;
@@ -51,8 +51,8 @@ export interface RecentOutcomes extends RecentCounts {
 interface ErasedWrites {
   readonly count: number;
   /**
-   * The amount by which the account's balance is too high because of the lost writes. It is null
-   * unless all the lost writes are payments or deposits on one account.
+   * How much too high the account's balance is because writes were lost. It is null unless all the
+   * lost writes are payments or deposits on one account.
    */
   readonly excess: number | null;
 }
@@ -82,8 +82,9 @@ function recentOutcomes(
   const { now } = simulation;
   const named = counter.window(scope);
   const isNamed = named.kind === 'named';
-  // Unless `scope` names a window, count the period in which the latest request was due. The
-  // current period may have no requests yet, and the meters would then lose their numbers.
+  // Choose the window to count. If `scope` names none, use the period (the span between two faults
+  // or repairs) of the latest request. The current period would be a worse choice: it may have no
+  // requests yet, which would leave the meters empty.
   const window = isNamed ? named : faults.periodAt(seconds.latestDueAt ?? now, now);
   const { since } = window;
   const until = (window.until ?? now + 1) - 1;

@@ -41,14 +41,15 @@ export interface ModelCard {
   readonly deadline: DelayRange | null;
   readonly disk: DelayRange | null;
   readonly detectionDelay: Micros;
-  /** The highest loss rate of any link, from 0 to 1. */
+  /** The highest message loss rate of any fibre, from 0 to 1. */
   readonly loss: number;
-  /** True if the links are exactly those of the built-in `mumbai` scenario. */
+  /** True if the fibres are exactly those of the built-in `mumbai` scenario. */
   readonly fromEpisode: boolean;
-  /** True if the links are those of the built-in `india` scenario, unchanged. */
+  /** True if the fibres are exactly those of the built-in `india` scenario. */
   readonly hasIndiaCables: boolean;
 }
 
+/** Returns the summary of a scenario's configuration and delays that the model card shows. */
 export function scenarioModelCard(scenario: Scenario): ModelCard {
   const services = resolveServices(scenario).map((service): ServiceModelCard => {
     const { id, mode, protocol, hosts } = service;

@@ -85,8 +85,8 @@ function readAvailabilityOf({ reads }: WindowTally): Availability {
 const MAX_CACHED_TALLIES = 12;
 
 /**
- * Counts the outcomes of a run incrementally as its time advances. It can continue with any clone
- * of the simulation, but it cannot go back in time.
+ * Counts the outcomes of a run incrementally as simulated time advances. Counting can continue on a
+ * clone of the simulation, but cannot go back in time.
  */
 export class OutcomeCounter {
   readonly judge: RequestJudge;
@@ -204,9 +204,9 @@ export class OutcomeCounter {
   }
 
   /**
-   * Returns the cached tally for a window, or creates a tally. A tally is normally reused only for
-   * a window with the same start and the same end. But an ongoing window has no end at first, and
-   * gets one later. It then keeps its tally, provided that the tally was last read before that end.
+   * Returns the cached tally for a window, or creates one. A cached tally is reused if its window
+   * has the same start and end. It is also reused if its window had no end and has now ended,
+   * provided that the tally was last read before that end.
    */
   private tallyOf(window: OutcomeWindow): WindowTally {
     if (window.kind === 'run') return this.wholeRun;
@@ -242,6 +242,9 @@ export function outcomeCounterFor(simulation: Simulation, keySubset?: KeySubset)
   return counters.get(world)!;
 }
 
+/**
+ * Counts a run's request outcomes, both for the window that `scope` selects and for the whole run.
+ */
 export const countOutcomes = (simulation: Simulation, scope: OutcomeScope = {}): RunOutcomes =>
   outcomeCounterFor(simulation, scope.keySubset).read(scope);
 

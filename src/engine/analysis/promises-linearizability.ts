@@ -25,8 +25,8 @@ export function promisesLinearizability(
       own.slots.some((slot) => Math.abs(slots[slot]!.drift) > own.driftBound);
     return settings.raft?.reads !== 'local' && !isForked && !outrunsLease;
   }
-  // Ask whether a single replica can accept a write, and so add blocks, on its own. If it can, the
-  // blockchain can fork and is not linearizable.
+  // A blockchain can fork, and so is not linearizable, if an isolated replica can add blocks. Test
+  // for that by asking whether one host alone can accept a write.
   if (agreesBy === 'blocks')
     return !simulation.abilities(service, key, settings.hosts.slice(0, 1))?.[0]?.write;
   const { rawTimestamps, timestampSource, commitLog } = settings.dynamo ?? {};

@@ -40,7 +40,10 @@ export interface QuorumReplica {
   readonly read: boolean;
 }
 
-/** Hosts that are on the same side of a partition and can serve the same operations. */
+/**
+ * A group of hosts on one side of a partition. All of them can serve the same operations
+ * (`powers`).
+ */
 export interface HostGroupAbility {
   readonly hosts: readonly string[];
   readonly powers: ReadWriteAbility;
@@ -72,7 +75,8 @@ export interface PartitionAbility {
 interface ReplicationFactor {
   readonly count: number;
   /**
-   * The maximum replication factor: the host count or, if the factor is per region, the smallest region's host count.
+   * The largest possible replication factor. It is the number of hosts or, if the factor is per
+   * region, the number of hosts in the smallest region.
    */
   readonly most: number;
   readonly where: 'anywhere' | 'every-region';

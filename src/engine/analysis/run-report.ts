@@ -23,9 +23,11 @@ import { valueRulesOf } from '../simulation/value-rules.ts';
 /** Causes of lost writes that are the normal result of last-write-wins. */
 const CONFLICT_LOSSES: ReadonlySet<LostWrite['cause']> = new Set(['concurrent-lww', 'skew']);
 
+/** Returns the rules that tell the checkers how to interpret the values of a scenario's keys. */
 export const valueRulesOfScenario = (scenario: Scenario) =>
   valueRulesOf(resolveServices(scenario), { kindsOf: dataKindLookupFor });
 
+/** Checks a run's history against the consistency models, such as linearizability. */
 export function modelReportOfRun(
   simulation: Simulation,
   options: ModelReportOptions = {},
@@ -63,12 +65,17 @@ export function judgeDomainOfRun({
   });
 }
 
+/**
+ * The part of a simulation's state that is needed to decide whether the replicas should have
+ * converged.
+ */
 export interface RunSnapshot {
   readonly now: Micros;
   readonly scenario: Scenario;
   mode(service: string): Mode;
   /**
-   * For each link, the position of the cut along the link. It is negative if the link is intact.
+   * For each fibre, the position along it at which it is cut. The position is negative if the fibre
+   * is intact.
    */
   readonly cuts: readonly number[];
   readonly faults: Pick<Faults, 'blocked' | 'held' | 'fibres' | 'hosts'>;
@@ -87,7 +94,7 @@ function isFaultFree({ cuts, faults, replicas }: Outages): boolean {
   );
 }
 
-/** Returns true if no link is degraded and no disk is slowed down. */
+/** Returns true if no fibre is degraded and no disk is slowed down. */
 const isUndegraded = ({ faults: { fibres, hosts } }: RunSnapshot): boolean =>
   Object.keys(fibres).length === 0 &&
   Object.values(hosts).every(({ diskExtra }) => diskExtra === 0);

@@ -9,6 +9,7 @@ import type { LatencySpec } from '../scenario/types.ts';
  */
 const SAMPLE_COUNT = 2000;
 
+/** A summary of a latency distribution: its minimum, median and 99th percentile. */
 export interface TypicalLatency {
   readonly least: Micros;
   readonly median: Micros;

@@ -18,14 +18,17 @@ export interface Bug {
    * needs no particular type.
    */
   readonly kind?: KeySettings['kind'];
-  /** Constraints on the random runs that look for this bug. They never fix the seed or the fault schedule. */
+  /**
+   * The settings for the random test runs that look for this bug. The seed and the fault schedule
+   * always stay random.
+   */
   readonly profile: RandomRunProfile;
 }
 
 /**
- * Changes to the settings for random runs, which make the runs more likely to expose a particular
- * bug. A bug cannot change the consistency modes (`modes`). It belongs to one protocol, and the
- * runs must use that protocol's modes.
+ * Overrides for the settings of random runs, chosen to make a particular bug more likely to show.
+ * The consistency modes (`modes`) cannot be overridden, because the runs must use the modes of the
+ * protocol that has the bug.
  */
 export type BugProfileOverrides = Omit<Partial<RandomRunProfile>, 'modes'>;
 

@@ -10,9 +10,9 @@ import type { TendermintSettings } from '../protocol/tendermint/record.ts';
 import type { Mode, ServiceSettings } from '../scenario/types.ts';
 
 /**
- * The relative frequency of each kind of fault in a random run. The run uses these weights to pick
- * a kind. About half of the time it then repairs a fault of that kind, and otherwise it injects
- * one.
+ * The relative frequency of each kind of fault in a random run. The run repeatedly picks a kind by
+ * these weights. It then either injects a fault of that kind or repairs one, with about equal
+ * probability.
  */
 export type FaultWeights = Readonly<Record<FaultKind, number>>;
 export type FaultKind =
@@ -36,7 +36,10 @@ export interface RandomRunProfile {
   readonly dynamo: DynamoScenarioSettings;
   readonly tendermint?: TendermintSettings;
   readonly custom?: { readonly source: string };
-  /** Fault weights that replace the default weights. A weight of 0 disables that kind of fault. */
+  /**
+   * Overrides for `DEFAULT_FAULT_WEIGHTS`, which set how often each kind of fault occurs. A weight
+   * of 0 disables that kind.
+   */
   readonly weather: Partial<FaultWeights>;
   /** The number of retries per client operation. If null, the number is drawn at random. */
   readonly retries: number | null;
@@ -54,7 +57,10 @@ export interface RandomRunProfile {
   readonly removes: boolean | null;
   /** If true, the run uses CRDTs (a counter, a set and a text) instead of wallets. */
   readonly merging: boolean;
-  /** If true, clients pay each other through an interbank service instead of from wallets. */
+  /**
+   * If true, clients pay each other through an interbank payment service, instead of paying out of
+   * their wallets.
+   */
   readonly paying: boolean;
   /** If true, the hosts' clocks may be offset from each other when the run starts, and may drift. */
   readonly clocks: boolean;
@@ -71,8 +77,9 @@ export interface RandomRunProfile {
   /** If true, membership changes leave out at most one host at a time, as in a rolling replacement. */
   readonly rolling: boolean;
   /**
-   * The longest time between two random partitions of the network, in microseconds. Every election
-   * also triggers a new partition. If 0, these partitions are turned off.
+   * Turns on a nemesis (as in Jepsen), which partitions the network at random after every election
+   * and also on a timer. The value is the timer's longest interval, in microseconds. If 0, there is
+   * no nemesis.
    */
   readonly nemesis: Micros;
   /** The number of mode switches in a random run. If null, the number is drawn at random. */

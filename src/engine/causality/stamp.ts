@@ -1,12 +1,12 @@
 /**
- * Timestamps for last-writer-wins. A stamp is a pair of a clock reading and a replica id, and the
- * greater pair wins, so all replicas break ties in the same way.
+ * Timestamps for last-writer-wins. A stamp is a pair of a clock time and a replica id. The greater
+ * pair wins, so all replicas break ties in the same way.
  */
 import type { HeldVersion, Key } from '../model.ts';
 
 /**
- * A last-writer-wins timestamp: the clock reading in microseconds, and the id of the replica that
- * made the stamp.
+ * A last-writer-wins timestamp: the clock time in microseconds, and the id of the replica that made
+ * the stamp.
  */
 export type Stamp = readonly [time: number, replica: number];
 

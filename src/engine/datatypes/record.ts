@@ -30,6 +30,9 @@ export type DisplayValue =
     }
   | { readonly as: 'lines'; readonly items: readonly string[] };
 
+/**
+ * Describes an action that a client can request on a data type, such as adding an item to a set.
+ */
 export interface ActionSpec {
   readonly name: string;
   /** The action's input fields, in the order in which the user fills them in. */
@@ -48,8 +51,8 @@ export interface ActionField {
 /** Describes where, when and for whom a change is applied. */
 export interface ChangeContext {
   /**
-   * The CRDT actor id that this change is made under. It is a replica id or, under Raft, an id
-   * derived from the term. Whoever uses an actor id must have seen all earlier changes that were
+   * The CRDT actor id under which this change is made. It is the replica's id or, under Raft, an id
+   * derived from the term. A replica may use an actor id only if it has seen all earlier changes
    * made under that id.
    */
   readonly replica: ReplicaId;
@@ -110,8 +113,8 @@ export interface RequestedChange {
 }
 
 /**
- * A request that a key makes to another service. The result comes back to the key as an action
- * named `returned`.
+ * A request to another service, made on behalf of a payment that is stored under a key. The result
+ * is applied to that key as an action named `returned`.
  */
 export interface ServiceCall {
   /**
@@ -140,7 +143,7 @@ export interface ServiceCall {
 }
 
 /**
- * Returns the operation id of one step of a payment, as seen by the bank that performs the step.
+ * Returns the operation id for one of a payment's calls to a bank. `step` is the index of the call.
  */
 export const paymentStepId = (payment: OperationId, step: number): OperationId =>
   operationId(
@@ -160,8 +163,8 @@ export type ChangeResult =
   | 'timed-out';
 
 /**
- * The limit that blocked a change. The operation then ends as `failed`. Insufficient funds do not
- * count as a limit, and end an operation as `declined`.
+ * A limit that caused a change to be refused. An operation that hits such a limit has the outcome
+ * `failed`. Insufficient funds are not a limit, and give the outcome `declined` instead.
  */
 export type ExceededLimit =
   | { readonly why: 'partition-limit' | 'share-limit' }
@@ -261,8 +264,8 @@ export interface DataKind {
     change: Change,
   ) => ChangeResult | null;
   /**
-   * Builds a change that cancels operation `id` before it arrives. Returns null if the operation
-   * has already arrived.
+   * Returns a change that cancels operation `id` in advance, so that the operation has no effect
+   * when it arrives. Returns null if the operation has already arrived.
    */
   readonly callOff?: (content: Content, id: OperationId) => Change | null;
   /**
@@ -291,7 +294,10 @@ export interface DataKind {
   readonly show?: (content: Content) => DisplayValue;
 }
 
-/** The unique id of a change, which consists of its replica and that replica's sequence number. */
+/**
+ * A tag, which is the unique id of a change. It consists of the replica that made the change and
+ * that replica's sequence number.
+ */
 export type ChangeTag = readonly [replica: ReplicaId, count: number];
 
 export const compareTags = (a: ChangeTag, b: ChangeTag): number => a[0] - b[0] || a[1] - b[1];

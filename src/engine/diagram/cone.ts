@@ -11,6 +11,7 @@ export interface EventPosition {
   readonly at: Micros;
 }
 
+/** A message, reduced to its two endpoints and the positions of its send and delivery events. */
 export interface CausalHop {
   readonly from: Endpoint;
   readonly to: Endpoint;

@@ -81,6 +81,7 @@ export interface MessageDetails {
   readonly status?: Pick<PaymentSnapshot, 'heard' | 'lateReply'>;
 }
 
+/** The details of the message or request that the user has selected in a diagram. */
 export type DiagramPartDetails = (
   | MessageDetails
   | { readonly kind: 'request'; readonly record: OperationRecord }
@@ -135,10 +136,10 @@ function chainTo({ messages }: DiagramTrace, { causedBy }: LoggedMessage): Logge
 }
 
 /**
- * Returns true if a call to another service is a retry. Like the event log, this function takes the
- * answer from the `called` annotation that the caller records for each attempt. The caller syncs
- * its disk before it sends the call, so the annotation may be older than the message. The function
- * therefore uses the latest annotation up to the time of sending.
+ * Returns true if a call to another service is a retry. For each attempt, the caller records a
+ * `called` annotation that says so; the event log reads the same annotation. The annotation may be
+ * older than the message, because the caller syncs its disk before sending. So this function uses
+ * the latest annotation up to the time of sending.
  */
 function isRepeatedCall(
   { notes }: DiagramTrace,

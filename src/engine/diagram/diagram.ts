@@ -1,11 +1,11 @@
 /**
- * Builds the space-time diagram of a run, as plain data that the page lays out and draws.
+ * Builds the space-time diagram of a run, as plain data that the UI lays out and draws.
  *
- * The work has three steps. `chooseDiagramSubject` chooses the requests or the election to show. `recordTraceOfSubject`
- * replays the relevant time spans and records their messages and replica changes. `DiagramBuilder`
- * then selects the messages that are worth drawing, gives each client, replica or service a lane
- * (its timeline), and adds marks (the labels on a lane) and faults. Messages that are not drawn are
- * only counted.
+ * The work has three steps. `chooseDiagramSubject` chooses the requests or the election to show.
+ * `recordTraceOfSubject` replays the relevant time spans and records their messages and replica
+ * changes. `DiagramBuilder` then selects the messages that are worth drawing, gives each client,
+ * replica or service a lane (its timeline), and adds marks (the labels on a lane) and faults.
+ * Messages that are not drawn are only counted.
  */
 import type { Micros, OperationId } from '../model.ts';
 import { electionMarks, ignoredWriteMarks, messageMarks, annotationMarks } from './event-marks.ts';
@@ -185,9 +185,9 @@ class DiagramBuilder {
     if (messageClass === 'vote' && shows.has('logs')) sender?.markLog(sentAt);
     const { op, reply } = requests.find((request) => request.id === this.served.get(id)) ?? {};
     if (!op || this.partyOf(Math.max(from, to)).kind === 'service') return;
-    // Check whether this reply to a client carries the sender's own value. That is certain only if
-    // the sender alone answered the read. Otherwise the sender chose the newest of several
-    // replicas' values, which need not be its own.
+    // A reply to a client's read is known to carry the sender's own value only if no other replica
+    // took part in the read. Otherwise the sender chose the newest of several replicas' values,
+    // which need not be its own.
     const isOwnValue =
       to < 0 && op.f === 'read' && reply?.answeredBy.join() === `${simulation.replicas[from]!.id}`;
     const isLeadersValue = kind === 'forward-reply' && op.f === 'read' && reply?.outcome === 'ok';
@@ -214,6 +214,10 @@ class DiagramBuilder {
   }
 }
 
+/**
+ * Replays the parts of the run that a diagram needs, and records their messages and replica
+ * changes.
+ */
 export const recordDiagramTrace = (source: DiagramSource, query: DiagramQuery): DiagramTrace =>
   recordTraceOfSubject(source, query, chooseDiagramSubject(source.simulation, query));
 

@@ -36,10 +36,11 @@ export function diagramFaultsOf(
   const splits = new Set(timeline.faultChangeTimes.flatMap((at) => timeline.partitionAt(at) ?? []));
   for (const { since, until: end, sideOf } of splits) {
     const sides = parties.flatMap(({ kind, site }) => (kind === 'client' ? [] : sideOf(site)));
-    // A partition line is drawn between adjacent lanes that are on different sides. But a client's
-    // lane is always at the edge of the diagram, so the lane next to it may be on another side by
-    // chance. A client therefore `counts` only if it is cut off from every server, or if the query
-    // asks to show `sides`.
+    // Decides whether a partition line may be drawn next to a participant's lane. Such a line
+    // separates adjacent lanes that are on different sides. But clients are always drawn at the
+    // edges, so a client may be next to a lane of another side merely because of the layout. A
+    // client therefore gets a line only if it is cut off from every server, or if the query asks to
+    // show `sides`.
     const counts = ({ kind, site }: DiagramParticipant) =>
       kind !== 'client' || trace.shows.has('sides') || !sides.includes(sideOf(site));
     parties.slice(1).forEach((next, lane) => {

@@ -9,8 +9,8 @@ import type { DiagramTrace } from './trace.ts';
 import type { DiagramLane, ElectionStatus } from './types.ts';
 
 /**
- * A participant in the diagram: a client, a replica or a whole service. It becomes a lane once it
- * has been given a position.
+ * A participant (`party` in the code) of the diagram: a client, a replica or a whole service. It
+ * becomes a lane once it has been given a position.
  */
 export interface DiagramParticipant extends Pick<DiagramLane, 'id' | 'kind'> {
   /**
@@ -110,9 +110,9 @@ export function orderLanes(
       requests.find((request) => partyOf(-1 - request.client) === client) ?? {};
     const host = service && scenario.services[service]!.hosts[replica!];
     const place = ordered.findIndex(({ id }) => id === host);
-    // Place the client by the replica that it contacted. It may have contacted none of the drawn
-    // replicas, for example because it coordinates its own requests. In that case, put the first
-    // client above the replicas and the other clients below.
+    // Position the client near the replica that it contacted. A client may have contacted none of
+    // the drawn replicas, for example because it coordinates its own requests. In that case, the
+    // first client goes above the replicas and the others go below.
     return place >= 0 ? place : clients.indexOf(client) * ordered.length;
   };
   const placed = clients.toSorted((a, b) => placeOf(a) - placeOf(b));

@@ -18,7 +18,7 @@ import type { DiagramMessage } from './types.ts';
  * repeatedly is drawn only once.
  */
 const MAX_SIMILAR_MESSAGES = 3;
-/** The maximum number of consecutive failed candidacies to draw. */
+/** The maximum number of consecutive lost elections to draw. */
 const MAX_DEFEATS = 2;
 
 /**
@@ -46,9 +46,9 @@ export function requestsOfMessages({ messages, requests }: DiagramTrace): Map<nu
   const served = new Map<number, OperationId>();
   for (const [id, { flight, causedBy }] of messages) {
     const parent = messages.get(causedBy ?? -1)?.flight;
-    // If this message is a reply, find the request of the message that it answers. The reply's own
-    // `serves` field is not enough. Raft may send a write in a batch whose `serves` names another
-    // request, and the reply to that batch still belongs to the write.
+    // A reply belongs to the same request as the message that it answers. The reply's own `serves`
+    // field can be misleading: Raft may batch the write of request A into a message whose `serves`
+    // names request B, and the reply to that batch still belongs to A.
     const answered = isReply(flight) && parent?.from === flight.to ? served.get(parent.id) : 0;
     const isOthers = flight.serves !== 0 && flight.kind !== 'append-entries';
     const carried = isReply(flight) || isOthers ? [] : flight.carries;
@@ -82,6 +82,7 @@ function kindOf(trace: DiagramTrace, flight: Flight, request: OperationId): Diag
   return messageClass === 'copy' && !request ? 'heartbeat' : 'request';
 }
 
+/** Converts a logged message to the arrow that the diagram draws for it. */
 export function arrowOf(
   trace: DiagramTrace,
   partyOf: ParticipantLookup,

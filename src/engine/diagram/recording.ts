@@ -36,6 +36,7 @@ export const replayFromStart = (run: Run): Replay => ({
  */
 export type WatchedKeys = readonly (readonly Key[] | undefined)[];
 
+/** A replica's role, term, values and log right after one of them has changed. */
 export interface ReplicaChange {
   readonly at: Micros;
   readonly slot: Slot;
@@ -57,6 +58,7 @@ const isSame = (a: ReplicaChange, b: ReplicaChange): boolean =>
   a.log?.entries === b.log?.entries &&
   a.held.every(({ id, mark }, at) => id === b.held[at]?.id && mark === b.held[at]?.mark);
 
+/** Records the messages, annotations and replica changes during one time span of a replayed run. */
 export class SpanRecording extends RunLog {
   readonly simulation: Simulation;
   readonly changes: ReplicaChange[] = [];

@@ -13,7 +13,10 @@ import type { DiagramTrace } from './trace.ts';
 import type { ValueMark, LaneRole, MarkContent } from './types.ts';
 import { toShownValue } from './values.ts';
 
-/** A mark that refers to its participant, because the lanes have no positions yet. */
+/**
+ * A mark that is attached to a participant (`party`) instead of a lane index, because the lanes
+ * have not been ordered yet.
+ */
 export type ParticipantMark = MarkContent & {
   readonly party: DiagramParticipant;
   readonly at: Micros;
@@ -29,6 +32,7 @@ const RESCANNED_ENTRIES = 16;
 const entryAt = ({ entries, first, length }: ReplicaLog, index: number) =>
   index < length ? entries[index - first] : undefined;
 
+/** Collects the marks and role changes for the lane of one replica or service. */
 export class ReplicaMarks {
   readonly marks: ParticipantMark[] = [];
   readonly states: LaneRole[] = [];
@@ -98,9 +102,9 @@ export class ReplicaMarks {
     if (this.party.kind !== 'replica') return;
     if (shows.has('end') || shows.has('values')) this.repeat(until, true);
     if (!shows.has('logs')) return;
-    // Show the log at the diagram's start and end, but only if the diagram has no election
-    // (`showsFirstLog`). In an election, the log is already shown wherever the replica asks for
-    // votes or casts a vote. Entries added after that do not affect the election.
+    // `showsFirstLog` is true if the diagram has no election. Only then is the log marked at the
+    // diagram's start and end. In an election, the log is already marked wherever the replica asks
+    // for votes or casts a vote, and later entries do not affect the result.
     if (showsFirstLog) for (const at of [from, until]) this.markLog(at);
   }
 
@@ -140,9 +144,9 @@ export class ReplicaMarks {
         if (!this.lastShown(value.key, at) || (isOwn && !isShown)) this.mark(value, at);
         return;
       }
-      // Skip a value written by a request that the diagram does not draw (`isOfOthers`). But do
-      // show it if `value.write` has changed, which means that the value is now built on a
-      // different drawn write.
+      // Skip a value written by a request that the diagram does not draw (`isOfOthers`), unless
+      // `value.write` has changed. `value.write` identifies the latest drawn write that the value
+      // was derived from.
       const isOfOthers = value.version !== 0 && !requests.some(({ id }) => id === value.version);
       if (last && (isSame(last) || (isOfOthers && last.write === value.write))) return;
       if (!last && isSame(this.lastShown(value.key, at))) return;

@@ -9,8 +9,8 @@ export interface LoggedMessage {
   /** The position of the send event in the sequence of all logged events. */
   readonly sendOrder: number;
   /**
-   * The sequence number of the message's delivery, rejection or loss. It is Infinity while the
-   * message is in flight.
+   * The position of the message's delivery, rejection or loss in the sequence of all logged events.
+   * It is Infinity while the message is in flight.
    */
   readonly endOrder: number;
   /** When the message was delivered, rejected or lost; Infinity while it is in flight. */

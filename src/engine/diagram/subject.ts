@@ -16,6 +16,7 @@ import { createAncestorWriteLookup } from './values.ts';
 
 type TimeSpan = readonly [from: Micros, until: Micros];
 
+/** What a diagram shows: its requests, and the time spans that must be replayed to draw them. */
 export interface DiagramSubject {
   /** The requests to draw, in the order in which they were invoked. */
   readonly requests: readonly OperationRecord[];
@@ -51,10 +52,10 @@ const MAX_FOLLOWED: Micros = 2 * SECOND;
 const MAX_ELECTION: Micros = 3 * SECOND;
 
 /**
- * Finds the user's latest confirmed update that `read` should have seen, so that the diagram can
- * show it next to the stale read. The checker also names a missed write, but it picks the newest
- * write by any client. It cannot do better for a log-based service, which does not track which
- * version builds on which.
+ * Finds the user's latest confirmed update that the stale `read` should have seen, so that the
+ * diagram can show both. The missed write that the checker reports is less useful, because it is
+ * the newest write by any client. The checker cannot be more precise for a log-based service, which
+ * does not track which version each write was based on.
  */
 function ownWriteMissedBy(simulation: Simulation, read: OperationRecord) {
   return simulation.manualOperations.findLast(

@@ -26,6 +26,7 @@ export interface DiagramSource {
   readonly cached?: <T>(name: string, compute: () => T) => T;
 }
 
+/** Everything that was recorded while replaying the time spans that a diagram covers. */
 export interface DiagramTrace extends DiagramSubject {
   readonly simulation: Simulation;
   readonly query: DiagramQuery;
@@ -35,8 +36,8 @@ export interface DiagramTrace extends DiagramSubject {
   readonly last: Simulation;
   readonly keys: WatchedKeys;
   /**
-   * Returns the latest drawn write that a version is built on. The result is the write's position
-   * among the drawn writes, counted from 1. See `createAncestorWriteLookup`.
+   * Returns the latest of the diagram's writes that a version was derived from. The result is that
+   * write's position among the diagram's writes, counted from 1. See `createAncestorWriteLookup`.
    */
   readonly writeOf: ReturnType<typeof createAncestorWriteLookup>;
   /** The recorded messages by id, in the order in which they were sent. */

@@ -11,9 +11,9 @@ import type { RaftNote } from '../protocol/raft/messages.ts';
 import type { ShownValue } from './values.ts';
 
 export interface DiagramQuery {
-  /** The service that the page is showing. */
+  /** The service that the UI is showing. */
   readonly service: string;
-  /** The key that the page is showing. */
+  /** The key that the UI is showing. */
   readonly key: Key;
   /**
    * If set, the diagram shows the requests that the user made from this time on. The range ends at
@@ -91,16 +91,19 @@ export interface DiagramRequest {
   readonly anomaly: 'staleRead' | 'lostWrite' | 'otherAnomaly' | null;
   /** True for a write that was rolled back, but that a live replica still holds. */
   readonly isAtRisk?: true;
-  /** False if the write that caused the anomaly is not drawn, or is itself marked as lost. */
+  /**
+   * False if the diagram does not explain the anomaly: the write that caused it is either not
+   * drawn, or is itself marked as lost.
+   */
   readonly isExplained: boolean;
   /**
-   * True if the answer lacks only writes that were already lost. Such an answer counts neither as
-   * correct nor as an anomaly.
+   * True if the answer misses some writes, but all of them had already been lost. Such an answer
+   * counts neither as correct nor as an anomaly.
    */
   readonly isAgreed: boolean;
   /**
    * The balance that the answer would have shown if it had included all confirmed payments. It is
-   * null if the answer lacks none.
+   * null if the answer already includes them all.
    */
   readonly shouldBe: number | null;
   /** The value that a read returned, or that an update started from. */
@@ -237,7 +240,7 @@ export interface DiagramFault {
   readonly until: Micros | null;
   /**
    * The index of the affected lane. A partition lies between this lane and the next. The index is
-   * null for a fault that affects network links.
+   * null for a fault that affects fibres (the connections between sites).
    */
   readonly lane: number | null;
   /** The size of the fault: a clock's offset or a disk's delay. */

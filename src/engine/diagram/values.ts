@@ -7,6 +7,7 @@ import type { OperationRecord } from '../history/history.ts';
 import type { Content, Key, VersionId } from '../model.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 
+/** A key's value as a diagram displays it. */
 export interface ShownValue {
   readonly data: number | null;
   readonly display: DisplayValue | null;

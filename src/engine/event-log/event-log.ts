@@ -51,8 +51,8 @@ interface EventLogEntry {
   repeatCount: number;
   readonly policy: EventLogRules;
   /**
-   * The ids of this entry's operations, with 0 in place of each background operation. The list is
-   * empty if the user issued none of them.
+   * The ids of the operations that this entry mentions. An id is replaced by 0 if the operation is
+   * background traffic, which the user did not issue. If all of them are, the list is empty.
    */
   readonly manualOperations: readonly OperationId[];
   /** The latest of the events that were merged into this entry. */
@@ -98,8 +98,8 @@ export class EventLog implements CloneableObserver {
   private reunitedAt: Micros | null = null;
   /**
    * The replica logs that still had uncommitted entries when the replicas seemed to converge. Such
-   * entries may yet be overwritten, so the "converged" line is held back until they have been
-   * committed or removed. This field is null if no line is being held back.
+   * entries may yet be overwritten, so the `reunited` event, which announces convergence, is
+   * delayed until they are committed or removed. The field is null if no such event is waiting.
    */
   private undecidedLogs: readonly LogEnd[] | null = null;
   /**
@@ -139,9 +139,9 @@ export class EventLog implements CloneableObserver {
   }
 
   noted(now: Micros, slot: Slot, note: { readonly kind: string }): void {
-    // A `reunited` entry says that the replicas have converged, so it must follow the protocol
-    // events that caused the convergence. But the kernel reports a replica's step before the events
-    // of that step, so the entry may have been added too early. If so, remove the entry now and add
+    // A `reunited` entry says that the replicas have converged, so it should come after the
+    // protocol events that caused the convergence. But the kernel reports a replica's state change
+    // before that change's events, so the entry may already be in the log. If so, remove it and add
     // it again after this event.
     const last = this.entries.at(-1);
     const isAfterConvergence = last?.lastAt === now && last.event.kind === 'reunited';
@@ -235,9 +235,9 @@ export class EventLog implements CloneableObserver {
   }
 
   /**
-   * Logs the "converged" line once the entries in `logs` have all been committed or removed. The
-   * measurer compares only committed data, so it may report convergence while a replica still holds
-   * an entry that will be overwritten.
+   * Logs that the replicas have converged (a `reunited` event), once the entries in `logs` have all
+   * been committed or removed. The wait is needed because the measurer compares only committed
+   * data. It may report convergence while a replica still holds an entry that will be overwritten.
    */
   private reportConvergence(now: Micros, logs: readonly LogEnd[]): void {
     this.undecidedLogs = logsWithUncommittedEntries(logs, this.attached!.replicas);

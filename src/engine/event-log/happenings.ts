@@ -22,7 +22,7 @@ type KernelFact =
       readonly kind: 'died';
       readonly why: LossReason;
       /**
-       * The index of the link on which the message was lost, or -1 if it was lost at an endpoint.
+       * The index of the fibre on which the message was lost, or -1 if it was lost at an endpoint.
        */
       readonly fibre: number;
       readonly messageClass: MessageClass;
@@ -49,6 +49,7 @@ type RunFinding =
   | { readonly kind: 'write-lost'; readonly write: LostWrite }
   | { readonly kind: 'reunited' };
 
+/** An event that a blockchain protocol (Nakamoto consensus or Tendermint) reports. */
 export type BlockchainNote = NakamotoNote | TendermintNote;
 
 export type RunEvent =
@@ -73,7 +74,7 @@ export interface EventLogLine {
    */
   readonly slot: Slot;
   readonly event: RunEvent;
-  /** If this log line merges several events, the indices of all the links or replicas involved. */
+  /** If this log line merges several events, the indices of all the fibres or replicas involved. */
   readonly all: readonly number[];
   /** The operations that this log entry mentions, as they were when it was logged. */
   readonly operations: readonly OperationRecord[];
@@ -95,7 +96,7 @@ export interface EventLogRules<H = RunEvent> {
    */
   readonly names?: (event: H) => readonly OperationId[];
   /**
-   * Returns the indices of the links or replicas that an event concerns, so that a merged log line
+   * Returns the indices of the fibres or replicas that an event concerns, so that a merged log line
    * can list them all.
    */
   readonly lists?: (event: H) => readonly number[];
@@ -105,7 +106,10 @@ export interface EventLogRules<H = RunEvent> {
   readonly atOnce?: true;
 }
 
-/** Calls between services, and their results, are logged under the client operation that caused them. */
+/**
+ * Returns the client operation to log an event under. For a call between services, or its result,
+ * that is the operation that caused the call.
+ */
 const id = (event: { readonly id: OperationId }) => [parentOperation(event.id)];
 const operation = (event: { readonly operation: OperationId }) => [event.operation];
 const version = (event: { readonly version: VersionId }) => [event.version];
@@ -227,6 +231,7 @@ const LOG_POLICIES: {
   reunited: { atOnce: true },
 };
 
+/** The rules for one kind of event, with a number that identifies that kind. */
 export type NumberedEventLogRules = EventLogRules & { readonly number: number };
 
 /** Each event kind's rules for the event log. All entries share one object shape, for fast access in V8. */

@@ -4,6 +4,7 @@
  */
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
 
+/** The last index of one replica's log at some point in time. */
 export interface LogEnd {
   readonly slot: Slot;
   readonly index: number;

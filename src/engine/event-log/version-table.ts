@@ -22,16 +22,16 @@ const newColumns = () => ({
 type Columns = ReturnType<typeof newColumns>;
 
 /**
- * A table of a service's versions in the order in which they were created. For each version, it
- * records the replicas whose data is built on that version. A long run creates very many versions,
- * so they are stored as columns of numbers.
+ * A table of the versions (written values) of a service, in order of creation. For each version, it
+ * records which replicas hold that version or one derived from it. A long run creates very many
+ * versions, so they are stored as columns of numbers.
  */
 export class VersionTable {
   /** The maximum number of replicas. A bit mask of replicas must fit in a small integer. */
   static readonly MAX_REPLICAS = 30;
   private readonly columns = newColumns();
   private positions = new OperationMap<number>();
-  /** The number of versions that existed at the latest fault or repair. */
+  /** The number of versions that existed when a fault last began or was repaired. */
   private marked = 0;
 
   clone(): VersionTable {
@@ -106,8 +106,8 @@ export class VersionTable {
     if (position === undefined || acknowledged.at(position) !== 0) return;
     const all = by.reduce((set, replica) => set | (1 << replica), 0);
     acknowledged.set(position, all);
-    // If a fault or repair has happened since this version was created, mark it as `late` for each
-    // acknowledging replica that never had it. Doing this in `store` is not enough, because a
+    // If a fault began or was repaired after this version was created, mark the version as `late`
+    // for each replica that acknowledged it without ever having it. `store` never sees this case: a
     // replica that holds a newer version acknowledges a write without storing it.
     if (position < this.marked) late.set(position, late.at(position)! | (all & ~had.at(position)!));
   }

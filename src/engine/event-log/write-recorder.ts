@@ -2,7 +2,7 @@
  * A simulation observer that records what the replicas themselves forget about their writes: the
  * log entries that were replaced, the versions that were overwritten, and which replicas
  * acknowledged each write. It compares each replica's log or values before and after every step.
- * The page uses this record to draw the replicas' logs.
+ * The UI uses this record to draw the replicas' logs.
  */
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { CloneableObserver, ReplicaView, Slot } from '../kernel/ports.ts';
@@ -24,7 +24,10 @@ import type { DynamoNote } from '../protocol/dynamo/notes.ts';
 import type { RaftNote } from '../protocol/raft/messages.ts';
 import { VersionTable } from './version-table.ts';
 
-/** A fault, a repair or a change of protocol, with its position among a service's writes. */
+/**
+ * Marks the point in a service's sequence of writes at which a fault began, a fault was repaired or
+ * the protocol changed.
+ */
 export interface FaultMark {
   readonly kind: 'cut' | 'repair' | 'crash' | 'restart' | 'switch';
   readonly at: Micros;
@@ -219,12 +222,11 @@ export class WriteRecorder implements CloneableObserver {
     const { entries, first, length } = log;
     replica.log = { entries, first, length };
     if (old.entries === entries && old.length < length) return;
-    // Below, `isGone` decides whether the replica has dropped an entry of its old log. Normally it
-    // checks whether the new log has the same term at the same index. That check does not work
-    // after a forced failover, which starts a new history of the log (a "branch"). The replica's
-    // log is then replaced by a snapshot, which lists only operation ids. So if the branch has
-    // changed, collect the ids of the operations that the replica still has (`retained`). `isGone`
-    // then looks up an entry's operation in that set.
+    // Prepare for `isGone` below, which decides whether the replica has dropped an entry of its old
+    // log. Normally it compares the terms at that index in the old and new logs. But a forced
+    // failover starts a new log history (a "branch") and replaces the log with a snapshot, which
+    // lists only operation ids. So after a change of branch, `isGone` instead looks for the entry's
+    // operation in `retained`, the operations that the replica still has.
     const branch = branchRankOf(view);
     const retained =
       branch !== replica.branch && new Set(view.protocol.branches!.operations(view, 0));
@@ -254,8 +256,9 @@ export class WriteRecorder implements CloneableObserver {
     const id = held?.value.id ?? INITIAL_VERSION_ID;
     if (id === before || !isOfClient(id)) return;
     latest.set(key, id);
-    // The base is the version that this write read. If the write read nothing, use the version that
-    // it replaced on the first replica to store it.
+    // Find the version that this write is derived from (`base`), which is the version that the
+    // write read. If it read nothing, use the version that it replaced on the first replica to
+    // store it.
     const base = held?.seen?.id ?? before;
     // Make sure that the base version is in the table. It can be missing after a change of
     // protocol, because a replica may then start from a version whose base has never been reported.

@@ -25,7 +25,8 @@ const placeOf = (client: number, ordinal: number): number =>
 export class OperationMap<T> {
   /**
    * The entries, in a 2D grid of tiles. One axis is the client id plus 1, and the other is the
-   * operation number. Adding 1 makes room for the initial version, whose client id is -1.
+   * operation's number within that client. The 1 is added because the id of a key's initial version
+   * counts as belonging to client -1.
    */
   private tiles: (Tile<T> | undefined)[][] = [];
   private ownerToken = {};

@@ -16,6 +16,7 @@ export type OperationInvocation = Omit<
 type Draft<T> = { -readonly [Field in keyof T]: T[Field] };
 export type HistoryListener = (event: HistoryEvent, record: OperationRecord) => void;
 
+/** Records a run's operations as the clients see them, and passes each event to the listeners. */
 export class History {
   private operations = new ChunkedList<OperationRecord>();
   private positions = new OperationMap<number>();
@@ -56,7 +57,8 @@ export class History {
   }
 
   /**
-   * The number of events recorded so far. Pass it to `operationAt` later to refer to this moment.
+   * The number of events recorded so far. Passing it to `operationAt` later gives an operation's
+   * record as it is now.
    */
   get events(): number {
     return this.eventCount;
@@ -213,9 +215,9 @@ function typeOf({ id, op, outcome, seen }: OperationRecord): HistoryEvent['type'
     case 'ok':
       return 'ok';
     case 'declined':
-      // Record a declined update as `ok`, because it still shows which version it read. Record it
-      // as `fail` if that version is unknown, or if the operation is a compare-and-set. Those cases
-      // tell the checker nothing.
+      // A declined update changed nothing, but its reply still shows which version it read
+      // (`seen`), so record it as `ok`. Record `fail` if that version is unknown, or if the
+      // operation is a compare-and-set, because the checker learns nothing from those.
       return op.f === 'cas' || seen === undefined ? 'fail' : 'ok';
     case 'failed':
       return 'fail';

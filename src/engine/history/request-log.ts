@@ -19,8 +19,8 @@ export interface UnsentRequest {
  */
 export class RequestLog {
   /**
-   * The requests that were never sent. When each of them was due, its client was still waiting for
-   * the reply to an earlier request.
+   * The requests that were never sent, because their client was still waiting for the reply to an
+   * earlier request when they were due.
    */
   readonly skipped: ChunkedList<UnsentRequest>;
   /**

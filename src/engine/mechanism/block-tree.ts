@@ -22,8 +22,8 @@ export interface BlockTree {
 }
 
 /**
- * How far back the blocks that are sent to the UI go, counted in blocks from the tip of the
- * shortest chain.
+ * Limits the blocks that are sent to the UI. They go back at most this many blocks from the tip of
+ * the shortest chain.
  */
 const MAX_DEPTH = 60;
 

@@ -45,8 +45,8 @@ export function laneIntervalsOf(
   const handovers = playedInterventions(simulation.scenario, simulation.played)
     .filter((intervention) => intervention.kind === 'members')
     .toSorted((a, b) => a.at - b.at);
-  // An unanswered write has no reply that names the host that served it, so `voterFor` guesses the
-  // host. It takes the first voter of the last membership change before the request.
+  // An unanswered write has no reply to say which host served it. `voterFor` guesses that host: it
+  // takes the first voter named by the last membership change before the request.
   const voterFor = ({ service, invokedAt }: OperationRecord) =>
     handovers.findLast(
       (handover) => handover.at <= invokedAt && (handover.service ?? service) === service,

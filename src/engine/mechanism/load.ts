@@ -77,8 +77,8 @@ const MAX_COLUMNS = 20;
 const USUAL_CEILING = 1.6;
 const MIN_SPAN = 10 * SECOND;
 /**
- * The fraction of a column's time that must have passed before the column is drawn. A smaller
- * fraction has too few samples to give a rate.
+ * The chart divides time into columns. The current column is drawn only once this fraction of its
+ * time has passed, because before that it has too few samples to give a rate.
  */
 const MIN_ELAPSED_FRACTION = 0.3;
 

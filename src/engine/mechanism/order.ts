@@ -1,6 +1,6 @@
 /**
- * Computes the data of the `order` view: the user's latest two writes, and whether any replicas put
- * them in order.
+ * Computes the data of the `order` view. It shows the user's latest two writes, and whether any
+ * replicas decided which of the two comes first.
  */
 import { amountOf } from '../model.ts';
 import { coordinatorContactsOf } from './round-trips.ts';

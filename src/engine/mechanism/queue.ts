@@ -46,7 +46,7 @@ export interface QueueSnapshot {
   readonly repeatedDebits: number | null;
   /**
    * The current request rate and its history. It is null if each client sends only one request,
-   * because the view then counts people instead.
+   * because the view then shows the number of customers instead of a rate.
    */
   readonly load: {
     readonly requests: number;

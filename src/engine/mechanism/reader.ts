@@ -1,7 +1,7 @@
 /**
  * The entry point for mechanism views: the pictures that explain how a system works, such as its
  * queue, its logs or its load. `MechanismReader` turns a view's configuration (a `Mechanism`) and a
- * simulation into a snapshot, which is plain data that the page draws.
+ * simulation into a snapshot, which is plain data that the UI draws.
  */
 
 import type { Key } from '../model.ts';

@@ -10,6 +10,7 @@ import type { Micros } from '../model.ts';
 import { replicasByHost, contactedHostOf } from './source.ts';
 import type { MechanismSource } from './source.ts';
 
+/** Which replicas a request's coordinator contacted, and how many of them answered. */
 export interface CoordinatorContacts {
   /** True once the coordinator has sent a message to another replica. */
   readonly hasAsked: boolean;
@@ -92,8 +93,9 @@ export function coordinatorContactsOf(
     return !death && !!reply && !reply.death && reply.dueAt <= Math.min(now, decidedAt);
   };
   const ownAt = questions.findLast(({ kind }) => kind === lastRound)?.sentAt ?? decidedAt;
-  // The coordinator asks its own replica without a message, so infer whether it did. Assume that it
-  // did so along with the last round of messages, unless the request failed before any were sent.
+  // The coordinator asks its own replica without sending a message, so the trace does not show it.
+  // Assume that this happened together with the last round of messages. If the request failed
+  // before any message was sent, assume that it did not happen.
   const hasAskedItself = ownAt <= now && (outcome !== 'failed' || questions.length > 0);
   const wasHeard = (host: string): boolean => {
     const { slot } = replicas.get(host)!;

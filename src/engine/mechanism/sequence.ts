@@ -11,7 +11,7 @@ import type { MechanismSource } from './source.ts';
 import type { LanesMechanism, SequenceMechanism } from './types.ts';
 
 /**
- * The configuration of a space-time diagram that the page creates at run time. Unlike the
+ * The configuration of a space-time diagram that the UI creates at run time. Unlike the
  * configurations of other views, it is never stored in a file.
  */
 export interface DiagramView extends Pick<DiagramQuery, 'about' | 'shows'> {
@@ -25,8 +25,7 @@ export interface DiagramSnapshot {
   /** The length of the time axis. It is set only if the axis is drawn to scale. */
   readonly span?: Micros;
   /**
-   * Set if a second diagram shows the same run without one client's requests. It is the id of that
-   * client.
+   * The id of a client. If set, a second diagram shows the same run without that client's requests.
    */
   readonly without?: string;
   /**

@@ -19,9 +19,9 @@ import type { MechanismFilter } from './types.ts';
 /** The data from which a view of the system's internals (a `Mechanism`) is computed. */
 export interface MechanismSource {
   readonly simulation: Simulation;
-  /** The service that the page is showing. */
+  /** The service that the UI is showing. */
   readonly service: string;
-  /** The key that the page is showing. */
+  /** The key that the UI is showing. */
   readonly key: Key;
   readonly replay: Replay;
   /**
@@ -31,6 +31,7 @@ export interface MechanismSource {
   readonly cached: <T>(name: string, compute: () => T) => T;
 }
 
+/** A summary of one request, in the form in which the views display it. */
 export interface ShownRequest {
   readonly id: OperationId;
   readonly client: string;
@@ -47,7 +48,7 @@ export interface ShownRequest {
 
 /**
  * Returns the requests that match `filter`. By default, these are the requests to the service that
- * the page is showing.
+ * the UI is showing.
  */
 export const selectRequests = ({ simulation, service }: MechanismSource, filter: MechanismFilter) =>
   selectOperations(simulation, { service, ...filter });

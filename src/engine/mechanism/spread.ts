@@ -29,8 +29,8 @@ export interface WriteSpreadSnapshot {
   readonly rows: readonly {
     readonly host: string;
     /**
-     * The direct link to the next row's host, with its usual round-trip time. It is null if there
-     * is no direct link.
+     * The cable (direct network connection) to the next row's host, with its usual round-trip time.
+     * It is null if there is no such cable.
      */
     readonly cable: { readonly roundTrip: Micros; readonly isCut: boolean } | null;
     /**

@@ -32,11 +32,12 @@ const LABELS: Readonly<Record<Mechanism['view'], readonly string[]>> = {
   terms: [],
 };
 
+/** Returns the prefix of the translation keys for a view's texts. */
 export const mechanismTextPrefix = ({ id }: Mechanism): string =>
   id === undefined ? 'mechanism.' : `mechanism.${id}.`;
 
 /**
- * Returns the keys of the system's text catalogue that this view can show. `places` lists the ids
+ * Returns the translation keys of all the texts that this view can show. `places` lists the ids
  * that a row or a partition side can have.
  */
 export const mechanismTextKeys = (mechanism: Mechanism, places: readonly string[]): string[] =>

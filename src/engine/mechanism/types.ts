@@ -8,7 +8,7 @@ import type { OperationFilter } from '../reading/types.ts';
 
 /**
  * Selects the requests that a view draws. If `service` is absent, it defaults to the service that
- * the page is showing.
+ * the UI is showing.
  */
 export type MechanismFilter = Pick<
   OperationFilter,
@@ -28,6 +28,7 @@ interface Named {
   readonly large?: boolean;
 }
 
+/** Configures the view that counts requests by state, such as waiting or answered. */
 export interface QueueMechanism extends Named, MechanismFilter {
   readonly view: 'queue';
   /** If true, the view also shows the payments that were debited twice because of a retry. */
@@ -39,6 +40,7 @@ export interface QueueMechanism extends Named, MechanismFilter {
   readonly total?: number;
 }
 
+/** Configures the view that shows which replicas hold which writes. */
 export interface LogMechanism extends Named, MechanismFilter {
   readonly view: 'log';
   /**
@@ -55,6 +57,7 @@ export interface LogMechanism extends Named, MechanismFilter {
   readonly hosts?: readonly string[];
 }
 
+/** A filter that selects the requests for one row (lane) of a view. */
 export interface LaneFilter extends MechanismFilter {
   readonly id: string;
 }
@@ -79,6 +82,7 @@ export interface ValuesMechanism extends Named {
   readonly hosts?: readonly string[];
 }
 
+/** Configures the view that draws messages as a space-time diagram. */
 export interface SequenceMechanism extends Named {
   readonly view: 'sequence';
   /**
@@ -99,6 +103,7 @@ export interface SequenceMechanism extends Named {
   readonly without?: string;
 }
 
+/** Configures the view that draws Raft's logs with the term of each entry. */
 export interface TermsMechanism extends Named {
   readonly view: 'terms';
   readonly hosts?: readonly string[];
@@ -106,6 +111,7 @@ export interface TermsMechanism extends Named {
   readonly moments?: readonly Micros[];
 }
 
+/** Configures the chart of the busiest machine's load over time. */
 export interface LoadMechanism extends Named, MechanismFilter {
   readonly view: 'load';
   /**

@@ -71,8 +71,9 @@ export function waitsSnapshotOf(
     .filter((region) => asking.has(region))
     .slice(0, MAX_VIEW_ROWS);
   const partition = latestPartitionOf(simulation);
-  // `cutAt` is when the partition began. If a link was cut but a detour remains, there is no
-  // partition, so use the time of that cut. The detour may still change the waiting times.
+  // `cutAt` is when the partition began. If a fibre was cut but a detour remains, there is no
+  // partition. Use the time of that cut then, because the detour may still change the waiting
+  // times.
   const cutAt =
     partition?.since ??
     (cuts.some((where) => where >= 0) ? timeOfMoment('partition', simulation) : Infinity);

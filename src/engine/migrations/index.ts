@@ -16,6 +16,7 @@ import type { RenameTable, AppliedRename } from './rename.ts';
 import { migrateSharesInLesson, migrateSharesInRun, migrateSharesInScenario } from './shares.ts';
 
 export type { AppliedRename };
+/** Converts stored data to the current format, and calls `report` for each name that it changes. */
 export type Migration = <T>(written: T, report?: (renaming: AppliedRename) => void) => T;
 
 const migration =

@@ -103,19 +103,20 @@ const READINGS = new Map([
 ]);
 
 /**
- * Matches the part of a measurement's name that may need renaming. For a measurement of a client or
- * host, that is the last part, such as `sees` in `before.asha.sees`. It matches only after a dot,
- * because the word alone could be ordinary text. Four measurements of the whole run, such as
- * `contradictions`, match as whole names.
+ * Matches the part of a reading's name that may need renaming. A reading is a named number measured
+ * from a run. For a reading of a client or host, the pattern matches the last part, such as `sees`
+ * in `before.asha.sees`. It requires the dot, because the word alone could be ordinary text. Four
+ * readings of the whole run, such as `contradictions`, match as whole names.
  */
 const READING = /(?<=\.)\w+$|^(deciding|contradictions|dearerMs|faultless)$/;
+/** Returns the current name of a reading, given a name that may be from before version 1.0.0. */
 export const migrateReadingName = (name: string): string =>
   name.replace(READING, (old) => READINGS.get(old) ?? old);
 export const READING_NAME_RENAMES: RenameTable = { text: migrateReadingName };
 
 /**
- * The renames for a list of conditions. Both operands are renamed, because a condition may compare
- * two measurements.
+ * The renames for a list of conditions. A condition is `[left, operator, right]`, and both operands
+ * (indices 0 and 2) may name a reading.
  */
 const conditions = eachItem({ 0: READING_NAME_RENAMES, 2: READING_NAME_RENAMES });
 const captionedIf = eachItem({ if: conditions, say: 'caption' });

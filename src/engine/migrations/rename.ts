@@ -1,7 +1,7 @@
 /** Renames fields in unvalidated data, guided by a table that has the same shape as the data. */
 import { normalizeForMatching, hasTooManyItems } from '../validation/spelling.ts';
 
-/** Describes what to rename at one place in a file, and in everything nested below that place. */
+/** Describes what to rename in one value of a file, and in everything nested inside that value. */
 export interface RenameTable {
   /** The field's current name. */
   readonly to?: string;
@@ -44,6 +44,7 @@ function lookUp({ fields = {}, each, key }: RenameTable, written: string): [stri
   return [written];
 }
 
+/** Replaces the old field names in a dot-separated path with their current names. */
 export function applyRenamesToPath(root: RenameTable, path: string): string {
   let table = root;
   const names = path.split('.').map((written) => {

@@ -62,8 +62,8 @@ export function migrateSharesInLesson<Written>(written: Written): Written {
 }
 
 /**
- * Migrates a scenario. A scenario has no engine revision, but the migration never changes a
- * scenario that is currently valid.
+ * Migrates a scenario. Scenarios do not record an engine revision, so this runs on all of them.
+ * That is safe, because it never changes a scenario that is valid today.
  */
 export function migrateSharesInScenario<Written>(written: Written): Written {
   const old = asRecordObject(written);
@@ -94,10 +94,10 @@ const isUnmerged = (group: Fields): boolean =>
   group['kind'] === 'shares' && joinOf(group) === 'last-writer';
 
 /**
- * Appends settings to a run, so that each group of keys ends up with the right conflict resolution
- * (its `join`). That is the `join` that the run used before the migration, except that `shares`
- * keys get `merge` instead of last-write-wins. `was` describes the scenario's keys before the
- * migration, and `is` describes them afterwards.
+ * Appends overrides to a run's `settings`, so that each group of keys keeps the conflict resolution
+ * (`join`) that it had before the migration. The exception is `shares` keys that used
+ * last-write-wins, which get `merge`. `was` and `is` describe the scenario's keys before and after
+ * the migration.
  */
 function withJoins(settings: unknown, was: Groups, is: Groups): unknown {
   if (!Array.isArray(settings)) return settings;

@@ -12,6 +12,7 @@ import type { Scenario } from '../scenario/types.ts';
 export const hasAccounts = ({ services }: Pick<Scenario, 'services'>): boolean =>
   Object.values(services).some((service) => accountKeysOf(service).length > 0);
 
+/** Observes a run, and records the worst overdraft of each bank account. */
 export class BalanceAudit implements RunObserver {
   private readonly scenario: Scenario;
   private readonly replicas: () => readonly ReplicaView[];

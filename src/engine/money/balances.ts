@@ -106,6 +106,10 @@ function bookedIn(method: PaymentMethod, content: Content): AccountBook['posting
   );
 }
 
+/**
+ * Returns a book (balance, ledger entries and client requests) for each account that the clients
+ * have updated.
+ */
 export function accountBooksOf(run: LedgerSource): readonly AccountBook[] {
   const { scenario, history } = run;
   const kinds = new Map(
@@ -141,8 +145,8 @@ export function accountBooksOf(run: LedgerSource): readonly AccountBook[] {
         initialBalance,
         balance: content.data ?? 0,
         postings: bookedIn(method, content),
-        // A card payment or a bank transfer may always still reach the ledger, because it is
-        // retried without limit. A wallet payment can reach the ledger only if some replica has it.
+        // A card payment or a bank transfer is retried without limit, so it can reach the ledger at
+        // any later time. A wallet payment can reach the ledger only if some replica has it.
         mayStillBePosted: (id) =>
           method !== 'wallet' ||
           versions.some(({ value }) => ledgerOf(value).entries.some((entry) => entry.id === id)) ||

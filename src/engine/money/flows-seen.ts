@@ -68,6 +68,7 @@ interface Link {
   readonly breaker: PendingServiceCalls['breaker'] | null;
 }
 
+/** The current state of a run's flows (multi-step payments), as the UI shows it. */
 export interface FlowsSnapshot {
   /**
    * The progress of the latest operation of each user-controlled client, by client id. A client
@@ -201,8 +202,8 @@ function inFlightOf(
         if (status === 'held' && amount < 0) held -= amount;
     }
   }
-  // Report no more money on hold than is in flight. Once the payee's bank has committed a payment,
-  // the money has arrived, even if the payer's bank still shows it as on hold.
+  // Cap `onHold` at the amount in flight. Once the payee's bank has committed a payment, the money
+  // has arrived, even if the payer's bank still shows it as on hold.
   return { inFlight: sum, onHold: Math.min(held, Math.max(0, sum)) };
 }
 

@@ -18,9 +18,9 @@ type Join = NonNullable<DataKind['join']>;
 type RunSource = Pick<Simulation, 'scenario' | 'history' | 'replicas' | 'held' | 'initialContent'>;
 
 /**
- * For each CRDT key, counts the acknowledged updates that the replicas lack. Different replicas may
- * lack different updates, so `combine` decides how they yield a single count. For example, it may
- * count only the replica that lacks the most.
+ * For each CRDT key, counts the acknowledged updates that the replicas lack. Each replica may lack
+ * different updates, so `combine` reduces the replicas' contents to one count, for example by
+ * taking the replica that lacks the most.
  */
 function countMissingPerKey(
   simulation: RunSource,

@@ -54,6 +54,7 @@ interface PaymentPostings {
   readonly ready: readonly string[];
 }
 
+/** An account whose holder spent money from an incoming payment that was later cancelled. */
 export interface SpentCancelledCredit {
   readonly account: Key;
   readonly rupees: number;

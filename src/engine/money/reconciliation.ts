@@ -30,6 +30,7 @@ interface ConflictingPayment {
   readonly amount: number;
 }
 
+/** A disagreement between what clients were told about payments and what the account shows. */
 export interface PaymentConflict {
   readonly kind: ConflictKind;
   readonly way: PaymentMethod;
@@ -37,7 +38,7 @@ export interface PaymentConflict {
   /** The payment involved or, for an overdraft, the concurrent payments that caused it. */
   readonly payments: readonly ConflictingPayment[];
   /**
-   * This conflict's share, in rupees, of the difference between the total of acknowledged payments
+   * How many rupees this conflict contributes to the gap between the total of acknowledged payments
    * and the total of debits.
    */
   readonly rupees: number;

@@ -1,14 +1,14 @@
 /**
- * Tracks link conditions other than cuts: loss, extra delay and storms. A link's conditions are
- * stored by time, and a message gets those of the moment at which it enters the link. So planning
- * the same route again gives the same result. A storm needs no event to end it, because later
- * lookups simply fall outside its time span.
+ * Tracks the conditions of fibres (the connections between sites) other than cuts: loss, extra
+ * delay and storms. Conditions are stored with their times, and a message gets the conditions in
+ * effect when it enters the fibre. So planning the same route again gives the same result. A storm
+ * needs no event to end it, because later lookups simply fall outside its time span.
  *
- * A storm is a temporary fault with these effects on a link:
+ * A storm is a temporary fault with these effects on a fibre:
  * - The delay is multiplied by `STORM_DELAY_FACTOR`, and the capacity by `STORM_BANDWIDTH`.
  * - The loss rate rises by `STORM_EXTRA_LOSS_RATE`.
- * - The link flaps. Time is divided into slots of length `UNSTABLE_LINK_SLOT_MICROS`, and in a
- *   random `FLAP_SHARE` of the slots the link drops everything. Flaps are too short for routing
+ * - The fibre flaps. Time is divided into slots of length `UNSTABLE_LINK_SLOT_MICROS`, and in a
+ *   random `FLAP_SHARE` of the slots the fibre drops everything. Flaps are too short for routing
  *   tables to notice.
  */
 import { createRandomPurpose } from '../kernel/random.ts';
@@ -20,7 +20,8 @@ export const STORM_DELAY_FACTOR = 3;
 export const STORM_EXTRA_LOSS_RATE = 0.05;
 const STORM_BANDWIDTH = 0.6;
 /**
- * The length of the time slots in which a flapping link is up or down. Fixed slots give all protocols the same outages.
+ * The length of the time slots in which a flapping fibre is up or down. Fixed slots give all
+ * protocols the same outages.
  */
 export const UNSTABLE_LINK_SLOT_MICROS: Micros = 200_000;
 const FLAP_SHARE = 0.1;
@@ -40,12 +41,12 @@ interface Storm {
 export class LinkConditions {
   private readonly initialSettings: readonly FibreSetting[];
   /**
-   * The history of each link's loss and delay settings. The inner lists are immutable, so clones
+   * The history of each fibre's loss and delay settings. The inner lists are immutable, so clones
    * share them.
    */
   private readonly settingsByFibre: (readonly FibreSetting[])[];
   private readonly stormsByFibre: (readonly Storm[])[];
-  /** For each link, true if it is lossless and was never changed, which allows a fast path. */
+  /** For each fibre, true if it is lossless and was never changed, which allows a fast path. */
   private readonly isUnimpairedByLink: boolean[];
 
   constructor(fibres: readonly { readonly loss: number }[], original?: LinkConditions) {
@@ -85,9 +86,9 @@ export class LinkConditions {
   }
 
   /**
-   * Returns the time to cross the link for a message that enters at `enter`, including any slowdown
-   * from faults. `usual` is the normal propagation time, and `onTheWire` is the normal transmission
-   * time.
+   * Returns the time to cross the fibre for a message that enters at `enter`, including any
+   * slowdown from faults. `usual` is the normal propagation time, and `onTheWire` is the normal
+   * transmission time.
    */
   crossingTime(fibre: number, enter: Micros, usual: Micros, onTheWire: Micros): Micros {
     if (this.isUnimpaired(fibre)) return usual + onTheWire;

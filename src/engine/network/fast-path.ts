@@ -1,7 +1,7 @@
 /**
  * A fast path for messages that take their usual route without faults. It computes only the arrival
- * time. The times on each link are needed only if the message is later shown on the map or hit by a
- * cut. They are then rebuilt from the same random numbers.
+ * time. The times on each fibre (connection between two sites) are needed only if the message is
+ * later shown on the map or hit by a cut. They are then rebuilt from the same random numbers.
  */
 import { sampleDelay } from '../kernel/delay.ts';
 import type { DelayDistribution } from '../kernel/delay.ts';
@@ -17,7 +17,8 @@ export interface FastPathHop {
   readonly delay: DelayDistribution;
   readonly crossRegionDelay: Micros;
   /**
-   * The precomputed hash of this link. Combined with a message's identity, it determines that message's random delay.
+   * The precomputed hash of this fibre. Combined with a message's identity, it determines that
+   * message's random delay.
    */
   readonly linkHash: number;
 }
@@ -25,7 +26,7 @@ export interface FastPathHop {
 const drawFor = ({ from, to, classIndex, reason, index }: TransitMessage): void =>
   setDrawKey(from, to, classIndex, reason.cause, index);
 
-/** Draws a message's random delay on one link. Call `drawFor` with the message first. */
+/** Draws a message's random delay on one fibre. Call `drawFor` with the message first. */
 const drawCrossingTime = ({ delay, crossRegionDelay, linkHash }: FastPathHop): Micros =>
   asSmallInteger(Math.max(1, sampleDelay(delay, keyedDraw(linkHash))) + crossRegionDelay);
 

@@ -1,16 +1,18 @@
 /**
- * Simulates a network of sites joined by links (fibres). A message's route, and its times on each
- * link, are fixed when it is sent. Later changes to a link affect the message as follows:
- * - Cut: a message on the link is dropped at once. A message that has yet to enter the link is
+ * Simulates a network of sites. A direct connection between two sites is called a fibre. A
+ * message's route, and its times on each fibre, are fixed when it is sent. Later changes to a fibre
+ * affect the message as follows:
+ * - Cut: a message on the fibre is dropped at once. A message that has yet to enter the fibre is
  *   dropped when it reaches the cut.
  * - Heal: a message that has not yet reached the cut continues.
- * - Routing update, after `detectionDelay`: a message heading for a cut link is rerouted from its
+ * - Routing update, after `detectionDelay`: a message heading for a cut fibre is rerouted from its
  *   next site.
- * - A new loss or delay setting, or a storm: a message that has yet to enter the link is retimed on
- *   the same route.
+ * - A new loss or delay setting, or a storm: a message that has yet to enter the fibre is retimed
+ *   on the same route.
  *
  * Retransmission, blocks, holds, duplicates and host queues are implemented in kernel/. As a
- * simplification, a link's capacity adds transmission time, but messages do not queue for the link.
+ * simplification, a fibre's capacity adds transmission time, but messages do not queue for the
+ * fibre.
  */
 import { createRandomPurpose } from '../kernel/random.ts';
 import type { KeyedRandom } from '../kernel/random.ts';
@@ -33,7 +35,7 @@ export interface NetworkSpec {
   readonly paths?: readonly PathSpec[];
   /** How long routing tables take to learn of a cut or heal. */
   readonly detectionDelay: Micros;
-  /** Returns a message's size in bytes. It is needed only if a link has a capacity. */
+  /** Returns a message's size in bytes. It is needed only if a fibre has a capacity. */
   readonly bytes?: (transit: TransitMessage) => number;
 }
 
@@ -58,7 +60,7 @@ export class FibreNetwork implements Network {
   private readonly latencies: LinkLatencies;
   private cutPositions: Int16Array;
   private changedAt: Float64Array;
-  /** For each link, 1 if the routing tables consider it cut, and 0 otherwise. */
+  /** For each fibre, 1 if the routing tables consider it cut, and 0 otherwise. */
   private isKnownCut: Uint8Array;
   private table: RoutingTable;
   /**
@@ -67,8 +69,9 @@ export class FibreNetwork implements Network {
    */
   private pathCache: (LinkPath | undefined)[];
   /**
-   * Caches the routes on which no link has a fault, so that messages on them skip hop-by-hop planning. An entry is null
-   * if its route does not qualify. The cache is cleared when a link changes.
+   * Caches the routes on which no fibre has a fault, so that messages on them skip hop-by-hop
+   * planning. An entry is null if its route does not qualify. The cache is cleared when a fibre
+   * changes.
    */
   private fastPaths: (FastPath | null | undefined)[];
   private readonly conditions: LinkConditions;
@@ -148,7 +151,7 @@ export class FibreNetwork implements Network {
     this.cutPositions[fibre] = where;
     this.changedAt[fibre] = now;
     this.clearFastPaths();
-    // Scan all messages in flight to find those that the cut affects. An index of messages by link
+    // Scan all messages in flight to find those that the cut affects. An index of messages by fibre
     // is not worth keeping, because cuts are rare.
     for (const transit of flying) {
       if (transit?.status !== 'flying') continue;
@@ -222,7 +225,7 @@ export class FibreNetwork implements Network {
     }
   }
 
-  /** Reroutes a message from its next site if its route uses a link now known to be cut. */
+  /** Reroutes a message from its next site if its route uses a fibre now known to be cut. */
   private reroute(transit: TransitMessage, now: Micros, draws: KeyedRandom): void {
     const { route } = transit;
     const next = route.findIndex((leg) => leg.fibre >= 0 && leg.enter >= now);
@@ -280,7 +283,10 @@ export class FibreNetwork implements Network {
     return (this.pathCache[row + from] = path);
   }
 
-  /** Recomputes the arrival times of messages that have yet to enter the changed link. Routes stay the same. */
+  /**
+   * Recomputes the arrival times of messages that have yet to enter the changed fibre. Routes stay
+   * the same.
+   */
   private recomputeArrivals(now: Micros, fibre: number, flying: Flying, draws: KeyedRandom): void {
     this.clearFastPaths();
     for (const transit of flying) {
@@ -340,7 +346,7 @@ export class FibreNetwork implements Network {
     let lostAt = Infinity;
     if (loss > 0) {
       const drawn = lossDraw(draws, fibre, transit);
-      // If the message is lost, also pick the point on the link where that happens. No new random
+      // If the message is lost, also pick the point on the fibre where that happens. No new random
       // number is needed, because `drawn / loss` is then uniform in [0, 1).
       if (drawn < loss) lostAt = enter + Math.floor((drawn / loss) * length);
     }

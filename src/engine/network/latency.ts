@@ -8,12 +8,15 @@ import type { FastPathHop } from './fast-path.ts';
 import { distancesToSite } from './routing.ts';
 import type { FibreSpec } from './routing.ts';
 
-/** The message classes that can each have their own link latency, including separate classes for replies. */
+/**
+ * The message classes that can each have their own latency on a fibre (a connection between two
+ * sites). Replies have separate classes.
+ */
 type LinkLatencyClass = MessageClass | 'vote-reply' | 'beat-reply' | 'repair-reply' | 'copy-reply';
 export type ClassDelays = Partial<Readonly<Record<LinkLatencyClass, DelayDistribution>>>;
 
 /**
- * The end-to-end latency between two sites, which overrides the latencies of the links on the
+ * The end-to-end latency between two sites, which overrides the latencies of the fibres on the
  * route.
  */
 export interface PathSpec {
@@ -24,11 +27,11 @@ export interface PathSpec {
 }
 
 interface Path extends PathSpec {
-  /** The sum of the links' expected latencies along the shortest route between the two sites. */
+  /** The sum of the fibres' expected latencies along the shortest route between the two sites. */
   readonly expectedLatency: number;
   /**
    * The key that identifies this path to the random number generator. It is negative, so that it
-   * cannot clash with a link index.
+   * cannot clash with a fibre index.
    */
   readonly randomKey: number;
 }
@@ -77,7 +80,10 @@ export class LinkLatencies {
     );
   }
 
-  /** Returns the link's precomputed delay parameters, or null if its delay depends on message class or site pair. */
+  /**
+   * Returns the fibre's precomputed delay parameters, or null if its delay depends on message class
+   * or site pair.
+   */
   hop(fibre: number, forward: boolean, draws: KeyedRandom): FastPathHop | null {
     const { latency, reverse, classes, remote: crossRegionDelay = 0 } = this.fibres[fibre]!;
     if (classes || this.paths.size > 0) return null;
@@ -85,7 +91,7 @@ export class LinkLatencies {
     return { fibre, forward, delay, crossRegionDelay, linkHash: draws.prefix(LATENCY, fibre) };
   }
 
-  /** Samples the time that a message takes to cross one link (at least 1 µs). */
+  /** Samples the time that a message takes to cross one fibre (at least 1 µs). */
   crossingTime(
     fibre: number,
     forward: boolean,

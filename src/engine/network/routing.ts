@@ -1,6 +1,6 @@
 /**
- * Computes shortest-path routing tables by expected latency. Ties go to the lower link index, so
- * that routing is deterministic.
+ * Computes shortest-path routing tables by expected latency. If two fibres (connections between
+ * sites) tie, the one with the lower index wins, so that routing is deterministic.
  */
 import { expectedDelay } from '../kernel/delay.ts';
 import type { DelayDistribution } from '../kernel/delay.ts';
@@ -8,7 +8,7 @@ import type { Micros } from '../model.ts';
 import type { ClassDelays } from './latency.ts';
 
 export interface FibreSpec {
-  /** The site index of one end of the link. `b` is the other end. */
+  /** The site index of one end of the fibre. `b` is the other end. */
   readonly a: number;
   readonly b: number;
   readonly latency: DelayDistribution;
@@ -16,21 +16,21 @@ export interface FibreSpec {
   readonly reverse?: DelayDistribution;
   /** Latencies by message class, which override `latency` and `reverse`. */
   readonly classes?: ClassDelays;
-  /** The extra delay of a link between regions. */
+  /** The extra delay of a fibre between regions. */
   readonly remote?: Micros;
-  /** The probability that a message entering the link is lost. */
+  /** The probability that a message entering the fibre is lost. */
   readonly loss: number;
   /**
-   * The probability that a message between replicas is duplicated, if this link is the first on its
-   * route.
+   * The probability that a message between replicas is duplicated, if this fibre is the first on
+   * its route.
    */
   readonly duplication?: number;
-  /** The link's capacity in bytes per second. If absent, the capacity is unlimited. */
+  /** The fibre's capacity in bytes per second. If absent, the capacity is unlimited. */
   readonly capacity?: number;
 }
 
 /**
- * A table of next hops. The entry at `destination * sites + site` is the next link from `site`
+ * A table of next hops. The entry at `destination * sites + site` is the next fibre from `site`
  * towards `destination`, or -1 if there is no route.
  */
 export type RoutingTable = Int16Array;

@@ -1,6 +1,6 @@
 /**
- * Breaks a metric down into "cases", which are the operations or accounts behind its value, each
- * with an amount.
+ * Breaks a reading (a named number measured from a run) down into "cases". A case is an operation
+ * or account that contributes to the reading's value, together with its amount.
  */
 import { sum } from 'd3-array';
 import { actionFieldsOf } from '../datatypes/record.ts';
@@ -34,7 +34,7 @@ interface CaseOperation {
   readonly amount: number;
 }
 
-/** One item behind a metric's value, such as a single overdraft. */
+/** One item behind a reading's value, such as a single overdraft. */
 export interface MetricCase {
   readonly service: string;
   readonly key: Key;
@@ -112,7 +112,8 @@ const DISCREPANCIES = Object.keys(
 
 function find(reading: Reading, run: Simulation): Found[] {
   const record = (id: number): OperationRecord => run.operation(id)!;
-  // If the metric is measured on a rerun with other settings, there are no operations to list from this run.
+  // If the reading is measured on a rerun with other settings, there are no operations to list from
+  // this run.
   if (measurementsIn(reading).some(needsRerun)) return [];
   const measured = 'op' in reading ? undefined : reading;
   // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- any other measure's cases are its operations
@@ -157,7 +158,10 @@ function find(reading: Reading, run: Simulation): Found[] {
   }
 }
 
-/** Lists, in groups, the operations or accounts that make up a metric. Does not modify the simulation. */
+/**
+ * Lists, in groups, the operations or accounts that make up a reading. Does not modify the
+ * simulation.
+ */
 export function metricCasesOf(reading: Reading, run: Simulation): MetricCaseGroup[] {
   const { clients, sites } = run.scenario;
   const described = (record: OperationRecord): CaseOperation => ({

@@ -1,13 +1,14 @@
 /**
- * A metric's value. It is null if there is no value yet, or if the measured request got no reply.
+ * The value of a reading, which is a named number measured from a run. It is null if there is no
+ * value yet, or if the measured request got no reply.
  */
 export type ReadingValue = number | string | boolean | null;
 
 export type ReadingValues = Readonly<Record<string, ReadingValue>>;
 
 /**
- * A comparison of a metric (a "reading") with the value `to`. A string `to` names another metric,
- * unless it is one of `OUTCOMES`.
+ * A comparison of a reading with the value `to`. A string `to` names another reading, unless it is
+ * one of `OUTCOMES`.
  */
 export type ReadingCondition =
   | readonly [reading: string, is: 'is' | '>=' | '<=', to: ReadingValue]
@@ -15,7 +16,7 @@ export type ReadingCondition =
 
 export const OUTCOMES: readonly string[] = ['ok', 'declined', 'failed', 'unknown'];
 
-/** Returns true if a condition's right-hand side is the name of a metric rather than a literal. */
+/** Returns true if a condition's right-hand side is the name of a reading rather than a literal. */
 export const isReadingName = (value: unknown): value is string =>
   typeof value === 'string' && !OUTCOMES.includes(value);
 

@@ -1,10 +1,10 @@
 /**
- * The predefined metrics ("readings"), and helpers that inspect a metric's definition. Nothing here
- * needs a simulation, so importing this file does not load the simulator.
+ * The predefined readings (named numbers measured from a run), and helpers that inspect a reading's
+ * definition. Nothing here needs a simulation, so importing this file does not load the simulator.
  */
 import type { Measurement, ReadingOperand, RerunOptions, Readings } from './types.ts';
 
-/** The named metrics that are available in every scenario. */
+/** The named readings that are available in every scenario. */
 export const COMMON_READINGS: Readings = {
   availability: { measure: 'availability', unit: 'share' },
   p50: { measure: 'latency', percentile: 50, unit: 'ms' },
@@ -12,8 +12,8 @@ export const COMMON_READINGS: Readings = {
 };
 
 /**
- * The failover metrics, which are also available in every scenario. Most of them need the checkers,
- * which slow a run down.
+ * The failover readings, which are also available in every scenario. Most of them need the
+ * checkers, which slow a run down.
  */
 export const FAILOVER_READINGS: Readings = {
   longestOutage: { measure: 'longestOutage', unit: 'ms' },
@@ -22,7 +22,7 @@ export const FAILOVER_READINGS: Readings = {
   splitBrainTime: { measure: 'splitBrainTime', unit: 'ms' },
 };
 
-/** Returns the measurements from which a metric (a reading) is computed. */
+/** Returns the measurements from which a reading is computed. */
 export const measurementsIn = (reading: ReadingOperand): readonly Measurement[] => {
   if (typeof reading === 'number') return [];
   return 'op' in reading ? reading.of.flatMap(measurementsIn) : [reading];

@@ -1,4 +1,7 @@
-/** Evaluates a metric (`Reading`) at a simulation's current time, giving its value and the operations behind it. */
+/**
+ * Evaluates a reading (a named number measured from a run) at a simulation's current time. The
+ * result is its value, and the operations that contributed to that value.
+ */
 import { sum } from 'd3-array';
 import { isStageUnknown } from './select.ts';
 import type { Micros } from '../model.ts';
@@ -18,7 +21,7 @@ import { needsRerun, measurementsIn } from './definitions.ts';
 import { runWithModeOrStrategy } from './other-run.ts';
 
 /**
- * Returns true if any of these metrics needs the simulation's observers, which the `measured`
+ * Returns true if any of these readings needs the simulation's observers, which the `measured`
  * option turns on.
  */
 export const needsObservers = (readings: readonly Reading[]): boolean =>
@@ -29,7 +32,10 @@ export const needsObservers = (readings: readonly Reading[]): boolean =>
         !needsRerun(measurement) && MEASURES_NEEDING_OBSERVERS.includes(measurement.measure),
     );
 
-/** Creates a simulation with only the observers that these metrics need. `end` overrides its duration. */
+/**
+ * Creates a simulation with only the observers that these readings need. `end` overrides its
+ * duration.
+ */
 export function createSimulationForReadings(
   run: Run,
   readings: readonly Reading[],
@@ -55,8 +61,8 @@ const fromTheStart: RerunProvider = (measurement, simulation) => {
 };
 
 /**
- * Evaluates a metric without changing the simulation. Throws if the metric refers to a strategy that the scenario
- * lacks.
+ * Evaluates a reading without changing the simulation. Throws if the reading refers to a strategy
+ * that the scenario lacks.
  */
 export function evaluateReading(
   reading: ReadingOperand,
@@ -66,8 +72,8 @@ export function evaluateReading(
   if (typeof reading === 'number') return { value: reading, operations: [] };
   if (!('op' in reading)) {
     const run = needsRerun(reading) ? under(reading, simulation) : simulation;
-    // Return no value if the payments' stages cannot be read. A count of 0 would wrongly claim that
-    // no payment is in that stage.
+    // If the reading filters payments by stage and the stages cannot be read, return no value. A
+    // count of 0 would wrongly claim that no payment is in that stage.
     if ('stage' in reading && isStageUnknown(run, reading)) return { value: null, operations: [] };
     return MEASURES[reading.measure](run, reading as never, simulation);
   }
@@ -96,8 +102,8 @@ export function evaluateReading(
 }
 
 /**
- * Returns a function that reruns the simulation with the settings that a metric asks for. Reruns
- * are cached, so metrics that ask for the same settings share a rerun. Because of the cache, every
+ * Returns a function that reruns the simulation with the settings that a reading asks for. Reruns
+ * are cached, so readings that ask for the same settings share a rerun. Because of the cache, every
  * call must be for the same run, and the simulated time must never go back between calls.
  */
 export function createCachedRerunProvider(readings: readonly Reading[]): RerunProvider {

@@ -1,4 +1,7 @@
-/** The types and helpers that measures share, to select operations and to build their results. */
+/**
+ * The types and helpers that measures share. A measure is a function that computes one number from
+ * a run, and a reading is built from one or more measures.
+ */
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
 import type { Simulation } from '../simulation/simulation.ts';
@@ -10,7 +13,7 @@ export type Operations = readonly OperationRecord[];
 
 /**
  * The signature of each measure's function, which measures `run` with the `given` parameters. `own`
- * is the user's run, and is normally the same as `run`. If the metric asks about another mode or
+ * is the user's run, and is normally the same as `run`. If the reading asks about another mode or
  * configuration, `run` is a rerun with that change.
  */
 export type MeasureFunctions = {

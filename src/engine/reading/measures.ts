@@ -57,7 +57,7 @@ import type { MeasureFunctions, Operations } from './measure-helpers.ts';
 const kindsOf = createKindLookupFactory(DATA_KINDS);
 
 /**
- * Returns the stale reads of registers. The result's function `by` says how long a read's value had
+ * Returns the stale reads of registers, and a function `by` that says how long a read's value had
  * been out of date.
  */
 function stale(run: Simulation, filter: OperationFilter) {
@@ -128,8 +128,8 @@ export function convergedValuesOf(run: Simulation, filter: ReplicaFilter) {
 }
 
 /**
- * Maps each kind of discrepancy that a metric can filter on to the kind of conflict that
- * reconciliation reports.
+ * Translates the names of payment discrepancies, such as `overdraft`, from those used in filters to
+ * those that `reconcile` reports.
  */
 export const CONFLICT_KIND_BY_DISCREPANCY = {
   overdraft: 'below-zero',
@@ -231,9 +231,10 @@ export const MEASURES: MeasureFunctions = {
     return reads.length === 0 ? toReadingResult(0) : longestTimeResult(reads, by);
   }),
   ageViolations(run, filter) {
-    // A reply may state the age of its data. This promises only that any newer write was confirmed
-    // at most that long ago. So count a read only if it missed a newer write (`k > 0`) for longer
-    // than that age (`t`). Merely lacking a concurrent payment is not a violation.
+    // A reply may state the age of its data, which promises that the read missed no write confirmed
+    // longer ago than that. So count a read only if it missed a newer write (`k > 0`) and was out
+    // of date (`t`) for longer than the stated age. Merely lacking a concurrent payment is not a
+    // violation.
     const behind = stalenessByRead(run.history);
     const isOlder = (read: OperationRecord): boolean => {
       const { k = 0, t = 0 } = behind.get(read.id) ?? {};

@@ -74,6 +74,10 @@ function outagesOf(failures: readonly Micros[]): { from: Micros; to: Micros }[] 
   return outages;
 }
 
+/**
+ * Counts how often an adaptive policy acted needlessly, acted late or missed an outage, as chosen
+ * by `verdict`. `companion` is the same run without the policy.
+ */
 export function countPolicyVerdicts(
   run: Simulation,
   companion: Simulation,

@@ -1,4 +1,6 @@
-/** Metrics over the values that reads returned: their age, and their change between successive reads. */
+/**
+ * Measures of the values that reads returned: their age, and their change between successive reads.
+ */
 import type { OperationRecord } from '../history/history.ts';
 import { nearestRankQuantile } from '../measure/latency.ts';
 import type { Simulation } from '../simulation/simulation.ts';
@@ -14,9 +16,9 @@ const readsOf = (run: Simulation, filter: OperationFilter): OperationRecord[] =>
   );
 
 /**
- * Builds a metric that is the maximum of `size(read, since)` over all reads. `since` is the
- * client's first read of the value that it saw last. For example, if a client reads 5, 5 and then
- * 7, `since` for the third read is the first read.
+ * Builds a measure that is the maximum of `size(read, since)` over all reads. `since` is the read
+ * in which the same client first saw its previous value. For example, if a client reads 5, 5 and
+ * then 7, `since` for the third read is the first read.
  */
 const largest =
   (size: (read: OperationRecord, since: OperationRecord) => number) =>

@@ -71,8 +71,8 @@ function resultsNow({ requests: { lostWrites, measurer } }: Simulation) {
 type Counted = Exclude<RequestResult, 'ok' | 'declined'>;
 
 /**
- * Returns the request results that a metric counts. The list is empty if the metric measures
- * anything else.
+ * Returns the request results that a reading (a named number measured from a run) counts. The list
+ * is empty if the reading measures anything else.
  */
 export function resultsCountedBy(reading: Reading): readonly Counted[] {
   if ('op' in reading) {
@@ -88,9 +88,9 @@ export function resultsCountedBy(reading: Reading): readonly Counted[] {
     const isUnanswered = outcome === 'failed' || outcome === 'unknown';
     return isUnanswered && !stage && !reason ? [OF_OUTCOME[outcome]] : [];
   }
-  // If the metric is limited to a cause other than `rollback`, it counts only writes that are
-  // `lost`, and none that are merely at risk. A loss of such a cause is reported only once no
-  // replica holds the write.
+  // Only a rollback can leave a write merely at risk. For any other cause, a loss is reported only
+  // once no replica holds the write. So a reading that is limited to such a cause counts only
+  // `lost` writes.
   if (reading.measure === 'lostWrites' && (reading.cause ?? 'rollback') !== 'rollback')
     return ['lost'];
   return OF_MEASURE[reading.measure] ?? [];
@@ -116,8 +116,8 @@ function partOf(reading: ReadingOperand, result: Counted): ReadingOperand {
 }
 
 /**
- * Returns `readings` plus a breakdown of each metric that counts several kinds of result. Each kind
- * of result gets its own metric, with a name such as `NAME:refused` or `NAME:atRisk`.
+ * Returns `readings` plus a breakdown of each reading that counts several kinds of result. Each
+ * kind of result gets its own reading, with a name such as `NAME:refused` or `NAME:atRisk`.
  */
 export const withResultBreakdowns = (readings: Readings): Readings =>
   Object.fromEntries(

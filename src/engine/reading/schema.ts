@@ -21,7 +21,10 @@ import { matchesNamePattern } from './select.ts';
 import { READING_UNITS, COUNTED_INVARIANTS, OPERATION_MEASURES, POLICY_VERDICTS } from './types.ts';
 import type { MeasureName, RerunOptions, MeasureParameters, Reading, Readings } from './types.ts';
 
-/** The maximum number of measurements that one metric may combine, for example in a sum. */
+/**
+ * The maximum number of measurements that one reading (a named number measured from a run) may
+ * combine, for example in a sum.
+ */
 export const MAX_MEASUREMENTS_PER_READING = 32;
 
 const REASONS: readonly OutcomeReason[] = [
@@ -179,7 +182,7 @@ export const namedReadingSchema = readingWith({
 }) as v.GenericSchema as v.GenericSchema<unknown, Readings[string]>;
 
 /**
- * Returns the ids in these scenarios that are valid for each of a metric's filter fields, such as
+ * Returns the ids in these scenarios that are valid for each of a reading's filter fields, such as
  * `service` or `key`.
  */
 export function validIdsByFilterField(
@@ -204,7 +207,9 @@ export function validIdsByFilterField(
   );
 }
 
-/** Rejects a metric that filters on an unknown name, since a typo would otherwise silently give 0. */
+/**
+ * Rejects a reading that filters on an unknown name, since a typo would otherwise silently give 0.
+ */
 export function checkFilterNames(
   fields: Reading | object,
   ids: ReturnType<typeof validIdsByFilterField>,

@@ -1,4 +1,7 @@
-/** A `Reading` defines a metric of a run, as plain JSON. docs/system-fields.md describes each measure and filter. */
+/**
+ * The types of readings. A reading is a named number measured from a run, and is defined as plain
+ * JSON. docs/system-fields.md describes each measure and filter.
+ */
 import type { LostWrite } from '../measure/measures.ts';
 import type { Micros, OperationId, Outcome, OutcomeReason } from '../model.ts';
 import type { ScenarioFocus, Mode } from '../scenario/types.ts';
@@ -59,7 +62,7 @@ export interface OperationFilter extends ReplicaFilter {
   readonly retried?: boolean;
 }
 
-/** The metrics whose only parameter is an `OperationFilter`. */
+/** The measures whose only parameter is an `OperationFilter`. */
 export const OPERATION_MEASURES = [
   'requests',
   'ok',
@@ -92,7 +95,10 @@ export const OPERATION_MEASURES = [
   'repeatedDebits',
 ] as const;
 
-/** The invariants whose violations the `breaches` metric counts. Bank account invariants have separate metrics. */
+/**
+ * The invariants whose violations the `breaches` measure counts. Bank account invariants have
+ * separate measures.
+ */
 export const COUNTED_INVARIANTS = ['no-double-spend', 'converged', 'nothing-lost'] as const;
 
 export interface DiscrepancyFilter extends KeyFilter {
@@ -156,7 +162,7 @@ export interface MeasureParameters extends Record<
 export type MeasureName = keyof MeasureParameters;
 
 /**
- * Options for measuring a metric on a rerun with another mode or strategy, but the same seed and
+ * Options for measuring a reading on a rerun with another mode or strategy, but the same seed and
  * interventions.
  */
 export interface RerunOptions {
@@ -164,19 +170,24 @@ export interface RerunOptions {
   readonly mode?: Mode;
 }
 
+/** One measure, such as `latency`, with its parameters. */
 export type Measurement = {
   [M in MeasureName]: { readonly measure: M } & RerunOptions & MeasureParameters[M];
 }[MeasureName];
 
-/** A metric: either one measurement of a run, or an arithmetic combination of metrics. */
+/**
+ * The definition of a number to measure: either one measurement of a run, or an arithmetic
+ * combination of other readings.
+ */
 export type Reading =
   | Measurement
   | {
       readonly op: 'plus' | 'minus' | 'times' | 'min' | 'max';
       readonly of: readonly ReadingOperand[];
       /**
-       * For a `times` operation whose last operand is a price, the name of the metric that this
-       * price is taken from. If the user edits that metric's `price`, the operand changes too.
+       * Set on a `times` operation whose last operand is a price. It names the reading whose
+       * `price` field supplies that operand, so that the operand changes when the user edits the
+       * price.
        */
       readonly priceOf?: string;
     }
@@ -186,18 +197,18 @@ export type ReadingOperand = Reading | number;
 
 export const READING_UNITS = ['count', 'share', 'ms', 'rupees', 'metres'] as const;
 
-/** A metric with the unit in which it is displayed. */
+/** A reading with the unit in which it is displayed. */
 export type NamedReading = Reading & {
-  /** The metric's unit. It affects only how the value is displayed, not how it is computed. */
+  /** The reading's unit. It affects only how the value is displayed, not how it is computed. */
   readonly unit: (typeof READING_UNITS)[number];
   /** An assumed cost in rupees per unit of the value, which the user can change. */
   readonly price?: number;
 };
 
-/** Metrics by name. */
+/** Readings by name. */
 export type Readings = Readonly<Record<string, NamedReading>>;
 
-/** A metric's value, and the operations behind that value. */
+/** A reading's value, and the operations behind that value. */
 export interface ReadingResult {
   /**
    * The measured value, or null if there is nothing to measure, such as the latency of zero
@@ -205,7 +216,8 @@ export interface ReadingResult {
    */
   readonly value: number | null;
   /**
-   * The operations behind the metric's value: all those that it counted, or the single operation that determined it.
+   * The operations behind the reading's value: all those that it counted, or the single operation
+   * that determined it.
    */
   readonly operations: readonly OperationId[];
 }

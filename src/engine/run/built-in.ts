@@ -58,8 +58,8 @@ export const builtInSystems = (): readonly SystemRecord[] => registry().systems;
 /** Looks up a built-in scenario. The result is shared, so clone it before modifying it. */
 export function builtIn(name: string): Scenario | undefined {
   const isNamed = (scenario: Scenario) => scenario.name === name;
-  // Search the playground's scenarios first, because the page's intro runs before the systems have
-  // been downloaded.
+  // Search the playground's scenarios first. The opening (the guided introduction on a first visit)
+  // needs its scenario before the systems have been downloaded.
   return PLAYGROUND.find(isNamed) ?? builtInScenarios().find(isNamed);
 }
 

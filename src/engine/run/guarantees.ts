@@ -46,8 +46,8 @@ function modesOfService({ run, scenario, now }: RunSoFar, service: string): read
 }
 
 /**
- * Returns true if the run still has all the settings of `strategy`, which means that none was
- * overridden later.
+ * Returns true if the run still has all the settings of `strategy` (a named group of settings),
+ * which means that none was overridden later.
  */
 function isInForce(played: RunSoFar, written: Scenario, strategy: string): boolean {
   const { run, scenario } = played;

@@ -42,8 +42,8 @@ export function evaluateInvariants(
 ): readonly InvariantResult[] {
   const { invariants: listed = [], services } = simulation.scenario;
   const { due } = convergenceStatusOf(simulation, measures, simulation.now);
-  // Use `audit.belowZero` only if `measures.belowZero` is absent. The latter already includes the
-  // audit's overdrafts, so adding the two would count those twice.
+  // `measures.belowZero` already includes the overdrafts that `audit` found. So use
+  // `audit.belowZero` only as a fallback, to avoid counting them twice.
   const belowZero = (measures.belowZero ?? audit?.belowZero ?? 0) + registersBelowZero(simulation);
   const count = (name: InvariantName): number =>
     countInvariantBreaches(

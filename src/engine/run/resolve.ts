@@ -60,9 +60,9 @@ export function resolveScenario(run: Run): Parsed<Scenario> {
 }
 
 /**
- * Copies the preset settings of the service's mode into the service's own settings. Captions and
- * the checks of guarantees look only at the service's own settings. The copied settings are not
- * written to a saved file.
+ * Copies the preset settings of the service's mode into the service's own settings. This is needed
+ * because captions, and the code that decides which guarantees hold, read only the service's own
+ * settings. The copied settings are not written to a saved file.
  */
 function withModeSettings(service: ServiceSettings): ServiceSettings {
   const { protocol, settings } = modePreset(service.mode);
@@ -81,7 +81,10 @@ export function scenarioAsSaved(run: Run): Parsed<Scenario> {
     : explicit;
 }
 
-/** Lists the run's explicit settings that take precedence over real databases' defaults (the `asShipped` option). */
+/**
+ * Lists the run's explicit settings that override upstream defaults. These are the defaults of real
+ * databases, which the `asShipped` option applies.
+ */
 export function settingsOverridingUpstreamDefaults(run: Run): readonly OverriddenUpstreamDefault[] {
   const explicit = scenarioWithSettings(run, true);
   return explicit.ok ? overriddenUpstreamDefaults(explicit.value) : [];

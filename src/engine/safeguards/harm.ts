@@ -18,6 +18,7 @@ export type SafeguardHarm = (typeof HARMS)[number];
 
 const MIN_HARMFUL_DELAY: Micros = 300_000;
 
+/** The outcomes of the same run with a safeguard on and off. */
 export interface SafeguardOutcomePair {
   readonly on: SafeguardOutcome;
   readonly off: SafeguardOutcome;
@@ -36,8 +37,9 @@ export function excessHarmOf(harm: SafeguardHarm, { on, off }: SafeguardOutcomeP
 }
 
 /**
- * Returns the smallest excess that counts as harm. A margin is needed because, in any busy run, an
- * election that ends a little later costs a few answers.
+ * Returns how much extra harm must occur without the safeguard for the difference to count. A
+ * margin is needed because busy runs always differ slightly: an election that ends a little later
+ * already costs a few answers.
  */
 function marginOf(harm: SafeguardHarm, on: SafeguardOutcome): number {
   if (harm === 'behind') return MIN_HARMFUL_DELAY;

@@ -32,8 +32,8 @@ export interface SafeguardRow extends SafeguardOutcomePair {
   /** The harms that the safeguard prevented. The list is empty if it made no difference. */
   readonly harms: readonly SafeguardHarm[];
   /**
-   * The other safeguards that would have hidden the harm. They are switched off in both of the
-   * compared outcomes.
+   * Other safeguards that prevent the same harm, and so would hide this safeguard's effect. They
+   * are switched off in both of the compared runs.
    */
   readonly alsoOff: readonly SafeguardId[];
   /**

@@ -15,6 +15,7 @@ import type { ReplayWatch, Replayer } from '../what-if/replay.ts';
 /** A computation that yields wherever it can be suspended. */
 export type SuspendableComputation<Result> = Generator<undefined, Result, undefined>;
 
+/** The figures of one run that a safeguard can affect, such as its anomalies and leader changes. */
 export interface SafeguardOutcome extends Readonly<
   Record<(typeof ANOMALY_OUTCOMES)[number], number>
 > {

@@ -12,6 +12,7 @@ const HIDDEN_BY = {
   'first-answer-wins': ['hintedHandoff', 'antiEntropy'],
 } as const satisfies Readonly<Record<string, readonly SafeguardId[]>>;
 
+/** The name of an injectable bug that a course teaches. */
 export type ScriptedBug = keyof typeof HIDDEN_BY;
 
 export const isScriptedBug = (name: string): name is ScriptedBug => Object.hasOwn(HIDDEN_BY, name);

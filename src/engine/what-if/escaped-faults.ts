@@ -1,7 +1,7 @@
 /**
- * Finds the faults that miss a layout (an arrangement of replicas) because that layout has
- * different machines. For example, a crash of a machine does nothing in a layout without that
- * machine. When layouts are compared on the same run, such a layout would look better only by luck.
+ * Finds faults that do not apply to a layout (an arrangement of replicas on hosts). Layouts are
+ * compared by replaying the same faults on each, but a crash of host X does nothing in a layout
+ * without X. Such a layout would look better only by luck.
  */
 import { faultSpansOf } from '../analysis/fault-timeline.ts';
 import type { Micros } from '../model.ts';
@@ -10,9 +10,9 @@ import { rackLinkOf } from '../scenario/layout/maps.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 
 /**
- * Why a fault missed a layout. `lacks` means that the layout does not have the machine that the
- * fault hit. `adds` means that the fault lists pairs of machines, and the layout has an extra
- * machine that those pairs do not cover.
+ * Why a fault did not apply to a layout. `lacks` means that the layout does not have the host that
+ * the fault targets. `adds` means that the fault lists pairs of hosts, and the layout has an extra
+ * host that those pairs do not cover.
  */
 export interface FaultLayoutMismatch {
   readonly why: 'lacks' | 'adds';
@@ -20,9 +20,9 @@ export interface FaultLayoutMismatch {
 }
 
 /**
- * Returns the first fault that missed the simulated layout, or null if there is none. Only faults
- * that were active at some time after `since` are considered. `seenHosts` lists the hosts of the
- * layout that is on screen.
+ * Returns the first fault that did not apply to the simulated layout, or null if there is none.
+ * Only faults that were active at some time after `since` are considered. `seenHosts` lists the
+ * hosts of the layout that is on screen.
  */
 export function findFaultLayoutMismatch(
   { scenario, played: run, now }: Pick<Simulation, 'scenario' | 'played' | 'now'>,
@@ -37,9 +37,9 @@ export function findFaultLayoutMismatch(
     .map((span) => ({ ...span, ids: span.target.split(' ') }));
   for (const span of spans) {
     const isOfPairs = span.ids.length > 1;
-    // A cut or a block has one span for each of its targets, so gather those spans into `fault`.
-    // The fault still happens if the layout has any of its targets, so they must be checked
-    // together.
+    // A cut or a block can have several targets, each with its own time span. Gather these spans
+    // into `fault` and check them together, because the fault still applies if the layout has at
+    // least one of the targets.
     const fault =
       isOfPairs || span.kind === 'cut'
         ? spans.filter((other) => other.kind === span.kind && other.since === span.since)

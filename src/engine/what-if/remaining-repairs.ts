@@ -9,13 +9,12 @@ import type { Simulation } from '../simulation/simulation.ts';
 const isOfLeader = ({ meant }: Intervention): boolean => meant?.leaderOf !== undefined;
 
 /**
- * Returns the extra repairs that are needed after "repair everything". That action repairs only the
- * faults that are in effect. But a run can also list faults that have no effect. For example, the
- * run's layout may lack the machine that a crash names, or another fault may already have hit that
- * machine.
+ * Returns repairs for the faults that the "repair everything" action misses. That action repairs
+ * only faults that are in effect, but a run can also list faults that had no effect. For example, a
+ * crash may name a host that the run lacks, or one that another fault had already hit.
  *
- * In a replay with other settings, such faults may take effect. Without repairs of their own, they
- * would then never end.
+ * Such a fault may take effect in a replay with other settings, and would never end without its own
+ * repair.
  */
 export function remainingRepairs({
   scenario,

@@ -54,8 +54,8 @@ const MAX_CACHED_REPLAYS = 25;
 const MAX_CACHED_OPERATIONS = 600_000;
 
 /**
- * The simulated time after which a replay yields, so that its worker can answer requests for
- * frames.
+ * A replay yields after each step of this much simulated time, so that its worker can keep sending
+ * animation frames to the UI.
  */
 export const REPLAY_STEP_MICROS: Micros = 100_000;
 /**
@@ -89,6 +89,10 @@ function startReplay<Seen>(run: Run, watch: ReplayWatch<Seen>): WatchedReplay<Se
   return { simulation, watch, seen };
 }
 
+/**
+ * Replays runs, and caches recent simulations so that a later replay of the same run can continue
+ * from them.
+ */
 export class Replayer {
   /** The cached replays, the most recently used first. */
   private retained: WatchedReplay<unknown>[] = [];

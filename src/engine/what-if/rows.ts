@@ -1,4 +1,4 @@
-/** Measures a table of replays, with one row for each variant of the user's run. */
+/** Fills a comparison table by replaying variants of the user's run. Each variant gives one row. */
 import type { Micros } from '../model.ts';
 import type { Run } from '../scenario/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';

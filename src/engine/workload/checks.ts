@@ -66,9 +66,7 @@ export interface PollingPolicy {
   readonly cancellationOf: (key: Key, content: Content, id: OperationId) => Change | null;
 }
 
-/**
- * The polling state of a write whose outcome was unknown. The page shows such a write as Pending.
- */
+/** The polling state of a write whose outcome was unknown. The UI shows such a write as Pending. */
 export interface PendingWriteStatus {
   readonly id: OperationId;
   /** The number of status polls sent so far. */
@@ -132,14 +130,17 @@ export class PollingClients extends SimulatedClients {
   }
 
   /**
-   * Returns the clients that polled for a payment's status in the last second. A client appears
-   * once per poll.
+   * Returns the clients that polled for a write's status in the last second. A client appears once
+   * per poll.
    */
   recentlyPollingClients(now: Micros): ClientId[] {
     return this.recentPollTimes.flatMap((times, client) => recent(times, now).map(() => client));
   }
 
-  /** Handles a client's timer. A negative `token` means a status check is due; other timers go to the base class. */
+  /**
+   * Handles a client's timer (alarm). A negative `token` means that a status poll is due; other
+   * timers go to the base class.
+   */
   override alarm(now: Micros, client: ClientId, token: number, out: ClientActions): void {
     if (token < 0) return this.pollStatus(now, operationId(client, -token - 1), out);
     const open = this.openOperation(client);
@@ -161,8 +162,8 @@ export class PollingClients extends SimulatedClients {
   }
 
   /**
-   * Follows up on a reply. If an update's outcome is unknown, schedules status checks for it. If the outcome is known,
-   * uses the reply to resolve the client's earlier pending writes where possible.
+   * Follows up on a reply. If an update's outcome is unknown, schedules status polls for it. If the
+   * outcome is known, uses the reply to resolve the client's earlier pending writes where possible.
    */
   private followUpReply(now: Micros, id: OperationId | null, out: ClientActions): void {
     if (id === null) return;

@@ -15,9 +15,9 @@ export interface ClientConfig {
   readonly slot: Slot;
   readonly replica: ReplicaId;
   /**
-   * Chooses the replica to contact, for a client that routes around cuts or crashes. `cuts` has
-   * each link's cut position, or -1 if the link is not cut. `isUp` reports whether a replica is
-   * running.
+   * Chooses the replica to contact, for a client that routes around cuts or crashes. `cuts` has the
+   * position of the cut on each fibre, or -1 if the fibre is not cut. `isUp` reports whether a
+   * replica is running.
    */
   readonly nearest?: (
     cuts: readonly number[],

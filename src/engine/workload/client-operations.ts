@@ -20,9 +20,9 @@ import type { ClientState, OpenOperation } from './client-state.ts';
 import { structuredContentInReply, toSentOperation } from './operations.ts';
 
 /**
- * An upper bound on how often one try of an operation is sent, including automatic resends. Each
- * send is numbered `retryCount * ATTEMPTS + attempt`. The bound keeps these numbers distinct, so
- * that each send gets its own random numbers.
+ * An upper bound on the number of times that a request is sent, including automatic resends, before
+ * the next retry. Each send is numbered `retryCount * ATTEMPTS + attempt`. The bound keeps these
+ * numbers distinct, so that each send gets its own random numbers.
  */
 const ATTEMPTS = 128;
 

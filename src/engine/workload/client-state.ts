@@ -15,6 +15,7 @@ import type {
 import type { UnsentRequest } from '../history/request-log.ts';
 import type { ClientConfig } from './client-config.ts';
 
+/** The state of an operation that a client has started and not yet finished. */
 export interface OpenOperation {
   readonly id: OperationId;
   readonly ordinal: number;
@@ -29,7 +30,7 @@ export interface OpenOperation {
   retryCount: number;
   /** True if an earlier attempt with the same operation id may have taken effect. */
   isInDoubt: boolean;
-  /** The number of requests that were sent in the current retry, including automatic resends. */
+  /** How many times the request has been sent in the current try, including automatic resends. */
   attempts: number;
   /** How many of `attempts` are known to have been refused. */
   refusedAttempts: number;
@@ -72,12 +73,16 @@ export interface ClientState {
 
 type Alarm = 'arrival' | 'deadline' | 'retry';
 export const CLIENT_ALARM_KINDS: readonly Alarm[] = ['arrival', 'deadline', 'retry'];
+/**
+ * Packs a timer's kind and an operation's sequence number into the token that identifies the timer
+ * (alarm).
+ */
 export const alarmTokenOf = (alarm: Alarm, ordinal: number): number =>
   ordinal * 3 + CLIENT_ALARM_KINDS.indexOf(alarm);
 /**
- * The id of the timer that admits queued clients from the waiting room. Every timer must belong to
- * a client, so this timer is scheduled for client 0. Its id is large so that it cannot clash with
- * that client's own timers.
+ * The token of the timer (alarm) that admits queued clients from the waiting room. Every timer must
+ * belong to a client, so this one is scheduled for client 0. The token is large so that it cannot
+ * clash with that client's own timers.
  */
 export const ADMISSION_ALARM_TOKEN = alarmTokenOf('arrival', 2 ** 24);
 

@@ -149,9 +149,9 @@ export class SimulatedClients extends ClientOperations implements ClientPort {
     const isAnswered = reply.outcome === 'ok' || reply.outcome === 'declined';
     const pause = isAnswered ? undefined : retry?.backoff[open.retryCount];
     if (pause === undefined) {
-      // No retry follows, because the request was answered or has no retries left. If it has none
-      // left and an earlier attempt may have taken effect (`isInDoubt`), a failure would be
-      // misleading. Report a timeout, whose outcome is unknown, instead.
+      // The operation ends here, because it was answered or has no retries left. If it was not
+      // answered but an earlier attempt may have taken effect (`isInDoubt`), reporting a failure
+      // would be wrong. Report a timeout instead, which leaves the outcome unknown.
       return this.complete(now, client, open, open.isInDoubt && !isAnswered ? TIMED_OUT : reply);
     }
     if (open.retryCount++ === 0) this.firstTries.set(open.id, open.id);
@@ -204,8 +204,8 @@ export class SimulatedClients extends ClientOperations implements ClientPort {
   ): void {
     const { op, reply, service } = this.history.operation(written)!;
     const { key } = op;
-    // Copy the writer's session state to this client before it reads, because the two clients stand
-    // for one user at different sites.
+    // This client reads what another client has just written, and the two stand for one user at
+    // different sites. So first pass the writer's session position on to this client.
     if (service === this.config(client).service)
       advanceSessionLogPosition(this.state(client), reply);
     this.request(now, client, { f: 'read', key }, out);

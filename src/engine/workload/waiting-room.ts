@@ -49,7 +49,7 @@ export class WaitingRoom<T> {
     return this.queuesByClient.flatMap(({ front }, client) => (front ? [client] : []));
   }
 
-  /** Every queued request, in no particular order. */
+  /** Every queued request (ticket), in no particular order. */
   get tickets(): T[] {
     const tickets: T[] = [];
     for (const list of this.queuesByClient.flatMap(({ front, back }) => [front, back]))

@@ -66,6 +66,10 @@ export const SERIAL_PROFILE: RandomRunProfile = {
   weather: { crash: 10, cut: 10, skew: 4 },
 };
 
+/**
+ * The bugs that can be injected into Dynamo, each with the settings of the random runs that expose
+ * it.
+ */
 export const DYNAMO_BUG_CASES: readonly Bug[] = [
   dynamoBug('hints-count-towards-quorum', 'quorum-reads-are-fresh', {
     ...ALL_AND_ONE,

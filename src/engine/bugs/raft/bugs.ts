@@ -32,6 +32,10 @@ const FIGURE_8: RaftScenarioSettings = {
   },
 };
 
+/**
+ * The bugs that can be injected into Raft, each with the settings of the random runs that expose
+ * it.
+ */
 export const RAFT_BUG_CASES: readonly Bug[] = [
   raftBug('commit-old-term-by-counting', 'leader-completeness', {
     raft: FIGURE_8,

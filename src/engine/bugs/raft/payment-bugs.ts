@@ -30,6 +30,10 @@ const paymentBug = (
   profile: { ...PAYMENT_PROFILE, ...overrides, raft: { ...overrides.raft, bug: name } },
 });
 
+/**
+ * The bugs that can be injected into interbank payments, each with the settings of the random runs
+ * that expose it.
+ */
 export const PAYMENT_BUG_CASES: readonly Bug[] = [
   paymentBug('gives-back-on-silence', 'payments', 'no-rupee-made-or-gone', {
     weather: { cut: 30, block: 20 },
@@ -38,8 +42,8 @@ export const PAYMENT_BUG_CASES: readonly Bug[] = [
     weather: { crash: 30, cut: 20 },
   }),
   paymentBug('forgets-undos', 'account', 'no-rupee-made-or-gone', {
-    // Pause hosts often. The bug shows when a call to a bank waits at a paused host, so that the
-    // later call to undo it arrives first.
+    // Pause hosts often. The bug shows when a call to a bank is delayed at a paused host, and the
+    // later call that undoes it reaches the bank first.
     weather: { ...NO_FAULT_WEIGHTS, pause: 60 },
     pace: 2 * SECOND,
     gap: SECOND / 4,

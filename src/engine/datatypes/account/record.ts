@@ -32,6 +32,7 @@ export interface Account {
   readonly postings: readonly Posting[];
 }
 
+/** Reads the account from a key's stored content. */
 export const accountOf = ({ data, is }: Content): Account =>
   (is as unknown as Account | undefined) ?? { balance: data ?? 0, postings: [] };
 const contentOf = (account: Account): Content => ({
@@ -79,7 +80,7 @@ function change(seen: Content, request: Change, { id = 0 }: ChangeContext): Cont
     const isSettled = request.name === 'settle';
     // This request settles or undoes an earlier debit or credit (`posting`). Ignore a `settle`
     // unless the posting is reserved (`held`). Record an `undo` even if the posting is unknown,
-    // because the `undo` may have overtaken it.
+    // because the original debit or credit may still be on its way.
     if (isSettled && posting?.status !== 'held') return seen;
     const known = posting ?? { id: Number(of), amount: 0 };
     return contentOf(post(account, { ...known, status: isSettled ? 'done' : 'undone' }));

@@ -1,3 +1,4 @@
+/** The units in which a key's value can be displayed when it is not money. */
 export const VALUE_UNITS = [
   'minutes',
   'platform',

@@ -50,6 +50,7 @@ const batches = (every: Micros): NonNullable<DataKind['batches']> => ({
     clearingAccountOf(content).postings.find(({ status }) => status === 'queued')?.id,
 });
 
+/** The data type of an account at a clearing centre, which settles payment orders in batches. */
 export const clearingKind: DataKind = {
   name: 'clearing',
   acts: [],

@@ -20,6 +20,10 @@ export interface CounterState extends PnCounter {
 
 export const counterStateOf = ({ data, is }: Content): CounterState =>
   (is as unknown as CounterState | undefined) ?? { ...EMPTY_PN_COUNTER, from: data ?? 0 };
+/**
+ * Converts a counter's state to the content that a replica stores, which includes the counter's
+ * total.
+ */
 export const counterContentOf = (state: CounterState): Content => ({
   data: state.from + counterTotal(state),
   is: state as unknown as Json,

@@ -36,7 +36,10 @@ interface BoundedCounterState extends CounterState {
   readonly versions?: SwitchSnapshots;
   /** The counter snapshots that replicas exchanged at the last switch to a log-based mode such as Raft, if any. */
   readonly log?: SwitchSnapshots;
-  /** The spending rights that replicas have transferred to each other. */
+  /**
+   * The transfers of spending rights between replicas. A spending right lets a replica sell one
+   * unit of the stock.
+   */
   readonly gifts?: RightsTransfers;
 }
 
@@ -69,8 +72,8 @@ function stockAvailableToLog(state: BoundedCounterState): number {
   const { from, log, versions } = state;
   const left = from + counterTotal(state);
   if (!log || hasAllSnapshots(log)) return left;
-  // The replicas' shares of the stock are computed from the snapshots in `versions`. If any is missing, the shares are
-  // unknown, so sell nothing.
+  // `versions` holds the snapshots from the switch to independent selling, which determine each
+  // replica's share. If one of these snapshots is missing, the shares are unknown, so sell nothing.
   if (versions && !hasAllSnapshots(versions)) return 0;
   const unreported = Array.from({ length: log.replicaCount }, (_, replicaId) => replicaId).filter(
     (replicaId) => !log.of.includes(replicaId),

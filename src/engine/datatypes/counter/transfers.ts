@@ -1,7 +1,8 @@
 /**
  * Tracks transfers of spending rights between the replicas of a bounded counter (Balegas et al.
- * 2015, section III). Only the giver records a transfer. The giver therefore loses the rights
- * before the receiver gains them, and they cannot be spent twice.
+ * 2015, section III). A spending right lets a replica subtract one unit without coordination. Only
+ * the giver records a transfer. The giver therefore loses the rights before the receiver gains
+ * them, and they cannot be spent twice.
  */
 import type { Micros, ReplicaId } from '../../model.ts';
 import { maxCounts, addCounts } from '../record.ts';

@@ -1,7 +1,8 @@
 /**
- * Runs multi-step payments through their state machine (`FlowTable`). Each stage of a payment calls
- * other services, and the results of those calls select the next stage. All of a customer's
- * payments are stored under the key of that customer's account (`service:name`).
+ * Runs multi-step payments (flows) through their state machine, a `FlowTable`. Each stage of a
+ * payment calls other services, and the results of those calls select the next stage. All of a
+ * customer's payments are stored under one key, the address of the customer's account
+ * (`service:name`).
  */
 import { CALL_IDS_PER_OPERATION, ordinalOf, parentOperation } from '../../model.ts';
 import type { Change, Content, ChangeFields, Json, Key, OperationId } from '../../model.ts';
@@ -29,8 +30,8 @@ export interface Payment<Stage extends string = string> {
   /** The indices of the current stage's calls that have succeeded. */
   readonly done?: readonly number[];
   /**
-   * True if one of the payment's calls has timed out and the `failover` option is on. Later calls
-   * then try another replica first.
+   * True if the flow's `failover` option is on and one of this payment's calls has timed out. The
+   * payment's later calls then skip the nearest replica on their first attempt.
    */
   readonly late?: true;
   /**
@@ -47,6 +48,7 @@ export interface Payment<Stage extends string = string> {
 const MAX_PAYMENTS = 1000;
 const BACKOFF = [1_000_000, 2_000_000, 4_000_000, 8_000_000];
 
+/** Reads the list of payments from a key's stored content. */
 export const paymentsOf = <Stage extends string>({ is }: Content): readonly Payment<Stage>[] =>
   (is as unknown as readonly Payment<Stage>[] | undefined) ?? [];
 
@@ -62,7 +64,10 @@ export function calleeOf({ party, key: fixed, service }: FlowCall, payer: Key, p
 const amountAtRisk = ({ stages }: FlowTable, payments: readonly Payment[]): number =>
   payments.reduce((sum, { stage, amount }) => sum + (stages[stage]!.atRisk ? amount : 0), 0);
 
-/** Returns the stage that a payment moves to: `next`, or `onExceeded` if too much money would be at risk. */
+/**
+ * Returns the stage that a payment moves to. That is normally `next`. But if `next` is marked
+ * `atRisk` and the payment would exceed `table.limit`, it is the limit's `onExceeded` stage.
+ */
 function stageWithinLimit(
   table: FlowTable,
   others: readonly Payment[],
@@ -251,8 +256,13 @@ const switchKind = (name: string, table: FlowTable): DataKind => ({
 export const upiPaymentsKind = switchKind('payments', UPI_FLOW);
 export const sagaKind = switchKind('saga', SAGA_FLOW);
 export const twoPhaseCommitKind = flowKind('two-phase', TWO_PHASE_COMMIT_FLOW);
+/**
+ * The data type of an outbox, which acknowledges a bank transfer at once and then retries it until
+ * it is answered.
+ */
 export const orderOutboxKind = flowKind('orders', ORDER_OUTBOX_FLOW);
 
+/** The data type of a card terminal that approves small sales offline. */
 export const cardTerminalKind: DataKind = {
   ...flowKind('terminal', CARD_TERMINAL_FLOW),
   under: ({ limit: perPayment }) =>

@@ -4,6 +4,7 @@
  */
 import type { Key, Micros } from '../../model.ts';
 
+/** A call that a stage of a flow makes to another service. */
 export interface FlowCall {
   act: 'take' | 'give' | 'hold-to-take' | 'hold-to-give' | 'settle' | 'undo' | 'order';
   of?: string;
@@ -26,6 +27,7 @@ export interface FlowStage {
   atRisk?: boolean;
 }
 
+/** The state machine of a flow: its stages, and the calls that they make. */
 export interface FlowTable {
   request: 'pay' | 'pay-to';
   calls: Record<string, FlowCall>;

@@ -7,9 +7,9 @@ import type { FlowCall, FlowStage, FlowTable } from './table.ts';
 const seconds = (...times: number[]): number[] => times.map((time) => time * 1_000_000);
 
 /**
- * Settings for a call that is made only once: it times out after 6 s, before the first retry would
- * be due. The 6 s per bank are our assumption, based on the rule that UPI (India's instant payment
- * system) must reply within 15 s (NPCI circular, April 2025).
+ * Settings for a call that is never retried: it times out after 6 s, and its first retry would come
+ * only after 12 s. The timeout of 6 s per bank is our assumption. It is based on the rule that UPI
+ * (India's instant payment system) must reply within 15 s (NPCI circular, April 2025).
  */
 const ONCE = { timeout: 6_000_000, backoff: seconds(12) };
 /**

@@ -81,9 +81,11 @@ const change: DataKind['change'] = (seen, request, { id = 0, replica }) => {
 };
 
 /**
- * Creates the function that explains why the ledger refused a request. That function returns null
- * if the balance was too low, and a size limit if the ledger was full. Otherwise the request must
- * have hit a limit of this ledger variant, and the function returns that limit, `bound`.
+ * Creates a `DataKind.limited` function, which explains why the ledger refused a request. The
+ * function returns:
+ * - null if the balance was too low
+ * - a size limit if the ledger was full
+ * - otherwise `bound`, the extra limit that this variant of the ledger enforces
  */
 const limitedBy =
   (bound: ExceededLimit | null): NonNullable<DataKind['limited']> =>

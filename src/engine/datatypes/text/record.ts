@@ -107,9 +107,9 @@ export const textKind: DataKind = {
   initial: () => contentOf([]),
   change: (content, change, at) => {
     const state = lettersIn(content);
-    // Returns the ids of the characters in the text that the client saw (`at.shown`). The positions
-    // in the client's edit refer to that text, not to the current one. A character is left out if a
-    // last-write-wins merge has since discarded it.
+    // Returns the tags (unique ids) of the characters that the client saw (`at.shown`). The
+    // positions in the client's edit refer to that text, not to the current one. A character is
+    // left out if a last-write-wins merge has since discarded it.
     const visibleTags = () =>
       at.shown
         ? tagsPresentInText(state, visibleCharacterTags(lettersIn(at.shown)))

@@ -13,7 +13,10 @@ export interface TextCharacter {
   readonly tag: ChangeTag;
   /** One user-perceived character (grapheme). */
   readonly sign: string;
-  /** The parent character's id. Null means the root (the start of the text), which has only right children. */
+  /**
+   * The tag (unique id) of the parent character. Null means the root (the start of the text), which
+   * has only right children.
+   */
   readonly parent: ChangeTag | null;
   readonly side: 'left' | 'right';
   /** True if the character has been removed, and is now a tombstone. */
@@ -22,7 +25,7 @@ export interface TextCharacter {
   readonly by?: ClientId;
 }
 
-/** A text's characters, sorted by unique id (`compareTags`), not in reading order. */
+/** A text's characters, sorted by tag (unique id), not in reading order. */
 export type TextCharacters = readonly TextCharacter[];
 
 function indexOf(letters: TextCharacters, tag: ChangeTag): number {
@@ -43,8 +46,8 @@ function inReadingOrder(letters: TextCharacters): TextCharacter[] {
   type Children = Record<TextCharacter['side'], number[]>;
   const children = letters.map((): Children | undefined => undefined);
   const first: number[] = [];
-  // Collect each character's left and right children. `letters` is sorted by character id, so each
-  // list of children comes out sorted too.
+  // Collect each character's left and right children. `letters` is sorted by tag, so each list of
+  // children comes out sorted too.
   for (const [at, { parent, side }] of letters.entries()) {
     if (parent === null) first.push(at);
     else (children[indexOf(letters, parent)] ??= { left: [], right: [] })[side].push(at);
@@ -72,13 +75,14 @@ const visibleCharacters = (letters: TextCharacters): TextCharacter[] =>
 export const visibleCharacterTags = (letters: TextCharacters): readonly ChangeTag[] =>
   visibleCharacters(letters).map(({ tag }) => tag);
 
+/** Returns those `tags` whose characters are in the text, either visible or as tombstones. */
 export const tagsPresentInText = (
   letters: TextCharacters,
   tags: readonly ChangeTag[],
 ): readonly ChangeTag[] => tags.filter((tag) => indexOf(letters, tag) >= 0);
 
 /**
- * Returns the id of the visible character before position `at`, or null at the start of the text.
+ * Returns the tag of the visible character before position `at`, or null at the start of the text.
  */
 export const tagBeforePosition = (letters: TextCharacters, at: number): ChangeTag | null =>
   visibleCharacterTags(letters).slice(0, at).at(-1) ?? null;
@@ -88,7 +92,10 @@ export const lastTagTypedBy = (letters: TextCharacters, client: ClientId): Chang
     .filter(({ by }) => by === client)
     .reduce<ChangeTag | null>((last, { tag }) => (last && last[1] > tag[1] ? last : tag), null);
 
-/** Returns a new character id, with a Lamport timestamp higher than that of any known character. */
+/**
+ * Returns the tag for a new character. Its Lamport timestamp is higher than that of any known
+ * character.
+ */
 export const nextCharacterTag = (letters: TextCharacters, replica: ReplicaId): ChangeTag => [
   replica,
   1 + letters.reduce((most, { tag: [, count] }) => Math.max(most, count), 0),
@@ -108,13 +115,15 @@ function placeAfter(
   if (!isTaken) return { parent: after, side: 'right' };
   const all = inReadingOrder(letters);
   const place = after === null ? -1 : all.findIndex((letter) => isSameTag(letter.tag, after));
-  // The text is a tree of characters, and the place to the right of `after` is already taken by a
-  // child. So make the new character the left child of the next character in reading order. That
-  // next character must exist, because something follows `after`.
+  // `after` already has a right child. So make the new character the left child of the character
+  // that follows `after` in reading order. Such a character must exist, because a right child comes
+  // after its parent.
   return { parent: all[place + 1]!.tag, side: 'left' };
 }
 
-/** Inserts `graphemes` after the character whose id is `after`, and gives them consecutive ids. */
+/**
+ * Inserts `graphemes` after the character whose tag is `after`, and gives them consecutive tags.
+ */
 export function insertCharacters(
   letters: TextCharacters,
   graphemes: readonly string[],

@@ -3,8 +3,8 @@ import { contactedHostOf, latestPartitionOf, manualClientOf } from '../source.ts
 import type { HeldWrite, InsertedColumn, LogCell, WriteColumn, WriteSequence } from './types.ts';
 
 /**
- * A column with its importance (`rank`). Inserted columns, which show a read or a removed entry,
- * have no rank.
+ * A column of the log grid with its importance (`rank`). The extra columns that show a read or a
+ * removed entry have no rank.
  */
 type Ranked = InsertedColumn & { readonly rank?: number };
 
@@ -24,9 +24,8 @@ function cellsIn(simulation: Simulation): (holding: HeldWrite) => LogCell {
     const side = sides.findIndex(({ hosts }) =>
       hosts.includes(contactedHostOf(simulation, record)),
     );
-    // Assign the write to its side of the partition only if it was sent while that side existed.
-    // That means during the partition, and at a time when the side had the same hosts as it has
-    // now.
+    // Attribute a write to a side of the partition only if it was sent during the partition, at a
+    // time when that side had the same hosts as it has now.
     const isApart =
       since <= invokedAt &&
       invokedAt < (until ?? Infinity) &&
@@ -81,9 +80,9 @@ export function arrangeLogColumns(
     return [...new Set(marks.slice(from, passed).map(({ kind }) => kind))];
   };
   const columns = ordered.map(({ id, position, index, at, cells, rank }, place): WriteColumn => {
-    // A mark (a fault or repair) must come after every entry that had reached some replica by then,
-    // even an uncommitted entry. `most` ensures this by limiting how many marks may precede this
-    // column.
+    // Marks (faults and repairs) are drawn between the columns. A mark must be drawn after every
+    // entry that some replica had received before the mark, even an uncommitted entry. `most` is
+    // the largest number of marks that can precede this column without breaking that rule.
     const most = Math.min(...firstArrivals.slice(place));
     // Skip the marks that come before the first column, since they are out of view.
     if (place === 0) takeMarks((mark) => mark.position < position, most);

@@ -2,7 +2,10 @@ import type { WriteSequence } from './types.ts';
 
 /** The positions of the writes that should stay visible as new writes arrive. */
 interface ImportantPositions {
-  /** The positions of the latest fault and of the repairs since then. */
+  /**
+   * The positions in the sequence of writes at which the latest fault and the later repairs
+   * happened.
+   */
   readonly marks: readonly number[];
   /** The positions of the user's own writes, the latest first. */
   readonly phones: readonly number[];
@@ -25,8 +28,8 @@ export function chooseWritePositions(
   const near = fault ?? end;
   const byImportance = [
     end - 1,
-    // The user's own writes (`phones`), if they were lost, because the page's headline refers to
-    // them.
+    // Next, the user's own writes (`phones`) if they were lost, because the headline on screen
+    // refers to them.
     ...phones.slice(0, 2).filter((position) => lost.includes(position)),
     ...(fault === undefined ? [] : [fault, fault - 1]),
     // The write that each inserted column refers to. For a read, that is the write that the read

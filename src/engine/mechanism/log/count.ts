@@ -59,7 +59,7 @@ export function writeCountSnapshotOf(
 ): WriteCountSnapshot {
   const { simulation } = shown;
   // The rows show the replicas of a single service. If `mechanism.service` is a pattern rather than
-  // an id, use the service that the page is showing.
+  // an id, use the service that the UI is showing.
   const service =
     Object.keys(simulation.scenario.services).find((id) => id === mechanism.service) ??
     shown.service;
@@ -82,10 +82,10 @@ export function writeCountSnapshotOf(
   const runs = new Map<string, { states: (LogCellState | null)[]; writes: OperationRecord[] }>();
   const totals = { everywhere: 0, atRisk: 0, lost: 0 };
   const discarded: OperationRecord[] = [];
-  // Writes with the same states in all rows share a column. `landmarks` names the columns of writes
-  // that were lost or arrived late. After each new landmark, the writes that every row holds start
-  // a new column, so that the order stays visible. Writes that are still being replicated are not
-  // landmarks.
+  // Writes that have the same state in each row are counted in one column. That alone would hide
+  // the order of the writes. So a column of lost or late writes is a "landmark": once a new
+  // landmark appears, later writes that every row holds go into a new column. Writes that are still
+  // being replicated do not make a landmark.
   const landmarks = new Set<string>();
   for (const write of confirmed) {
     const loss = lossOf(write.id);

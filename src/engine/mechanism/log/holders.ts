@@ -15,6 +15,7 @@ interface Holder extends LogRow {
   readonly has: (write: OperationRecord) => boolean;
 }
 
+/** Returns the role to display for a replica, such as `leader` or `down`. */
 export function displayedRoleOf(simulation: Simulation, { slot }: ReplicaView) {
   const role = simulation.facts(slot)?.role ?? 'down';
   return role === 'member' ? 'replica' : role;
@@ -37,8 +38,8 @@ export function createLossLookup({ simulation, cached }: MechanismSource): LossL
   let atRisk: ReadonlySet<OperationId> | undefined;
   return (id) => {
     const loss = lostWrites[ordinals.get(id) ?? Infinity];
-    // A write that a forked log rolled back may be merely `at-risk`, because a live replica may
-    // still hold it. A write that was lost in any other way is always `lost`.
+    // A write that was rolled back after the log forked is only `at-risk` as long as a live replica
+    // still holds it. A write that was lost in any other way is always `lost`.
     if (loss?.cause !== 'rollback') return loss && 'lost';
     return (atRisk ??= measurer.writesAtRisk(lostWrites)).has(id) ? 'at-risk' : 'lost';
   };
@@ -91,8 +92,8 @@ function presumedAt(simulation: Simulation, host: string, replica: ReplicaView):
         : 0,
     ),
   );
-  // Check whether the replica is still cut off by the latest partition. It is if the partition is
-  // active. It also is if it crashed before the repair and is still down.
+  // The replica is still cut off (`isApart`) in two cases: the latest partition is still active, or
+  // the replica crashed before that partition was repaired and is still down.
   const isApart = latest && (latest.until === null || (!replica.up && crashedAt <= latest.until));
   const ownSide = latest?.sides.find(({ hosts }) => hosts.includes(host))?.hosts ?? [];
   return (write) => {
@@ -110,8 +111,9 @@ function presumedAt(simulation: Simulation, host: string, replica: ReplicaView):
 }
 
 /**
- * Returns the rows that can hold a write: the service's replicas or, for a multi-step payment such
- * as a dual write, the services that it writes to.
+ * Returns the possible holders of a write, each of which gets a row in the log grid. They are
+ * normally the service's replicas. For a flow (a request that calls other services, such as a dual
+ * write), they are the services that it writes to.
  */
 export function writeHoldersOf({ simulation, service, key }: MechanismSource, lossOf: LossLookup) {
   const flows = simulation.flows && createFlowStateQueries(simulation);

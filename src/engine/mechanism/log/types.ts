@@ -1,5 +1,5 @@
 /**
- * The data model of every log grid on the page. A grid has a row for each replica, and a column for
+ * The data model of every log grid in the UI. A grid has a row for each replica, and a column for
  * each write or group of writes. Marks between the columns show faults, repairs and protocol
  * changes.
  */
@@ -51,9 +51,9 @@ export interface HeldWrite {
   /** True if some leader has committed the entry, whether or not this replica knows that. */
   readonly isCommitted?: boolean;
   /**
-   * True if the write reached this replica late, meaning only after a later fault or repair. The
-   * grid draws that fault or repair to the right of the write's column. Without this flag, the
-   * replica would seem to have had the write before then.
+   * True if a fault began or was repaired after the write was made, but before the write reached
+   * this replica. The grid draws that event to the right of the write's column, so without this
+   * flag the replica would seem to have had the write before the event.
    */
   readonly isLate?: boolean;
   /**
