@@ -30,7 +30,7 @@ export interface FibreSpec {
 }
 
 /**
- * A table of next hops. The entry at `destination * sites + site` is the next fibre from `site`
+ * A table of next hops. The entry at `destination * sites + site` is the fibre to take at `site`
  * towards `destination`, or -1 if there is no route.
  */
 export type RoutingTable = Int16Array;
