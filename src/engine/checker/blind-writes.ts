@@ -56,9 +56,10 @@ function sourcesOf(transactions: Transactions, init: unknown): Sources {
 }
 
 /**
- * Converts the transactions in `part` to the input of the search for a serial order. A read is
- * dropped if its writer is unknown or is not in `part`. Dropping a read only removes constraints on
- * the order, so it can hide a violation but cannot create one.
+ * Converts `part`, a subset of the history's transactions, to `SerialUnit`s, the form in which the
+ * search for a serial order takes transactions. A read is dropped if its writer is unknown or is
+ * not in `part`. Dropping a read only removes constraints on the order, so it can hide a violation
+ * but cannot create one.
  */
 function unitsWithin(part: Transactions, sources: Sources, init: unknown): readonly SerialUnit[] {
   const members = new Set<unknown>([...part, null]);
@@ -144,9 +145,10 @@ function shrinkFailing(all: Transactions, fails: (part: Transactions) => boolean
 }
 
 /**
- * Returns the anomaly that violates `level`, with the transactions that prove it. The anomaly lists
- * no dependency edges, because they would depend on the unknown order of the writes. Returns null
- * if no proof is found, for example if the proof needs a value that was written twice.
+ * Returns the anomaly that violates the isolation `level`, with the transactions that prove it. The
+ * anomaly lists no dependency edges, because the edges depend on the order of the blind writes,
+ * which is unknown. Returns null if no proof is found. This can happen when a value was written
+ * twice, so that a read of that value has no known writer.
  */
 export function blindWriteAnomaly(
   all: Transactions,

@@ -10,6 +10,7 @@ import type { RetiredVersions } from './retired-versions.ts';
 import { BEFORE_FIRST_EVENT } from './zones.ts';
 import type { ChainBlock, VersionCluster } from './zones.ts';
 
+/** Maps each version of a register to a summary of the operations that wrote and read it. */
 export class VersionChains extends Map<VersionId, VersionCluster> {
   /**
    * Returns edges that prove that the write of `version` took effect. The simplest proof is that
@@ -30,7 +31,11 @@ export class VersionChains extends Map<VersionId, VersionCluster> {
     return edges;
   }
 
-  /** Returns, as evidence edges, the updates that link `version` to the chain of versions in `block`. */
+  /**
+   * Returns one evidence edge for each update in a section of the chain `block`. The section is the
+   * shortest one that contains `version`, `block.firstCompletedVersion` and
+   * `block.lastInvokedVersion`.
+   */
   chainEdges(block: ChainBlock, version: VersionId): EvidenceEdge[] {
     const wanted = new Set([version, block.firstCompletedVersion, block.lastInvokedVersion]);
     const edges: EvidenceEdge[] = [];

@@ -32,6 +32,7 @@ export interface ViolationExplanation {
 
 const MAX_OPERATIONS = 64;
 
+/** Finds the cycle of ordering constraints that explains a violation of linearizability. */
 export function explainViolation(
   { kind, operations, blame }: Violation,
   operationOf: (id: OperationId) => OperationRecord | undefined,
@@ -97,9 +98,12 @@ export function reindexCycle(order: readonly number[], { after, before }: OrderC
 }
 
 /**
- * Converts a simulated operation to the format of imported histories. `ids` holds the operations
- * that are being converted. An update may have read its value from an operation outside `ids`. The
- * converted history would lack the write of that value, so such an update becomes a plain write.
+ * Converts a simulated operation to the format of imported histories. `ids` lists all the
+ * operations that are being converted with it.
+ *
+ * An update (read-modify-write) may have read a value whose writer is not in `ids`. In the
+ * converted history, that value would seem to come from nowhere. Such an update is therefore
+ * converted to a write that reads nothing.
  */
 function asRecorded(
   { id, process, op, outcome, seen, invokedIndex, finishedIndex }: OperationRecord,

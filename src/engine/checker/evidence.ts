@@ -38,8 +38,8 @@ function violation(
 }
 
 /**
- * Builds the violation for reading a value whose write had failed or not yet begun. The edges in `shown` prove that the
- * value was read.
+ * Builds the violation for a "thin-air" read, which returned a value whose write had failed or not
+ * yet begun. The edges in `shown` prove that the value was read.
  */
 export function thinAirViolation(
   event: HistoryEvent,
@@ -50,8 +50,8 @@ export function thinAirViolation(
 }
 
 /**
- * Builds the violation for two updates that both replaced the version `from`. The edges in `shown`
- * prove that both updates took effect.
+ * Builds the violation for a fork: the updates `first` and `second` both replaced the version
+ * `from`. The edges in `shown` prove that both updates took effect.
  */
 export function forkViolation(
   event: HistoryEvent,
@@ -137,7 +137,11 @@ function endsOf(block: ChainBlock): EvidenceEdge[] {
   ];
 }
 
-/** Builds the violation for a read of an overwritten version. `shown` lists the edges that prove the overwrite. */
+/**
+ * Builds the violation for a read of a retired version, that is, a version that had certainly been
+ * overwritten. `shown` is used only if the violation is a fork (two updates replaced `version`).
+ * Its edges prove that both updates took effect.
+ */
 export function retiredReadViolation(
   event: HistoryEvent,
   version: VersionId,

@@ -103,7 +103,10 @@ class Versions {
     { readonly id: VersionId; readonly invokeIndex: number }[]
   >();
 
-  /** `unwritten` is the id that `versionRead` returns for a value that was never written. */
+  /**
+   * When an operation read a value that nobody wrote, `versionRead` returns the placeholder id
+   * `unwritten`.
+   */
   constructor(initialState: unknown, unwritten: OperationId) {
     this.initialState = initialState;
     this.unwrittenVersionId = unwritten;

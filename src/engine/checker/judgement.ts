@@ -15,15 +15,15 @@ export interface OrderingEdge {
    */
   readonly reader?: number;
   /**
-   * Set on an anti-dependency edge, where `from` read a value that `to` overwrote. It is the
-   * operation that wrote this value.
+   * Set only if the edge is an anti-dependency, which means that `from` read a value and `to`
+   * overwrote it. This field is the index of the operation that originally wrote the value.
    */
   readonly replaced?: number;
 }
 
 /**
- * A minimal counterexample to linearizability. Removing any one operation, together with the reads that depend on it,
- * leaves a linearizable history.
+ * A witness is a minimal set of operations that is not linearizable. Removing any one of them,
+ * together with the reads that depend on it, leaves a linearizable history.
  */
 export interface Witness {
   readonly operations: readonly number[];

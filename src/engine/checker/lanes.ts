@@ -28,6 +28,7 @@ export interface FaultSpan {
   readonly to: number;
 }
 
+/** When the events and the faults of an imported history happened. */
 export interface HistoryTiming {
   /**
    * The details of each event, by event index. An entry is null if the event is not in the file.
@@ -61,8 +62,8 @@ export interface Lane extends Readonly<Record<AnomalyMark | 'violation', number>
   readonly asked: number;
   readonly answered: number;
   /**
-   * The number of requests that began while a fault was active. Requests that were answered only
-   * after the fault had ended are not counted.
+   * The number of requests that began while a fault was active. A request is left out if its answer
+   * came only after the fault had ended.
    */
   readonly askedInFault: number;
   readonly answeredInFault: number;
@@ -74,11 +75,12 @@ export interface LanePair {
   readonly reads: Lane;
   readonly writes: Lane;
   /**
-   * How long writes were unavailable after the first fault started. The outage runs from the start
-   * of the fault until a write is confirmed. Writes that began before the fault are ignored.
+   * How long writes were unavailable: the time from the start of the first fault until a write was
+   * confirmed. Writes that began before the fault are ignored.
    *
-   * If the first write during the fault was confirmed, there was no outage, and the value is 0. The
-   * field is absent if no write was confirmed, or if the file's time unit is unknown.
+   * The value is 0 if the very first write after the start of the fault was confirmed, because then
+   * there was no outage. The field is absent if no write was confirmed, or if the file's time unit
+   * is unknown.
    */
   readonly outageMs?: number;
 }
@@ -117,10 +119,10 @@ const NANOS_PER_MS = 1e6;
 
 /**
  * Lays out a history as lanes. Returns null if a request has no timestamp, or if the history spans
- * no time. `firstBad` is the index of the event at which the history stops being valid.
+ * no time. `firstBad` is the index of the event at which the checker found the first violation.
  *
- * A test may end with a long pause followed by final reads. The chart leaves these reads out unless
- * they show an anomaly.
+ * The test that recorded the history may have ended with a long pause, followed by reads of the
+ * final state. The chart leaves those final reads out unless they show an anomaly.
  */
 export function laneChartOf(
   events: readonly { readonly process: number | string; readonly isFinal?: true }[],
@@ -196,12 +198,12 @@ function completionsOf(
 }
 
 /**
- * Returns the index of the operation at which the history first becomes invalid, which happens at
- * event `firstBad`. Returns null if there is no violation.
+ * Returns the index of the operation that causes the first violation, at event `firstBad`, so that
+ * the chart can highlight it.
  *
- * It also returns null if an operation that is marked as stale, dirty or lost already explains the
- * violation. To do so, the marked operation must use the same key, and must have ended by event
- * `firstBad`.
+ * Returns null if there is no violation, or if the chart already shows an anomaly that explains it.
+ * Such an anomaly is a stale read, dirty read or lost write that has the same key and ended by
+ * event `firstBad`.
  */
 function unexplainedViolation(
   { operations, marked }: MarkedHistory,
@@ -343,8 +345,9 @@ function cellsOf(requests: readonly Request[], cellAt: (time: number) => number)
   const begunIn = Array.from({ length: LANE_CELL_COUNT }, (): Request[] => []);
   for (const request of requests)
     begunIn[Math.min(LANE_CELL_COUNT - 1, Math.floor(cellAt(request.from)))]!.push(request);
-  // If the lane's first request begins soon after the history starts, fill the lane from its first
-  // cell instead of leaving a gap. Such a short delay only means that the clients take turns.
+  // The clients take turns, so a lane's first request may begin a little after the history starts.
+  // If that delay is short (`isPrompt`), fill the lane from its first cell instead of leaving a
+  // gap.
   const isPrompt = requests.length > 0 && cellAt(requests[0]!.from) <= reach;
   let state: LaneState = isPrompt && requests[0]!.state === 'answered' ? 'answered' : 'idle';
   let until = reach;

@@ -44,8 +44,8 @@ export const IMPLIED_MODELS: Readonly<Record<ConsistencyModel, readonly Consiste
   'causal-convergence': ['weak-causal', 'read-atomic'],
   pram: SESSIONS,
   'weak-causal': [...SESSIONS, 'writes-follow-reads'],
-  // Read atomic implies read-your-writes here. In the definition by Biswas & Enea, a transaction
-  // must see the earlier transactions of its own session.
+  // Read atomic implies read-your-writes because we use the definition by Biswas & Enea, in which a
+  // transaction must see the earlier transactions of its own session.
   'read-atomic': ['read-committed', 'read-your-writes'],
   'read-committed': [],
   'read-your-writes': [],

@@ -70,6 +70,9 @@ function jumpFrom(parent: VersionTreeNode): VersionTreeNode {
     : parent;
 }
 
+/**
+ * Records the parent of each version, and answers whether one version is an ancestor of another.
+ */
 export class VersionLineage {
   private nodes = new OperationMap<VersionTreeNode>();
   /**

@@ -23,9 +23,11 @@ export class LinearizabilityChecker {
   }
 
   /**
-   * Processes the next event. Returns a violation if this event proves one, and null otherwise. If
-   * the value checker (values.ts) found a violation in the same event, pass it as `wrongValue`. It
-   * is then reported in preference to an ordering violation.
+   * Processes the next event. Returns a violation if this event proves one, and null otherwise.
+   *
+   * A separate checker (values.ts) verifies the amounts that operations return. If it rejected this
+   * event, pass its violation as `wrongValue`, which then takes priority over any violation found
+   * here.
    */
   push(event: HistoryEvent, wrongValue: Violation | null = null): Violation | null {
     const { service, key } = event;

@@ -6,9 +6,8 @@
  * Each key is handled on its own, by a function for its data type. Only sets and registers are
  * supported.
  *
- * An operation is marked only if the anomaly is certain, so some anomalies may go unmarked. A total
- * would then be too low. The total for a kind of anomaly is therefore reported only if the history
- * reveals every occurrence.
+ * An operation is marked only if the anomaly is certain. If a history leaves some cases in doubt,
+ * counting the marks would give too low a total, so no total is reported for that kind of anomaly.
  */
 import { bisectLeft } from 'd3-array';
 import { groupByKey, initialValueFor, operationsOf } from '../history/recorded.ts';
@@ -51,7 +50,8 @@ export interface MarkedHistory {
 type Marked = Record<AnomalyMark, Set<number>>;
 /**
  * A function that marks the anomalies among the operations of one key. It returns the kinds of
- * anomaly of which it can find every occurrence. Only these kinds get a total in `AnomalyCounts`.
+ * anomaly for which its marks are complete, meaning that no occurrence can have been missed. Only
+ * these kinds get a total in `AnomalyCounts`.
  */
 type Marker = (
   operations: readonly RecordedOperation[],
@@ -103,8 +103,9 @@ function finalReads(
   // invocation instead.
   const lastWriteIndex = operations
 
-    // Ignore reads, because they change nothing. But keep a read that is flagged as final and got
-    // no answer. It was meant to be the final read, so the reads before it must not take its place.
+    // Reads change nothing, so they do not count towards `lastWriteIndex`. The exception is a read
+    // that the history flags as final (`isMarked`) but that got no answer. Counting it prevents an
+    // earlier read from being used as the final read instead.
     .filter((operation) => operation.f !== 'read' || isMarked(operation))
     .reduce((latest, { call, end }) => Math.max(latest, end < Infinity ? end : call), -1);
   return reads.filter(({ call, end }) => call > lastWriteIndex && end > reads.at(-1)!.call);
@@ -123,9 +124,9 @@ const markSet: Marker = (operations, history, marked, finalIndices) => {
   const finals = finalReads(reads, operations, history);
   for (const { index } of finals) finalIndices.add(index);
   if (finals.length === 0) {
-    // There is no final read, so a missing member may be either lost or only missing from a stale
-    // read. Record when each member was last shown. A read that misses the member before that time
-    // is certainly stale.
+    // Without a final read, we cannot tell in general whether a member that a read misses is lost
+    // or merely late. But if a later read shows the member, the earlier read was certainly stale.
+    // So record when each member was last shown.
     const lastShownAt = new Map<Name, number>();
     for (const { answered, call } of reads)
       for (const member of answered as readonly unknown[]) lastShownAt.set(nameOf(member), call);

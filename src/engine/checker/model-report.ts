@@ -56,8 +56,12 @@ export interface ModelResult {
   readonly proof: ModelProof | null;
 }
 
+/** The result of checking one history against every consistency model. */
 export interface ModelReport {
-  /** The result for each consistency model. */
+  /**
+   * The result for each consistency model. A "rung" is one model in the ranking from strongest to
+   * weakest.
+   */
   readonly rungs: Readonly<Record<ConsistencyModel, ModelResult>>;
   readonly counts: {
     readonly operations: number;
@@ -90,8 +94,8 @@ export interface ModelReportOptions {
   /** The most steps that the search for a sequential order may take. A step appends one operation to the order. */
   readonly budget?: number;
   /**
-   * The rules for checking the amounts, such as balances, that operations on each key return.
-   * Without these rules, only version ids are compared.
+   * For each key, the rules for computing the amounts (such as balances) that its operations should
+   * return. Without these rules, the amounts are ignored and only version ids are compared.
    */
   readonly valueRules?: ServiceKeyMap<ValueRules>;
 }
@@ -340,8 +344,8 @@ class HistoryReplay {
   }
 
   /**
-   * Checks the session guarantees. Set `hold` if the guarantees are already known to hold, and the
-   * caller needs only the number of reads checked.
+   * Checks the session guarantees, such as read-your-writes. Pass true for `hold` if the guarantees
+   * are already known to be satisfied, and only the number of reads checked is needed.
    */
   checkSessions(
     models: WeakModelChecker,
@@ -364,8 +368,9 @@ class HistoryReplay {
 
   private proofOf({ blame, returned, expected }: SessionViolation, models: WeakModelChecker) {
     const from = this.positionOf(returned);
-    // If nobody wrote the returned value, the read is invalid rather than stale. Prove that flaw
-    // instead of looking for a newer write that the read missed.
+    // `from` is negative if no operation wrote the returned value. Unless that value is the initial
+    // one, the read is then invalid rather than stale, so there is no missed write to put in the
+    // proof. `proofOfFlaw` proves an invalid read.
     if (from < 0 && returned !== INITIAL_VERSION_ID) return models.proofOfFlaw();
     return models.proofOfOld(this.positionOf(blame), from, this.positionOf(expected));
   }

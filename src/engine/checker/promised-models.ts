@@ -78,9 +78,9 @@ function verdictUnder(
   }
   const { verdict, holds = null, isUnproven, anomalies } = found;
   if (verdict !== 'violated') return verdict;
-  // Keep only the anomalies that list dependency edges. The others involve blind writes, which do
-  // not read the key first and so have no known order. Each of those anomalies was found by
-  // assuming one order of the writes, and another order may satisfy `model`.
+  // An anomaly without `edges` involves blind writes, which do not read the key first and so have
+  // no known order. It was found by assuming one order of those writes, and another order may
+  // satisfy `model`. So keep only the anomalies that have edges.
   const cycles = anomalies.filter(({ edges }) => edges.length > 0);
   if (weakerLevel(holds, level) !== level || cycles.some(({ name }) => forbids(model, name)))
     return 'violated';
@@ -90,8 +90,8 @@ function verdictUnder(
 
 export interface RequestedModelsJudgement extends IsolationJudgement {
   /**
-   * The requested models that have the same verdict as the overall result. For example, after a
-   * violation these are the violated models.
+   * The models that account for the overall verdict, out of those that the caller asked to check.
+   * For example, if the verdict is `violated`, these are the violated models.
    */
   readonly requestedModels: readonly IsolationModel[];
 }

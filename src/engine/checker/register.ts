@@ -54,7 +54,7 @@ export class RegisterChecker implements RegisterVersions {
   /** The event index at which each pending read was invoked, oldest first. */
   private pendingReadIndexes = new Map<OperationId, number>();
   retired = new RetiredVersions();
-  /** The number of times that the checker has reset. */
+  /** The number of times that the checker has reset. It resets after each violation. */
   epoch = 0;
   private resetIndex = -1;
   /**
@@ -63,11 +63,17 @@ export class RegisterChecker implements RegisterVersions {
   private initialVersion: VersionId | null = INITIAL_VERSION_ID;
   /** The operation that revealed `initialVersion`. */
   private initialObservedBy: OperationId = INITIAL_VERSION_ID;
-  /** The number of stored versions at which the old versions are next retired. */
+  /**
+   * When the number of stored versions reaches this threshold, the checker discards ("retires")
+   * those that can no longer affect the verdict.
+   */
   private sweepThreshold = 4;
   private readonly preSwitch: PreSwitchVersions | null;
 
-  /** Pass `preSwitch` if checking starts at a mode switch, where the initial value is unknown. */
+  /**
+   * Pass `preSwitch` if the checker starts mid-run, when the service switches to another
+   * replication mode. The register's initial value is then unknown.
+   */
   constructor(preSwitch: PreSwitchVersions | null = null) {
     this.preSwitch = preSwitch;
     if (!preSwitch) this.setInitial(INITIAL_VERSION_ID);
@@ -134,9 +140,9 @@ export class RegisterChecker implements RegisterVersions {
       return null;
     }
     if (event.f === 'read') {
-      // This event is a read, or an update that was declined. A declined update read a value but
-      // wrote nothing, so first discard the version that it would have written (`own`). Then check
-      // either one as a read.
+      // A declined update is also reported as a read, because it read a value but wrote nothing. In
+      // that case `own` is the version that it would have written, so discard `own` first. Then
+      // check the value that was read.
       const dismissed = own ? this.onFailedWrite(event, own) : null;
       if (dismissed || event.version === undefined) return dismissed;
       return this.observe(event, event.version, call);
@@ -177,7 +183,10 @@ export class RegisterChecker implements RegisterVersions {
     return this.findZoneConflict(event, front.version, own.invokeIndex, block);
   }
 
-  /** Handles a write that did not take effect. It is a violation if its version was already observed. */
+  /**
+   * Handles a write that did not take effect. Returns a violation if some operation has already
+   * seen the version that it tried to write (`own`).
+   */
   private onFailedWrite(event: HistoryEvent, own: VersionCluster): Violation | null {
     own.writeOutcome = 'unknown';
     if (own.chainId !== 0)
@@ -326,9 +335,10 @@ export class RegisterChecker implements RegisterVersions {
     if (this.preSwitch?.isFirstSighting(version)) {
       const newer = this.clusters.newestBefore(call, 0);
       if (newer) {
-        // `version` was written before the mode switch, and `newer` has overwritten it. Record it
-        // as retired, so that a read of it is reported as stale. Otherwise the read would seem to
-        // return a value that nobody wrote.
+        // `version` was written before the service switched replication mode, so this checker never
+        // saw its write. `newer` has since overwritten it. Record `version` as retired
+        // (overwritten), so that reading it is reported as a stale read and not as a value that
+        // nobody wrote.
         const proof = proofOfOverwriteBy(newer);
         const firstCompletedOp = event.operation;
         const retiredVersion = {

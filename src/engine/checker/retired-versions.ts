@@ -80,8 +80,8 @@ export class RetiredVersions {
   private highestEvictedByClient: ReadonlyMap<ClientId, VersionId> = new Map();
 
   /**
-   * Records a version that the checker no longer tracks in full. Set `again` if it was retired before, to replace its
-   * entry.
+   * Records a version that the checker no longer tracks in full. Pass true for `again` if the
+   * version may have been retired before, so that the new entry replaces the old one.
    */
   retire(retired: RetiredVersion, again: boolean): void {
     const place = again

@@ -19,12 +19,12 @@ export interface RegisterVersions {
 }
 
 /**
- * Returns the event index at which the oldest open operation was invoked, or `index + 1` if no
- * operation is open. No operation that completes after event `index` can have been invoked earlier
- * than this.
+ * Returns the horizon: the event index at which the oldest pending operation was invoked, or `index
+ * + 1` if none is pending. Every operation that completes after event `index` is invoked at or
+ * after the horizon.
  *
- * The open reads are in `pendingReadIndexes`, and the open writes are in `clusters`. Both maps are
- * in order of invocation, so only the first open operation of each matters.
+ * Pending reads are in `pendingReadIndexes`, and pending writes are in `clusters`. Both maps are in
+ * order of invocation, so only the first pending operation of each matters.
  */
 export function retirementHorizonOf(
   pendingReadIndexes: ReadonlyMap<OperationId, number>,
@@ -46,9 +46,10 @@ export function retirementHorizonOf(
 
 /** Retires the versions that are known to have been overwritten before event index `horizon`. */
 export function retireOverwrittenVersions(register: RegisterVersions, horizon: number): void {
-  // Consider the blocks in which some operation completed before `horizon`. Find the one with the
-  // latest invocation (`first`), which the second loop uses to prove other blocks overwritten. A
-  // block cannot overwrite itself, so also find the runner-up (`second`) to compare with `first`.
+  // A block is a chain of versions. Block B has overwritten block A if an operation of B was
+  // invoked after an operation of A completed. So among the blocks with a completion before
+  // `horizon`, the best candidate for B is the one with the latest invocation (`first`). A block
+  // cannot overwrite itself, so `first` is tested against the runner-up (`second`).
   let first: ChainBlock | null = null;
   let second: ChainBlock | null = null;
   for (const block of register.blocks.values()) {
@@ -110,6 +111,7 @@ function dropCluster(
   retireCluster(register, cluster, false, cluster.nextInChain, proof);
 }
 
+/** Adds a short record of `cluster`'s version to the register's retired versions. */
 export function retireCluster(
   register: RegisterVersions,
   cluster: VersionCluster,

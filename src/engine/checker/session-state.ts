@@ -10,9 +10,9 @@ import type { SessionGuarantee, SessionStatus, SessionViolation } from './verdic
 export interface VersionFloor {
   readonly version: VersionId;
   /**
-   * Set if this session depends on `version` only indirectly. For example, another session reads
-   * `version` and then makes a write, which this session reads. `viaWrite` is that write. It is
-   * null if the dependency is direct.
+   * The write through which this session indirectly depends on `version`, or null if the dependency
+   * is direct. For example, another session reads `version` and then writes W, and this session
+   * reads W. `viaWrite` is then W.
    */
   readonly viaWrite: VersionId | null;
   /**
@@ -23,9 +23,9 @@ export interface VersionFloor {
 }
 
 /**
- * How one version compares with another. `values` and `versions` both mean that the first version
- * is older, and differ in the evidence. With `values`, the values that clients saw prove it. With
- * `versions`, only the servers' version order shows it.
+ * The age of one version relative to another. Two results both mean "older", and are named after
+ * the evidence: `values` if the values that clients saw prove it, and `versions` if only the
+ * servers' version order does.
  */
 type RelativeAge = 'same' | 'values' | 'versions' | 'newer' | 'undecided';
 export type CompareVersions = (a: VersionId, b: VersionId) => RelativeAge;
@@ -37,6 +37,7 @@ export const SESSION_GUARANTEES = [
   'writes-follow-reads',
 ] as const satisfies readonly SessionGuarantee[];
 
+/** The state and the results of checking one guarantee for one session. */
 export class GuaranteeState {
   readsChecked = 0;
   readsUndecided = 0;

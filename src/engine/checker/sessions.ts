@@ -37,8 +37,8 @@ import type { SessionStatus, SessionViolation } from './verdict.ts';
 export type VersionOrder = (a: VersionId, b: VersionId) => number | undefined;
 
 /**
- * Only this many clients have their reads checked for "monotonic writes" and "writes follow reads", because those
- * checks are costly.
+ * The maximum number of clients whose reads are checked for two costly guarantees: "monotonic
+ * writes" and "writes follow reads".
  */
 const MAX_TRACKED_READERS = 32;
 
@@ -77,8 +77,9 @@ export class SessionChecker {
     const key = this.keyOf(event);
     const seen = event.f === 'read' ? event.version : event.seen;
     if (event.f !== 'read' && seen !== undefined) this.lineage.setParent(record.id, seen);
-    // Check `seen` as a read, except for a compare-and-set. There, `seen` is only the version that
-    // the client expected, not a version that it was shown.
+    // `seen` is the version that the operation read, so check it against the guarantees. Skip a
+    // compare-and-set: its `seen` is the version that the client expected, not one that a server
+    // returned.
     const broken =
       seen === undefined || op.f === 'cas'
         ? NO_VIOLATIONS
@@ -112,8 +113,8 @@ export class SessionChecker {
   }
 
   /**
-   * Returns a copy of the checker. When cloning a whole simulation, pass the new simulation's
-   * version order as `order`. By default, the copy shares this checker's version order.
+   * Returns a copy of the checker. The copy shares this checker's function for comparing versions,
+   * unless `order` is given. When cloning a whole simulation, pass the new simulation's function.
    */
   clone(order: VersionOrder = this.order): SessionChecker {
     const copy = new SessionChecker(order, this.readers);

@@ -46,7 +46,8 @@ export function transactionOf(operation: RecordedOperation): RecordedTransaction
   } = operation;
   const rawSteps = (type === 'ok' ? (answered ?? asked) : asked) as readonly (readonly unknown[])[];
   const microOperations = rawSteps.map(([f, key, value]): MicroOperation => {
-    // If the whole transaction has a key, use it as a prefix for the keys that its steps access.
+    // An operation may have a key of its own (`of`), in addition to the keys of its steps. If so,
+    // prefix each step's key with it.
     const name = of === null ? String(key) : `${of}/${String(key)}`;
     return { f: SHORT_NAMES[String(f)]!, key: name, value: value ?? null };
   });

@@ -45,8 +45,8 @@ export interface IsolationJudgement extends Judgement {
    */
   readonly holds?: IsolationLevel | null;
   /**
-   * Set if the isolation level in `holds` is only presumed. No anomaly rules the level out, but no
-   * valid order was found to confirm it.
+   * True if the level in `holds` is unconfirmed: no anomaly rules it out, but the search found no
+   * order of the transactions that satisfies it.
    */
   readonly isUnproven?: true;
 }
@@ -194,8 +194,8 @@ function firstBadOf(
 }
 
 /**
- * Converts an anomaly to a counterexample. Returns null if it has no cycle and is too large to
- * show.
+ * Converts an anomaly to a `Witness`, the counterexample that is shown to the user. Returns null if
+ * the anomaly has no dependency cycle and involves too many transactions to show.
  */
 export function witnessOf({ operations, edges }: IsolationAnomaly): Witness | null {
   if (edges.length === 0 && operations.length > MAX_TRANSACTIONS_TO_SHOW) return null;

@@ -53,10 +53,10 @@ function checkSeen(
   // Skip a version that nobody wrote, because the linearizability checker reports it.
   if (!op || op.f === 'read') return null;
   if (op.f !== 'update') return compare('invented', op.data, seen.data);
-  // An update wrote this version, and its amount cannot be predicted here: a retry or a replay
-  // keeps the update's id but may start from another balance. So check the amount only if the
-  // engine has attached the expected one, as `derived` or `appliedOnce`. The engine does that when
-  // a user-written protocol stores a wrong amount.
+  // An update wrote this version, so its amount cannot be predicted here: a retry or a replay keeps
+  // the update's id but may start from another balance. However, when a user-written protocol
+  // stores a wrong amount, the engine attaches the right one to the value, as `derived` or
+  // `appliedOnce`. Check the amount only in that case.
   if (seen.derived !== undefined) return compare('invented', seen.derived, seen.data);
   return seen.appliedOnce === undefined ? null : compare('result', seen.appliedOnce, seen.data);
 }

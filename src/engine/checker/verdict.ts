@@ -9,10 +9,11 @@ export type EdgeReason = 'real-time' | 'reads-from' | 'session' | 'overwrite' | 
 export interface Violation {
   readonly model: 'linearizability';
   /**
-   * - `fork`: two successful updates of the same version.
-   * - `stale`: a read of a version after a newer one must have been current.
-   * - `backwards`: a stale read where the newer version had already been read.
-   * - `thin-air`: a read of a value that was never written or whose write failed.
+   * The kind of violation:
+   * - `fork`: two successful updates replaced the same version.
+   * - `stale`: a read returned a version after a newer one must have become current.
+   * - `backwards`: a stale read, where the newer version had already been read.
+   * - `thin-air`: a read returned a value that was never written, or whose write failed.
    * - `order`: any other ordering conflict.
    */
   readonly kind: 'fork' | 'stale' | 'backwards' | 'thin-air' | 'order';
@@ -36,8 +37,8 @@ export interface Violation {
   }[];
   readonly basis: 'values' | 'versions' | 'state';
   /**
-   * The details of a wrong amount. They are set on a `thin-air` violation if the operation returned
-   * an impossible amount, as opposed to an impossible version.
+   * Set if the operation returned an impossible amount, such as a wrong balance, rather than a
+   * wrong version. Such a violation has the kind `thin-air`.
    */
   readonly wrongValue?: WrongValue;
 }

@@ -108,6 +108,9 @@ export function unobservedCluster(
   };
 }
 
+/**
+ * Returns true if each block must come before the other, so that the history is not linearizable.
+ */
 export function areBlocksInConflict(u: ChainBlock, v: ChainBlock): boolean {
   return u.firstCompletionIndex < v.lastInvokeIndex && v.firstCompletionIndex < u.lastInvokeIndex;
 }
@@ -141,6 +144,7 @@ export function singletonBlock(id: number, cluster: VersionCluster): ChainBlock 
   };
 }
 
+/** Extends the block `front` so that it also covers `behind`, the chain that follows it. */
 export function appendBlockInPlace(front: ChainBlock, behind: ChainBlock): void {
   if (behind.firstCompletionIndex < front.firstCompletionIndex) {
     front.firstCompletionIndex = behind.firstCompletionIndex;

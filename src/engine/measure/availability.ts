@@ -30,8 +30,9 @@ export class AvailabilityMeter {
     majority: none(),
   };
   /**
-   * Both arrays are indexed by client. `pendingByClient` holds the client's pending operation. `marksByClient` has one
-   * bit (`OPERATION_FLAG`) for each availability metric that counts that operation.
+   * Both arrays are indexed by client. `pendingByClient` holds the client's pending operation.
+   * `marksByClient` holds `OPERATION_FLAG` bits, which say under which definitions of availability
+   * that operation counts.
    */
   private pendingByClient: OperationId[] = [];
   private marksByClient: number[] = [];
@@ -59,7 +60,10 @@ export class AvailabilityMeter {
     this.marksByClient[client]! |= OPERATION_FLAG.total | (majority ? OPERATION_FLAG.majority : 0);
   }
 
-  /** Counts a finished operation. Returns which availability metrics it counts towards, as `OPERATION_FLAG` bits. */
+  /**
+   * Counts a finished operation. Returns `OPERATION_FLAG` bits that say under which definitions of
+   * availability it counts.
+   */
   countFinished(record: OperationRecord): number {
     if (record.outcome === null) throw new Error(`operation ${record.id} is still open`);
     this.pendingCount--;
@@ -121,6 +125,7 @@ function close(count: RequestCount, yes: boolean): void {
 
 /**
  * Returns the site with the lowest share of answered requests, or null if no request has finished.
+ * `byPlace` has one entry per site, and `place` is an index into it.
  */
 export function leastAvailableSite(
   byPlace: readonly Availability[],
@@ -135,8 +140,8 @@ export function leastAvailableSite(
 }
 
 /**
- * Returns the share of finished requests that were answered, over all sites, or null if no request
- * has finished.
+ * Returns the share of finished requests that were answered at all sites together, or null if no
+ * request has finished. `byPlace` has one entry per site.
  */
 export function overall(byPlace: readonly Availability[]): number | null {
   let yes = 0;

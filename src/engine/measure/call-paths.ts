@@ -72,8 +72,8 @@ export class ServiceCallTracker implements CloneableObserver {
 }
 
 /**
- * Returns `hop` updated with the latest event of its call. `answer` is undefined for a new attempt,
- * 'silent' for a timeout, and otherwise the reply.
+ * Returns a copy of `hop`, the record of one call between services, updated with the call's latest
+ * event. `answer` is undefined for a new attempt, 'silent' for a timeout, and otherwise the reply.
  */
 function updatedHop(hop: ServiceCallHop, answer: string | undefined, now: Micros): ServiceCallHop {
   if (answer === undefined) {

@@ -141,8 +141,9 @@ export class ViolationCauseTracker {
   }
 
   /**
-   * Records that a service switched protocol. Normally, a consistency violation in a Raft service
-   * is blamed on a bug. After a switch, the other protocol may have caused it instead.
+   * Records that a service switched to another replication protocol. A Raft service should never
+   * violate consistency, so its violations are normally blamed on a bug. Once it has run another
+   * protocol, that no longer holds.
    */
   onProtocolSwitch(service: number): void {
     this.servicesWithoutConsensus = new Set([
@@ -221,7 +222,8 @@ export class ViolationCauseTracker {
     }
     const local = write && this.localReads.staleReadCause(reader, write, this.world, this);
     if (local) return local;
-    // In a linearizable service a violation is a bug, unless it involves a local read, which may be stale.
+    // A service that has only ever used consensus must be linearizable, so a violation there is a
+    // bug. The exception is a local read, which is allowed to be stale.
     if (!this.servicesWithoutConsensus.has(reader.service))
       return { kind: hasLocalRead ? 'lag' : 'bug' };
     if (!write) return { kind: 'lag' };
@@ -292,9 +294,9 @@ export class ViolationCauseTracker {
       const lag = Math.max(0, answeredAt - wait.since);
       return { cause: { kind: 'lag', lag, waited: wait.reason, ...sent }, dueAt };
     }
-    // Find when the write arrives at the replica. If its message is still in flight, use the due
-    // time, but no earlier than the read's answer. The due time alone could be too early, because
-    // an overdue message may still be queued at the receiver.
+    // `arrival` is when the write reaches the replica. For a message still in flight, estimate it
+    // as the scheduled arrival time (`dueAt`). A message can wait in the receiver's queue past that
+    // time, so use the time of the read's answer if it is later.
     const arrival = earliest.status === 'flying' ? Math.max(dueAt, answeredAt) : earliest.at;
     if (arrival < reader.invokedAt) {
       return { cause: this.causeOfOverwrite(miss, slot, reader.seen?.id ?? null, earliest), dueAt };
@@ -329,10 +331,9 @@ export class ViolationCauseTracker {
   }
 
   /**
-   * Finds why a read missed a write, in the case that the replica kept another version (`by`)
-   * instead of that write. For example, `by` may have been acknowledged before the missed write
-   * even began. An earlier write can win only if its timestamp was too high, so the cause is then
-   * clock skew.
+   * Finds why a read missed a write when the replica held another version (`by`) in its place. For
+   * example, suppose that `by` was acknowledged before the missed write even began. It can then
+   * have won only because its timestamp was too high, so the cause is clock skew.
    */
   private causeOfOverwrite(
     miss: MissedWrite,
@@ -412,9 +413,9 @@ export class ViolationCauseTracker {
     const wasSent = carried.some(({ to, sentAt }) => to === slot && sentAt <= answeredAt);
     const isGone = (holder: Slot): boolean => this.crashedSince(holder, origin.at, answeredAt);
     if (holders.length > 0 && holders.every(isGone)) return { kind: 'crash' };
-    // Blame a missing hint if no hint of this write was stored for the replica, although the
-    // replica was reachable again during the read. Hinted handoff stops storing hints for a replica
-    // that has been down too long.
+    // Hinted handoff stops storing hints for a replica that has been down too long. If that
+    // happened for this write, and the replica was reachable again during the read (`isBack`),
+    // blame the missing hint.
     const isBack = !others.some((other) => this.werePartitioned(other, slot, ...readWindow));
     if (isBack && this.notHintedFor.get(write.id)?.includes(slot)) return { kind: 'lost-hint' };
     for (const [from, to] of moments) {
@@ -451,8 +452,9 @@ export class ViolationCauseTracker {
   }
 
   /**
-   * Finds a fault in the given period that delayed messages. It is either a pause of `slot` or of
-   * one of `others`, or a hold on messages to `slot`.
+   * Finds a fault that delayed messages between the times `from` and `to`. There are two kinds: a
+   * pause of the replica `slot` or of one of `others`, and a "hold", in which the network keeps
+   * back messages to `slot`.
    */
   private holdOrPause(
     slot: Slot,

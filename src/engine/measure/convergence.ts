@@ -1,11 +1,11 @@
 /**
- * Measures how long the live replicas take to converge after the last repair (a link heals, or a
- * host restarts or resumes).
+ * Measures how long the live replicas take to converge after the last fault has healed: a cut
+ * network connection is restored, or a host restarts or resumes.
  *
- * At the repair, the meter finds the newest data in any replica or hint, and fixes that data as the
- * target. The replicas have converged once each live replica holds the target or something newer.
- * Later writes therefore do not delay convergence. If there is no repair, timing starts 10 s before
- * the run ends. Timing never starts while a link is cut or blocked.
+ * When the fault heals, the meter takes the newest data in any replica or hint as its target. The
+ * replicas have converged once each live replica holds the target or something newer. Later writes
+ * therefore do not delay convergence. If no fault ever heals, timing starts 10 s before the run
+ * ends. Timing never starts while a connection is cut or blocked.
  */
 import { EMPTY_VERSION_VECTOR, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { VersionVector } from '../causality/version-vector.ts';
@@ -21,7 +21,10 @@ type Stamp = readonly [number, number];
  * newest version of each key.
  */
 type ConvergenceTarget = {
-  /** The log fork that `logIndex` refers to. Forced takeovers fork the log, and the highest-ranked fork wins. */
+  /**
+   * The rank of the log branch that `logIndex` refers to. A forced failover forks the log into
+   * branches, and the branch with the highest rank survives.
+   */
   readonly logFork: number;
   readonly logIndex: number;
   readonly newestVersions: ReadonlyMap<Key, HeldVersion>;
@@ -29,7 +32,9 @@ type ConvergenceTarget = {
   readonly mergedVectors: ReadonlyMap<Key, VersionVector>;
 };
 
-/** In a run without a repair, timing starts this long before the end. */
+/**
+ * If no fault heals during a run, convergence is timed from this long before the end of the run.
+ */
 const FINAL_PERIOD: Micros = 10_000_000;
 /**
  * The number of sequential messages that two replicas need to find and exchange their differences.
@@ -67,8 +72,8 @@ export class ConvergenceMeter {
   private longestMessageDelay: Micros = 0;
   private cutCount = 0;
   /**
-   * True once a link has healed or a host has restarted. Convergence is then measured from the
-   * latest such repair.
+   * True once a cut connection has healed or a host has restarted. Convergence is then timed from
+   * the latest such event.
    */
   private hasHealed = false;
   private at: Micros | null = null;
@@ -92,7 +97,7 @@ export class ConvergenceMeter {
       : null;
   }
 
-  /** True once a link has healed or a host has restarted. */
+  /** True once a cut connection has healed or a host has restarted. */
   get hasEverHealed(): boolean {
     return this.hasHealed;
   }
@@ -229,9 +234,10 @@ export class ConvergenceMeter {
     for (const [key, { stamp, value }] of newestVersions) {
       const own = held(key);
       // The replica is behind if it lacks the key, or holds a different value with an older
-      // timestamp. An older timestamp alone is not enough, because the same value can have two
-      // timestamps. That happens after a retry on another replica. It also happens after a switch
-      // away from Raft, if only some replicas had compacted the value's log entry.
+      // timestamp. Comparing only timestamps would be wrong, because replicas can hold the same
+      // value under different timestamps. This happens when a write is retried on another replica,
+      // or when a service switches away from Raft while only some replicas have compacted the
+      // value's log entry.
       const isBehind =
         !own ||
         (older(own.stamp, stamp) &&

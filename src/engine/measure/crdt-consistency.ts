@@ -87,9 +87,9 @@ export class CrdtConsistencyMeter {
       const value = protocol.held(state, key);
       const name = `${service}/${key}`;
       this.lowestValues.set(name, Math.min(this.lowestValues.get(name) ?? 0, value.data ?? 0));
-      // Skip a value that is not a CRDT state, which shows in its having no `mark` (a hash of its
-      // changes). Such a value comes from a replicated log and is checked elsewhere. Also skip
-      // everything once a mismatch has been found (`unlike`).
+      // Only a CRDT state has a `mark` (a hash of its changes). A value without one comes from a
+      // replicated log, and is checked elsewhere. Only the first mismatch (`this.unlike`) is
+      // reported, so also stop comparing once there is one.
       if (value.mark === undefined || this.unlike) continue;
       const displayedValue = hashText32(this.world.shows!(service, key, value));
       // Replicas that have merged the same updates must show the same value, so group the

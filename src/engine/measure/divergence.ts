@@ -41,8 +41,8 @@ export function measureDivergence(
 }
 
 /**
- * Returns a number that identifies a version. A CRDT is identified by `mark`, the hash of all its
- * changes, because its `id` names only the last change.
+ * Returns a number that identifies a version. This is normally its `id`. A CRDT's `id` identifies
+ * only its last change, so a CRDT uses `mark`, the hash of all its changes.
  */
 const nameOf = ({ id, mark }: Value): number => mark ?? id;
 

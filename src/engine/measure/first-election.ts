@@ -11,6 +11,10 @@ interface Noted {
   readonly note: { readonly kind: string; readonly [parameter: string]: unknown };
 }
 
+/**
+ * Finds when the first Raft leader was elected, given the protocol's events (`notes`). Returns null
+ * if there has been no leader.
+ */
 export function firstElectionOf(notes: readonly Noted[]): FirstElection | null {
   const won = notes.find(({ note }) => note.kind === 'became-leader');
   if (won === undefined) return null;

@@ -19,12 +19,13 @@ export type InvariantName = (typeof INVARIANTS)[number];
 type Counted = Pick<Measures, 'violations' | 'convergedAt' | 'lostWrites' | 'unlike' | 'belowZero'>;
 
 /**
- * Counts the violations of an invariant.
+ * Counts the violations of the invariant `name`.
  * - `due` is true if the replicas should agree by now. It is false if the run ends during a
  *   partition, or before they could sync.
  * - `missing` returns the number of acknowledged CRDT updates that some replica lacks.
- * - `older` returns the number of replies that are staler than their stated bound.
- * - `made` returns the amount, in rupees, that banks have created or lost.
+ * - `older` returns the number of replies that exceeded the staleness bound stated for them.
+ * - `made` returns the net amount of money, in rupees, that the simulated banks have wrongly
+ *   created or destroyed.
  */
 export function countInvariantBreaches(
   name: InvariantName,

@@ -48,9 +48,8 @@ interface LeadershipTally {
   leaderlessSince: Micros | null;
   readonly leaderlessDurations: Micros[];
   /**
-   * The time at which the latest period without a leader ended. It is null if the latest leader
-   * took over without such a period, which happens when a replica is promoted while the old leader
-   * is still leading.
+   * The time at which the latest period without a leader ended. It is null if the latest change of
+   * leader left no gap, as when a replica is promoted while the old leader is still leading.
    */
   gapEndedAt: Micros | null;
 }
@@ -145,17 +144,17 @@ export class LeadershipMeter implements RunObserver {
     const { service } = this.world.slots[slot]!;
     const tally = this.tallies[service]!;
     const isElected = kind === 'became-leader';
-    // Check whether the service already had a working leader when this event happened. That is
-    // possible even at an election: after a forced takeover the old primary may keep leading, and a
-    // leader may be re-elected.
+    // `isStillLed` is true if the service had a working leader just before this event. That can be
+    // so even when the event is an election win: the old leader may keep leading after a forced
+    // takeover, or the same leader may be re-elected.
     const isStillLed =
       tally.leaderlessSince === null &&
       this.world.services[service]!.slots.some(
         (other) => (other !== slot || slot === tally.leader) && this.isLeading(other),
       );
-    // The old leader has stepped down or been replaced, so a period without a leader has begun.
-    // Date it from the old leader's last message (`lastLedAt`), unless a fault has already started
-    // the period.
+    // The old leader has stepped down or been replaced, so the service has been without a leader
+    // since that leader's last message (`lastLedAt`). Keep `leaderlessSince` if a fault has already
+    // set it.
     if (!isStillLed && (isElected || (kind === 'stepped-down' && slot === tally.leader)))
       tally.leaderlessSince ??= tally.lastLedAt;
     if (isElected) tally.leader = slot;

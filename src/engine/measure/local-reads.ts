@@ -58,9 +58,9 @@ export class LocalReads {
     if (interval) return { kind: 'cut', cut: interval.cutLinks, holder, ...about };
     const block = faults.blockBetween(source, slot, since, at);
     if (block) return { kind: 'cut', pair: [block.from, block.to], holder, ...about };
-    // Blame a crash if either the replica that took the write (`source`) or the replica that served
-    // the read (`slot`) was down. The reading replica's crash matters because, after a restart, it
-    // serves stale reads until it has replayed its log.
+    // Blame a crash if the replica that accepted the write (`source`) or the replica that served
+    // the read (`slot`) was down. A replica that has just restarted serves stale reads until it has
+    // replayed its log.
     const wasDown = faults.wasDown(slot, since, at) || faults.wasDown(source, write.invokedAt, at);
     return { kind: wasDown ? 'crash' : 'lag', ...about };
   }

@@ -70,9 +70,9 @@ export class Measurer implements CloneableObserver {
   /** The tracker of stale reads and lost writes. It is null if no service can have any. */
   private readonly missedWrites: MissedWriteTracker | null;
   /**
-   * The same object as `missedWrites`, or null while no read can be stale and no write can be lost.
-   * For example, it is null until a Raft service switches to Dynamo. Tracking is costly, and is
-   * skipped while this field is null.
+   * Equal to `missedWrites` while stale reads or lost writes are possible, and otherwise null, so
+   * that the costly tracking is skipped. For example, it is null for a Raft service until that
+   * service switches to Dynamo.
    */
   private activeMissedWrites: MissedWriteTracker | null;
   private readonly crdtMeter: CrdtConsistencyMeter | null;
@@ -147,12 +147,12 @@ export class Measurer implements CloneableObserver {
   }
 
   /**
-   * Returns true if a read returned a value that is older than a confirmed write. This is one of
-   * two kinds of stale read, and overlapping quorums prevent it.
+   * Returns true if a read returned a value that is older than a confirmed write. Overlapping
+   * quorums prevent this.
    *
-   * In the other kind, two concurrent payments were both confirmed, and the value read includes
-   * only one of them. Overlapping quorums do not prevent that kind, and this method returns false
-   * for it.
+   * A read can also be stale in another way, which overlapping quorums do not prevent: two
+   * concurrent payments were both confirmed, and the value read includes only one of them. For such
+   * a read, this method returns false.
    */
   missedNewerWrite(read: OperationId): boolean {
     return this.staleReads.missedNewer.get(read) === true;
@@ -212,8 +212,8 @@ export class Measurer implements CloneableObserver {
   }
 
   /**
-   * The time at which the replicas converged after the last repair. It is null if they have not
-   * converged, or if no fault was repaired.
+   * The time at which the replicas converged after the last fault healed. It is null if they have
+   * not converged, or if no fault has healed.
    */
   get reunitedAt(): Micros | null {
     return this.convergence.hasEverHealed ? this.convergence.convergedAt : null;
@@ -390,7 +390,7 @@ export class Measurer implements CloneableObserver {
   private onEvent(event: HistoryEvent, record: OperationRecord): void {
     const { replicas } = this.attached();
     if (event.type === 'invoke') {
-      // Use the client's current replica, since the client may have been moved.
+      // A client can move between replicas, so look up the replica that it used for this operation.
       const own = replicas[this.replicasByService.get(record.service)?.[record.replica] ?? -1];
       this.availability.invoked(record.id, own !== undefined && own.up && !own.paused);
       this.activeMissedWrites?.began(record);
@@ -423,11 +423,12 @@ export class Measurer implements CloneableObserver {
     const later =
       this.checkersSinceSwitch.size > 0 ? this.checkersSinceSwitch.get(event.service) : undefined;
     const sinceSwitch = later ? later.push(event, wrongValue) : inWholeRun;
-    // `underRule` is the violation found in the part of the run since the last protocol switch. If
-    // the whole run is linearizable, so is that part, so ignore `sinceSwitch` in that case.
+    // `underRule` is the violation, if any, under the current protocol, that is, since the last
+    // protocol switch. If the whole run is linearizable, so is any later part of it, so ignore
+    // `sinceSwitch` in that case.
     const underRule = this.checker.verdict() === 'ok' ? null : sinceSwitch;
-    // Report a violation if either checker found one, because each may miss a violation that the
-    // other finds. Prefer the one found since the last protocol switch (`underRule`).
+    // The whole-run checker and the checker since the last protocol switch can each miss a
+    // violation that the other finds. Report either, but prefer the second (`underRule`).
     const violation = underRule ?? inWholeRun;
     if (!violation) return false;
     const cause = this.missedWrites?.causeOf(violation, this.attached()) ?? BUG;
@@ -455,7 +456,11 @@ export class Measurer implements CloneableObserver {
     return this.missedWrites?.orderOf(a, b);
   }
 
-  /** Starts a fresh linearizability verdict when the replicas converge after a heal, restart or resume. */
+  /**
+   * Starts a new epoch, a period with its own linearizability verdict, if the replicas have just
+   * converged after a heal, restart or resume. `before` is the previous value of
+   * `convergence.convergedAt`.
+   */
   private startEpoch(before: Micros | null): void {
     const now = this.convergence.convergedAt;
     if (now === null || now === before || !this.convergence.hasEverHealed) return;

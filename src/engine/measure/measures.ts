@@ -27,19 +27,22 @@ export type CauseKind =
 export interface ViolationCause {
   readonly kind: CauseKind;
   /**
-   * The index of the cut link that dropped the message. It is set if the cause is `cut` and a
-   * message was lost.
+   * The index of the cut fibre (a network connection between two sites) that dropped the message.
+   * It is set if the cause is `cut` and a message was lost.
    */
   readonly fibre?: number;
-  /** The indices of the links that were cut at the time. Set if the cause is `cut` but no specific message was lost. */
+  /**
+   * The indices of the fibres (network connections) that were cut at the time. Set if the cause is
+   * `cut` but no specific message was lost.
+   */
   readonly cut?: readonly number[];
   /** A replica that held the missed version but was cut off by a partition. */
   readonly holder?: ReplicaId;
   /** For the cause `lag`: how late the missed version arrived. */
   readonly lag?: Micros;
   /**
-   * The indices of the sending and receiving hosts of a `block` fault. It is set if the cause is
-   * `cut` and such a fault stopped the message.
+   * Set if the cause is `cut` and the message was stopped by a `block` fault, which drops traffic
+   * in one direction between two hosts. It holds the indices of the sending and the receiving host.
    */
   readonly pair?: HostPair;
   /**
@@ -53,8 +56,8 @@ export interface ViolationCause {
    */
   readonly lease?: true;
   /**
-   * The id of the message that was dropped or late, if there is any. `sender` is the replica that
-   * sent it.
+   * `flight` is the id of the message that was dropped or late, if there is one. `sender` is the
+   * replica that sent it.
    */
   readonly flight?: number;
   readonly sender?: ReplicaId;
@@ -124,7 +127,7 @@ export interface Availability {
 export interface ReachabilityPeriod {
   readonly since: Micros;
   readonly until: Micros | null;
-  /** Indices of the links that were cut when the period began. */
+  /** The indices of the fibres (network connections) that were cut when the period began. */
   readonly cut: readonly number[];
   /**
    * Availability on each side of the partition, counting the requests that began and ended in this period. A side's
@@ -250,7 +253,8 @@ export interface Measures extends Partial<CrdtMeasures> {
   readonly verdict: Verdict;
   readonly violations: readonly FoundViolation[];
   /**
-   * The linearizability verdict. If the protocol was switched, it covers only operations begun after the last switch.
+   * The linearizability verdict under the current protocol. If the protocol was switched, only the
+   * operations that began after the last switch count.
    */
   readonly underRule: Verdict;
   /**

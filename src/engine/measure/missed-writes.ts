@@ -128,8 +128,8 @@ export class MissedWriteTracker {
     const service = this.world.services.findIndex(({ name }) => name === blamed.service);
     if (violation.kind === 'thin-air' || !hasForked(this.world.services[service]!, watched))
       return cause;
-    // The log has forked, so a rollback may explain the violation. Blame a rollback if one undid
-    // the missed write, or if no other explanation was found (`bug`).
+    // The replicated log has forked, so writes on the losing branch may have been rolled back.
+    // Blame the rollback if it undid the missed write, or if the only other explanation is `bug`.
     const isExplained =
       cause.kind === 'bug' ||
       this.lostWrites.rolledBack(service, watched).some(({ version }) => version === cause.missed);
@@ -182,9 +182,9 @@ export class MissedWriteTracker {
     // the write is in the log.
     if (protocol.agreesBy === 'log') return;
     const { key, f } = request.op;
-    // Find the replicas whose versions this write is meant to replace. Normally that is just the
-    // write's coordinator. But the coordinator may not store the key. A blind write (one that reads
-    // nothing) then replaces the versions on all the reachable replicas that do.
+    // Find the replicas whose current versions this write is meant to overwrite. If the coordinator
+    // stores the key, that is the coordinator alone. Otherwise, a blind write (one that reads
+    // nothing) overwrites the versions on all reachable replicas that store the key.
     const others = f === 'write' ? reached.filter((view) => isResponsibleFor(view, key)) : [];
     const there = storesKey ? [replicas[slot]!] : others;
     this.lostWrites.onCoordinating(request, there);
@@ -262,7 +262,8 @@ export class MissedWriteTracker {
   }
 
   /**
-   * Handles a change in the set of cut links. `labels` gives the connected component of each site.
+   * Handles a change in `cut`, the set of cut fibres (network connections between sites). `labels`
+   * gives the connected component of each site.
    */
   cutChanged(now: Micros, labels: readonly number[], cut: ReadonlySet<number>): void {
     this.causes.cutChanged(now, labels, cut);

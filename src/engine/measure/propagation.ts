@@ -36,7 +36,8 @@ export interface CarrierMessage {
   status: CarrierStatus;
   at: Micros;
   /**
-   * The index of the link on which the message was dropped, or -1 if it was not dropped on a link.
+   * The index of the fibre (a network connection between two sites) on which the message was
+   * dropped, or -1 if it was not dropped on one.
    */
   droppedOnLink: number;
   supersededBy: VersionId | null;
@@ -46,8 +47,8 @@ export interface CarrierMessage {
 /** The messages that carry one version between replicas. */
 interface VersionCarriers {
   /**
-   * A token that identifies the owner of this record, for copy-on-write. Any other `PropagationTracker`
-   * must copy the record before changing it.
+   * A token that identifies the `PropagationTracker` that owns this record. Clones share records,
+   * so any other tracker must copy the record before changing it (copy-on-write).
    */
   readonly ownerToken: object;
   readonly carriers: CarrierMessage[];
@@ -59,9 +60,9 @@ interface VersionCarriers {
  */
 type Packed = readonly number[];
 /**
- * A flag bit in a packed message record, set if the record includes the message's id and send time.
- * To save space, both are left out if the message directly follows the previous record's message.
- * Its id is then one higher, and its send time is the same.
+ * A flag bit that is set if a packed message includes its id and send time. To save space, both are
+ * omitted when they can be inferred: the id is one higher than that of the previous packed message,
+ * and the send time is the same.
  */
 const HAS_ID_AND_TIME = 1;
 /**

@@ -24,6 +24,7 @@ export type RaftProperty = (typeof RAFT_PROPERTIES)[number];
 /** The things that the properties are about: an elected leader, a log entry or a commit. */
 export type RaftSubject = 'leader' | 'entry' | 'commit';
 
+/** The part of a replica's Raft state that the safety checker reads. */
 export interface RaftView {
   readonly role: string;
   readonly term: number;
@@ -107,7 +108,10 @@ export class RaftSafetyChecker {
     return copy;
   }
 
-  /** Lists the subjects (leader, entry, commit) that have occurred in this run. */
+  /**
+   * Lists which of these have occurred in the run so far: an elected leader, a log entry and a
+   * commit.
+   */
   *subjects(): Generator<RaftSubject> {
     if (this.leaderOfTerm.size > 0) yield 'leader';
     if (this.firstHolder.size > 0) yield 'entry';
@@ -201,8 +205,9 @@ export class RaftSafetyChecker {
       this.committedBy[position] = now;
       const holders = this.holders.get(`${position} ${now.log[position]!.term}`)!;
       if (!isMajority(holders.length, this.replicaCount)) this.hasLostReplication = true;
-      // Check that the leaders seen so far have this entry. It is enough to check each log as it
-      // was at the election, because a leader appends only entries of its own term.
+      // Check Leader Completeness: the leaders of later terms must have this entry. It is enough to
+      // look at each leader's log as it was at the election, because afterwards a leader appends
+      // only entries of its own term.
       for (const leader of this.leaderOfTerm.values()) this.checkComplete(leader, position);
     }
   }

@@ -20,8 +20,8 @@ export function stalenessByRead(
 }
 
 /**
- * Counts the reads that broke their stated staleness bound: the data was older than the reply
- * claimed.
+ * A reply may state a bound on how old its data is. Counts the reads whose data was older than that
+ * bound.
  */
 export function countStalenessBoundBreaches(records: readonly OperationRecord[]): number {
   const behind = stalenessByRead(records);

@@ -39,9 +39,9 @@ function closedPeriod(
 ): ReachabilityPeriod {
   const sides = [...new Set(sideOf)].map((id) => {
     const own = byPlace.filter((_, site) => sideOf[site] === id);
-    // Sum with `reduce` instead of importing `sum` from d3-array. With that import, the bundler
-    // would put all the d3-array code that the workers use into the page's first script, and the
-    // page would start more slowly.
+    // Do not use `sum` from d3-array here. The workers use much of d3-array, and importing it here
+    // would make the bundler move all that code into the app's entry script, which would slow down
+    // startup.
     const sum = (field: 'answered' | 'closed'): number =>
       own.reduce((all, count) => all + count[field], 0);
     return { id, answered: sum('answered'), closed: sum('closed') };
@@ -54,6 +54,7 @@ function openPeriod(since: Micros, cutFibres: number[], sideOf: readonly number[
   return { since, cutFibres, sideOf, byPlace, hasRequests: false };
 }
 
+/** Counts availability separately for each period in which the same sites can reach each other. */
 export class PeriodMeter {
   private readonly world: World;
   private readonly periods: ChunkedList<ReachabilityPeriod>;

@@ -32,8 +32,8 @@ export class BatchedSessionChecker {
     this.checker = checker;
     this.stamps = stamps;
     this.onViolation = onViolation;
-    // Check the buffered operations before any version's timestamp changes. The checker reads the
-    // current timestamps, so checking later would judge those operations by the wrong ones.
+    // The checker orders versions by their current timestamps. So flush the batch before a
+    // timestamp changes, or its operations would be checked against timestamps from a later time.
     if (stamps) stamps.beforeChange = () => this.flush();
   }
 

@@ -5,8 +5,8 @@
  * A read is stale if a newer write was confirmed before the read began. A read is also stale if its
  * value lacks a confirmed update, unless that update is lost.
  *
- * A request has only one outcome. So the second rule is not applied to a read that a checker has
- * already reported as a violation.
+ * The second rule is skipped for a read that a checker has already blamed for a violation, because
+ * each request is counted under only one outcome.
  */
 import { StalenessMeter } from '../checker/staleness.ts';
 import type { Staleness } from '../checker/staleness.ts';

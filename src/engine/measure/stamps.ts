@@ -41,10 +41,11 @@ export class VersionTimestamps {
   }
 
   /**
-   * Makes sure that `beforeChange` is called before `version` gets its first timestamp. Normally it
-   * is called only before an existing timestamp is overwritten. The session checker needs this,
-   * because it processes operations in delayed batches. It must process a batch before the
-   * timestamps of the batch's versions change.
+   * Makes `beforeChange` also run before `version` gets its first timestamp. By default it runs
+   * only before an existing timestamp is overwritten.
+   *
+   * The session checker queues operations and checks them later in a batch. It calls this method
+   * for the versions in the queue, so that it can check the batch before their timestamps change.
    */
   relyOn(version: VersionId): void {
     if (this.stamps.get(version) === undefined) this.stamps.set(version, null);

@@ -12,6 +12,9 @@ import type {
 
 export const MAX_LISTED_STALE_READS = 50;
 
+/**
+ * Counts the messages and the answered operations of a run, and records latencies and stale reads.
+ */
 export class TrafficMeter {
   stale: StaleSummary = { reads: 0, worstK: 0, worstT: 0, latest: [] };
   private counts = { sent: 0, serving: 0, answered: 0 };

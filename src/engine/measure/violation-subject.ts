@@ -46,7 +46,8 @@ export function subjectOfViolation(
   }
   if (second === violation.blame || violation.kind === 'order') {
     // `violation.blame` is the operation that revealed the violation, which need not be the stale
-    // read. So prefer the operation at the end of the first real-time edge.
+    // read. The stale read began after a newer version was known, so prefer the target of the first
+    // real-time edge in the proof (`orders[0]`).
     return { reader: history.operation(orders[0]?.to ?? violation.blame), missedVersion: second };
   }
   return { reader: history.operation(violation.blame), missedVersion: second };

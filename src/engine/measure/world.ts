@@ -29,11 +29,11 @@ export interface World {
     /** The clock drift that leases tolerate, in microseconds per second. */
     readonly driftBound: number;
   }[];
-  /** For each client, the global index of the replica that it sends requests to. */
+  /** For each client, the slot (index in `slots`) of the replica to which it sends its requests. */
   readonly clientSlots: readonly Slot[];
   /**
-   * Returns true for CRDT and ledger keys, which are not checked for linearizability. The field is
-   * null if the scenario has no such keys.
+   * Returns true for a key whose concurrent writes are merged: a CRDT or a ledger. Such keys are
+   * not checked for linearizability. The field is null if the scenario has none.
    */
   readonly merges: ((service: string, key: Key) => boolean) | null;
   /** Returns the displayed value of a CRDT. The field is absent if the scenario has no CRDT. */
@@ -66,12 +66,15 @@ export function versionLookupFor({
   return (key) => held.get(key);
 }
 
-/** Labels each site with the lowest site index in its connected component, given the cut links. */
+/**
+ * Labels each site with the lowest site index in its connected component. `cut` holds the indices
+ * of the fibres (network connections between sites) that are cut.
+ */
 export function siteComponents(world: World, cut: ReadonlySet<number>): readonly number[] {
   const label = Array.from({ length: world.sites }, (_, site) => site);
-  // Give the two ends of each uncut link the lower of their labels, and repeat until nothing
-  // changes. That takes at most one round per site, which is fast enough because topologies have
-  // few sites.
+  // Give the two sites at the ends of each uncut fibre the lower of their labels, and repeat until
+  // nothing changes. That takes at most one round per site, which is fast enough because topologies
+  // have few sites.
   for (let changed = true; changed;) {
     changed = false;
     world.fibres.forEach(({ a, b }, fibre) => {

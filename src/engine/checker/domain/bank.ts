@@ -8,6 +8,10 @@ import { successfulOperations, summariseBreaches } from './invariant.ts';
 import type { InvariantBreach, InvariantJudgement } from './invariant.ts';
 
 export type AccountBalances = Readonly<Record<string, number>>;
+/**
+ * How a read breaks the bank invariant: the total is wrong, an account is missing, or a balance is
+ * negative.
+ */
 export type BankBreachKind = 'total' | 'missing' | 'negative';
 
 export interface BankOptions {
@@ -29,11 +33,13 @@ interface Transfer {
  */
 const MAX_SEARCH_STEPS = 100_000;
 /**
- * The maximum number of transfers to consider when explaining a wrong total. If there are more, no
- * transfer is blamed, because some of them would add up to the error by chance.
+ * The maximum number of transfers that the search may choose from to explain a wrong total. With
+ * more candidates, some combination would match the wrong total by chance, so no transfer is
+ * blamed.
  */
 const MAX_CANDIDATES = 500;
 
+/** Checks that every read shows all accounts, the right total and no negative balance. */
 export function judgeBank(
   init: AccountBalances,
   operations: readonly RecordedOperation[],

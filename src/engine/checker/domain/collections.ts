@@ -40,6 +40,7 @@ interface ReadResult {
 
 const idOf = ({ key }: RecordedOperation, value: unknown): string => JSON.stringify([key, value]);
 
+/** Checks that no element of a set is lost, or is read without having been added. */
 export function judgeSet(
   operations: readonly RecordedOperation[],
   init: unknown = [],
@@ -143,6 +144,7 @@ function breachOf(
   };
 }
 
+/** Checks that no two `generate` operations returned the same id. */
 export function judgeUniqueIds(
   operations: readonly RecordedOperation[],
 ): InvariantJudgement<'twice'> {

@@ -24,8 +24,8 @@ export interface ConvergenceBreach {
   /** The index of the faulty read. */
   readonly read: number;
   /**
-   * The index of the first operation that proves `value` was added, in order of completion. It is
-   * null if no operation proves this.
+   * The index of an operation that proves `value` was added, such as an acknowledged add. Of
+   * several such operations, it is the one that completed first. It is null if there is none.
    */
   readonly source: number | null;
   /**
@@ -69,6 +69,10 @@ interface ConvergenceFindings {
   staleReadBreaches(reads: Operations): readonly ConvergenceBreach[];
 }
 
+/**
+ * Checks that the final reads of a set or a counter show every acknowledged add, and that no read
+ * shows a value that was never added.
+ */
 export function judgeConvergence(history: RecordedHistory): ConvergenceJudgement {
   const { model, init, events } = history;
   const operations = operationsOf(events);
@@ -168,9 +172,9 @@ interface ObservedSetElement {
    */
   readonly firstAddIndex: number;
   /**
-   * The first operation to prove that the element is in the set, in order of completion. The proof
-   * is either an acknowledged add or a read that returned the element. This is null if there is no
-   * proof, or if the element was there from the start.
+   * The operation that first proved that the element is in the set: an acknowledged add, or a read
+   * that returned the element, whichever completed first. It is null if there is no such operation,
+   * or if the element was there from the start.
    */
   earliestWitness: RecordedOperation | null;
 }

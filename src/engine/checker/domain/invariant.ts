@@ -1,7 +1,7 @@
 /**
- * Result types for application invariants, such as "no balance is negative". These invariants are
- * checked from the history alone, whatever the consistency model. Results refer to operations by
- * history index and contain no display text.
+ * Result types for application invariants, such as "no balance is negative". A violation of an
+ * invariant is called a breach. Invariants are checked from the history alone, whatever the
+ * consistency model. Results refer to operations by history index and contain no display text.
  */
 import { greatest } from 'd3-array';
 import type { RecordedOperation } from '../../history/recorded.ts';

@@ -55,6 +55,10 @@ export function judgeDomain(
   };
 }
 
+/**
+ * Checks an imported history against the application invariants of its data type, such as a bank, a
+ * set or a queue.
+ */
 export function judgeRecordedDomain(
   history: RecordedHistory,
   options: BankOptions = {},

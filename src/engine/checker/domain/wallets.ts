@@ -47,6 +47,10 @@ interface Stock {
   readonly sales: { readonly at: number; readonly amount: number }[];
 }
 
+/**
+ * Checks that the acknowledged payments from each key never exceed its initial amount plus
+ * everything added to it.
+ */
 export function judgeOverselling(
   records: readonly OperationRecord[],
   initial: (service: string, key: Key) => number,

@@ -22,7 +22,8 @@ export interface SequentialSpec<State> {
    */
   requiredValues?(state: State, operation: RecordedOperation): readonly unknown[];
   /**
-   * Returns true if `operation` writes `want`, which is one of the values from `requiredValues`.
+   * Returns true if `operation` writes the value `want`. The search calls this with the values that
+   * `requiredValues` returned.
    */
   writesValue?(operation: RecordedOperation, want: unknown): boolean;
   /**
@@ -64,9 +65,9 @@ export function appendableStringSpec(
       const text = f === 'put' ? (asked as string) : `${state!}${asked as string}`;
       return isPrefixOfAnswer(text) ? text : null;
     },
-    // Appends only extend the string. So if the read's result does not start with `state`, appends
-    // alone cannot produce it. The result is then required from a `put`, which must precede the
-    // read.
+    // An append only extends the string. So if a read's result (`answered`) does not start with
+    // `state`, appends alone cannot produce it. A `put` must first replace the string with a prefix
+    // of that result.
     requiredValues: (state, { answered }) =>
       state === null || !(answered as string).startsWith(state) ? [answered] : [],
     writesValue: ({ f, asked }, answer) =>
@@ -237,9 +238,9 @@ export function multiRegisterSpec(
         if (!isReadStep) after[key] = returned.has(name(step)) ? value : null;
         else if (valueIn(after, key) !== value) return undefined;
       }
-      // Drop the keys that are never read again, to keep the state small. But a read-only
-      // transaction returns `state` as it is, because the search assumes that read-only operations
-      // leave the state unchanged.
+      // To keep the state small, drop the keys that are never read again. Skip this for a read-only
+      // transaction, because the search assumes that a read-only operation leaves `state`
+      // unchanged.
       if (this.isReadOnly(operation)) return state;
       const live = Object.entries(after).filter(([key]) => readUntil(key) > operation.call);
       return sorted(Object.fromEntries(live));

@@ -32,14 +32,15 @@ interface Write {
 }
 
 /**
- * No cycle is searched for in a history with more operations than this, because a longer cycle
- * would be unreadable.
+ * The maximum number of operations among which to search for a cycle. A longer cycle would be
+ * unreadable.
  */
 const MAX_OPERATIONS = 40;
 
 /**
- * Finds a cycle of "must come before" constraints among the operations, which proves a violation. Returns no edges if a
- * value could have come from several writes, or if the data model has no overwrites.
+ * Finds a cycle of "must come before" constraints among the operations, which proves a violation.
+ * Returns an empty list if a value that was read has several possible writers, or if `model` is a
+ * data type whose writes do not overwrite each other.
  */
 export function orderingCycleOf(
   model: RecordedModel,
@@ -159,9 +160,10 @@ function observationsIn(
           write.key === key &&
           isSameRecordedValue(write.value, readValue),
       );
-      // Find the writes that could have supplied the value read; `same` holds all the writes of
-      // that value. Exclude a write if another write in `same` ran entirely between it and the
-      // read. `again` is the latest invocation among the writes that ended before the read began.
+      // Several writes (`same`) may have written the value that was read. One of them cannot be the
+      // source if the value was written again after it completed and before the read began. `again`
+      // is the invocation index of the last such rewrite, so `writers` keeps only the writes that
+      // had not completed by then.
       const again = Math.max(
         -1,
         ...same.map(({ invokeIndex, completeIndex }) =>

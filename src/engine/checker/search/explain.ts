@@ -23,8 +23,8 @@ import { HistorySubset, shrinkToMinimal } from './witness.ts';
 type Operations = readonly RecordedOperation[];
 
 /**
- * A generator that asks its caller questions. It yields a set of operations, and the caller resumes
- * it with true if the set is linearizable.
+ * A generator that asks its caller for linearizability checks. Each value that it yields is a list
+ * of operations. The caller passes the answer to `next`: true if the list is linearizable.
  */
 export type LinearizabilityQueries<Result> = Generator<Operations, Result, boolean>;
 

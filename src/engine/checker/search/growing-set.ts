@@ -49,10 +49,10 @@ function hasOrder(
     const names = new Set(members.map((member) => JSON.stringify(member)));
     if (names.size < members.length) return false;
     for (const name of [...first, ...seen]) if (!names.has(name)) return false;
-    // `begun` is the earliest point at which this read can be linearized. The read must follow all
-    // reads that saw fewer elements, so move `begun` past their invocations when the size grows.
-    // Reads that saw the same elements may come in any order, so they do not move `begun` for each
-    // other.
+    // `begun` is the earliest event index at which this read can take effect. A read must follow
+    // every read that saw fewer elements. So when the size of the result grows, advance `begun` to
+    // the latest invocation among the smaller reads (`sameBegun`). Reads of equal size may come in
+    // any order, so they do not advance it.
     if (names.size !== same) begun = Math.max(begun, sameBegun);
     same = names.size;
     let latestAdd = begun;

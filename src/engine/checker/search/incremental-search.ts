@@ -5,8 +5,8 @@
 export interface IncrementalSearch {
   readonly steps: number;
   /**
-   * `furthestEventIndex` and `failureUpperBound` locate a failure. After a failed search, the event
-   * that breaks linearizability is probably between these two indices.
+   * If the search finds no linearization, the first violating event probably lies between
+   * `furthestEventIndex` and `failureUpperBound`.
    */
   readonly furthestEventIndex: number;
   readonly failureUpperBound: number;
@@ -15,8 +15,8 @@ export interface IncrementalSearch {
 }
 
 /**
- * A check that needs no search still uses up some of the search budget. This many operations count
- * as one step.
+ * A `SearchFreeCheck` does no searching, but its work is still charged to the search budget, at one
+ * step for this many operations.
  */
 const OPERATIONS_PER_STEP = 100;
 

@@ -37,6 +37,7 @@ export interface SearchTask {
   readonly expiryIndex?: number | undefined;
 }
 
+/** Assigns a small integer id to each distinct value. */
 export class ValueInterner {
   private readonly ids = new Map<string | number, number>();
 

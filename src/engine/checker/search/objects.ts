@@ -31,8 +31,8 @@ import { hasUniqueValues, createUniqueValuesCheck } from './unique.ts';
 export type ObjectHistory = readonly RecordedOperation[];
 
 /**
- * The models in which `init` is the initial state of a single object. For all other models, `init`
- * holds one initial value per key.
+ * The models (data types) in which a history's `init` field is the initial state of one whole
+ * object. In all other models, `init` holds one initial value per key.
  */
 const WHOLE_STATE_MODELS: ReadonlySet<RecordedModel> = new Set([
   'bank',
@@ -58,9 +58,8 @@ export function initialStateOf(
 }
 
 /**
- * Returns the object's history as it was known at event `until`. An operation that was still open
- * at that event gets an unknown outcome. This applies even if the full history shows that the
- * operation failed.
+ * Returns the object's history as it was known at event index `until`. An operation that had not
+ * completed by then gets an unknown outcome, even if it later failed.
  */
 export function operationsUntil(object: ObjectHistory, until: number): ObjectHistory {
   const known: RecordedOperation[] = [];

@@ -11,9 +11,9 @@ import type { RecordedTransaction } from '../steps.ts';
 export interface SerialUnit {
   /**
    * The transaction took effect between the event indices `invokeIndex` and `completeIndex`.
-   * Normally `completeIndex` is the transaction's own completion. But another transaction may have
-   * read its writes and completed sooner. The writes had taken effect by then, so the earliest such
-   * completion is used.
+   * `completeIndex` is normally the index of its own completion. If another transaction read its
+   * writes and completed earlier, that earlier index is used, because the writes must have taken
+   * effect by then.
    */
   invokeIndex: number;
   completeIndex: number;
@@ -86,13 +86,14 @@ export function serialUnitsOf(
 }
 
 /**
- * Reduces snapshot isolation to serializability (Biswas & Enea, OOPSLA 2019). Each transaction is
- * split into a read step (its snapshot) and a later write step (its commit). Snapshot isolation
- * forbids concurrent transactions to write the same key. So between its two steps, a transaction
- * locks the keys that it will write.
+ * Rewrites a history so that a search for a serial order checks snapshot isolation (Biswas & Enea,
+ * OOPSLA 2019). Each transaction is split into a read step (its snapshot) and a later write step
+ * (its commit). Under snapshot isolation, concurrent transactions must not write the same key, so a
+ * transaction locks the keys that it writes from its snapshot until its commit.
  *
- * If `isOrdered` is set, the steps must keep the order of their session. A snapshot may then be
- * taken at any time during its transaction, instead of at the invocation.
+ * By default, each snapshot is timed at its transaction's invocation. If `isOrdered` is set, a
+ * snapshot may be taken at any time during the transaction, and the steps of each session must stay
+ * in order.
  */
 export function splitIntoSnapshotsAndCommits(
   units: readonly SerialUnit[],

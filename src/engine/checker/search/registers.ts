@@ -73,6 +73,10 @@ export interface RegisterAccess {
 /** Marks a field of `RegisterAccess` as unused, e.g. the written value of an operation that only reads. */
 export const NO_VALUE_ID = -1;
 
+/**
+ * A register's history with every value replaced by an integer id. `claims` lists the accesses to
+ * the register.
+ */
 export interface RegisterHistory {
   readonly initialValueId: number;
   readonly claims: readonly RegisterAccess[];
@@ -107,6 +111,7 @@ export function registerHistoryOf(
  */
 const UNOBSERVED_VALUE = -2;
 
+/** A register as a state machine for the linearizability search. */
 export class RegisterMachine implements SearchMachine {
   readonly initialState: number;
   readonly memoryCost = 0;

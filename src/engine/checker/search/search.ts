@@ -56,8 +56,8 @@ export class LinearizationSearch implements IncrementalSearch {
   private readonly requiredOperations: readonly SearchTask[];
   private readonly optionalGroups: readonly OptionalGroup[];
   /**
-   * For each group of identical operations with an unknown outcome, the number of them that have
-   * been linearized.
+   * For each entry of `optionalGroups` (identical operations with an unknown outcome), how many of
+   * its operations have been linearized.
    */
   private readonly usedPerOptionalGroup: number[];
   /**
@@ -84,10 +84,10 @@ export class LinearizationSearch implements IncrementalSearch {
    */
   private readonly configurationKey: number[] = [];
   /**
-   * If the last linearized operation has an unknown outcome, this is the state before that
-   * operation. Otherwise it is `IMPOSSIBLE_STATE`. Such an operation is optional. If the next
-   * operation leads to the same state with or without it, the search prunes the branch (see
-   * `wasOptionalNeedless`).
+   * An operation is "optional" if its outcome is unknown. If the last linearized operation is
+   * optional, this field is the state before it; otherwise it is `IMPOSSIBLE_STATE`.
+   * `wasOptionalNeedless` uses it to prune branches in which the optional operation makes no
+   * difference.
    */
   private stateBeforeOptional = IMPOSSIBLE_STATE;
   private isNewConfiguration = true;
@@ -219,8 +219,9 @@ export class LinearizationSearch implements IncrementalSearch {
   }
 
   /**
-   * Picks the operations of unknown outcome that are worth trying next. Each must be invoked before event `before`,
-   * change the state, and differ from every operation already in `branches`.
+   * Picks the optional operations (those with an unknown outcome) that are worth trying next. Each
+   * must have been invoked before event index `before`, change the state, and differ from the
+   * candidates already in `branches`.
    */
   private optionalCandidates(branches: readonly number[], before: number): number[] {
     const { machine, state, requiredOperations } = this;

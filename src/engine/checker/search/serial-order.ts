@@ -14,7 +14,7 @@ import type { SerialUnit } from './reads-from.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
 
 const NOBODY = -1;
-/** Inspecting this many transactions is charged to the budget as one search step. */
+/** Examining this many nodes (transactions) counts as one step of the search budget. */
 const NODES_PER_STEP = 10;
 
 /** Returns the step budget for a search among the given number of transactions. */
@@ -117,7 +117,8 @@ export class SerialOrderSearch implements IncrementalSearch {
         this.nodes[this.firstUnplaced]!.completeIndex,
       );
       let found = this.findNextTransaction(this.firstUnplaced, true);
-      // No transaction can go next in real-time order. If the model allows it, try again ignoring real time.
+      // No transaction can be placed next without breaking the real-time order. If the search does
+      // not have to respect real time, try again without that constraint.
       if (typeof found !== 'number' && !this.respectsRealTime)
         found = this.findNextTransaction(this.firstUnplaced, false);
       if (typeof found === 'number') this.appendToOrder(found);
@@ -158,9 +159,9 @@ export class SerialOrderSearch implements IncrementalSearch {
     if (isTimed && nodes[this.firstUnplaced]!.completeIndex < invokeIndex)
       return mustFollow(this.firstUnplaced);
     for (const { register, lastReadInvokeIndex } of isTimed ? writes : []) {
-      // Suppose that another write to this register completed, and a later read still returned this
-      // transaction's value. Then the other write must precede this transaction, or it would have
-      // replaced that value before the read.
+      // A read that began at `lastReadInvokeIndex` returned this transaction's value. If another
+      // `writer` of the register had completed by then, that writer must come before this
+      // transaction. Otherwise it would have overwritten the value before the read.
       const writer = register.writers.firstUnplaced(isPlaced, at);
       if (writer !== NOBODY && nodes[writer]!.completeIndex < lastReadInvokeIndex)
         return mustFollow(writer);

@@ -106,6 +106,7 @@ export function initialValueOfKey(model: RecordedModel, init: unknown, key: stri
 export const isSameRecordedValue = (a: unknown, b: unknown): boolean =>
   a === b || JSON.stringify(a) === JSON.stringify(b);
 
+/** A write of `value` to `key`, made by the operation at index `at`. */
 export interface ValueWrite {
   readonly at: number;
   readonly key: string;
@@ -115,6 +116,10 @@ export interface ValueWrite {
   readonly completeIndex: number;
 }
 
+/**
+ * Lists every write among `accesses`, which holds the reads and writes of each operation in
+ * `known`.
+ */
 export function valueWritesOf(
   known: Operations,
   accesses: readonly (readonly KeyAccess[])[],
@@ -163,8 +168,9 @@ function sourcesOfValues(
       const ofKey = writes.get(access.key) ?? [];
       const sources = visibleWrites(ofKey, known[reader]!).filter(fits);
       if (sources.length > 0 || !sees) return sources.map(({ at }) => at);
-      // No write that the read could legally see has this value, so the read is stale. As its
-      // source, take the last write of the value that began before the read ended.
+      // The read is stale: none of the writes that it was allowed to see has the value that it
+      // returned. Use an overwritten write as its source: the last write of that value to begin
+      // before the read ended.
       const old = ofKey.findLast((made) => made.invokeIndex < known[reader]!.end && fits(made));
       return old ? [old.at] : [];
     }),

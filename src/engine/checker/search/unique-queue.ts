@@ -93,10 +93,10 @@ function hasOrder({ elements, emptyDequeues, pendingDequeues }: QueueHistory): b
     dequeue ? [] : [{ since: enqueue.end, due: due[at]! }],
   );
   /**
-   * Some elements must have left the queue although no dequeue returned them. Returns true if the
-   * dequeues with an unknown outcome could have removed them all in time. Each element must be gone
-   * by its own deadline. An element that was enqueued before `emptyAt` must also be gone by
-   * `emptyAt`.
+   * A leftover is an element that no dequeue is known to have returned. It must have left the queue
+   * by its FIFO deadline (`due`). If it was enqueued before `emptyAt`, a time at which the queue is
+   * assumed empty, it must also have left by then. Returns true if the dequeues with an unknown
+   * outcome could have removed every leftover in time.
    */
   const canRemoveLeftovers = (emptyAt: number): boolean => {
     const gone = left
@@ -107,10 +107,10 @@ function hasOrder({ elements, emptyDequeues, pendingDequeues }: QueueHistory): b
   if (!canRemoveLeftovers(-Infinity)) return false;
   const full = fullTimes(elements);
   return emptyDequeues.every(({ call, end }) =>
-    // For each dequeue that found the queue empty, look for a moment during that call when the
-    // queue could have been empty. Search forwards from the start of the call. Also search from the
-    // start of each pending dequeue that began during the call. A pending dequeue has an unknown
-    // outcome, so it may have removed the last element.
+    // If a dequeue found the queue empty, the queue must have been empty at some time during that
+    // call. Look for such a time, starting at the call's invocation. A dequeue with an unknown
+    // outcome may have removed the last element, so also start at each of the `pendingDequeues`
+    // that began during the call.
     [call, ...pendingDequeues.filter((other) => other > call && other < end)].some((at) => {
       const over = full.find((time) => time.call <= at && at < time.end)?.end ?? at;
       return over < end && canRemoveLeftovers(over + 0.5);

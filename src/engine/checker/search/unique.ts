@@ -59,9 +59,9 @@ function hasOrder(register: RegisterHistory): boolean {
     }
     chains.push(chain);
   }
-  // Check that the loop above visited every value. It followed each chain of updates from a blind
-  // write or from the initial value. So it misses a value only if updates form a cycle, which no
-  // order can explain.
+  // The loop above followed each chain of updates from its start, which is the initial value or a
+  // write that read nothing. If it missed a value, some updates must form a cycle, and the history
+  // is not linearizable.
   return chained === values.size && areOrderable(chains);
 }
 

@@ -12,10 +12,10 @@ import { hasUniqueValues } from './unique.ts';
 type Operations = readonly RecordedOperation[];
 
 /**
- * The models in which each operation depends on the previous one, such as an update that reads the
- * previous update's value. When shrinking removes the previous operation, the dependent one is
- * treated as a blind write (a write that reads nothing). It can thus stay in the counterexample
- * without causing a false violation.
+ * The data types in which operations form a chain: each depends on the previous one, as when an
+ * update reads the previous update's value. If shrinking removes an operation, the next one in the
+ * chain is converted to a blind write (a write that reads nothing). It can then stay in the
+ * counterexample without causing a false violation.
  */
 const CHAINED: ReadonlySet<RecordedModel> = new Set(['update-register', 'mutex']);
 
@@ -28,6 +28,7 @@ function isChained(model: RecordedModel, known: Operations): boolean {
   return hasUniqueValues(registerHistoryOf('cas-register', null, known));
 }
 
+/** The operations that remain while a history is being shrunk to a counterexample. */
 export class HistorySubset {
   readonly operationIndexes: readonly number[];
   private readonly model: RecordedModel;
@@ -76,9 +77,10 @@ export class HistorySubset {
   }
 
   private isLink({ f, type }: RecordedOperation): boolean {
-    // In a `chained` subset, a read-modify-write operation is a link. A link stays in the subset
-    // even if the write that it read from is removed, and then counts as a blind write. Reads and
-    // failed compare-and-sets write nothing, so they are not links.
+    // A "link" is a read-modify-write operation in a history whose operations each depend on the
+    // previous one (`chained`). Reads and failed compare-and-sets write nothing, so they are not
+    // links. If the write that a link read from is removed, the link stays, as a write that reads
+    // nothing.
     return this.chained && f !== 'read' && (f !== 'cas' || type !== 'fail');
   }
 }

@@ -19,6 +19,7 @@ export const ISOLATION_LEVELS = [
 ] as const;
 export type IsolationLevel = (typeof ISOLATION_LEVELS)[number];
 
+/** An anomaly that a read reveals directly, without a dependency cycle. */
 export type ReadAnomaly =
   | 'G1a'
   | 'G1b'
@@ -59,6 +60,9 @@ const FAMILIES: readonly (readonly CycleName[])[] = [
 ];
 const ORDER_SUFFIXES: readonly OrderSuffix[] = ['', '-process', '-realtime'];
 
+/**
+ * A kind of dependency cycle. `counted` says whether it includes process-order or real-time edges.
+ */
 export interface CycleKind {
   readonly name: CycleName;
   readonly counted: OrderSuffix;

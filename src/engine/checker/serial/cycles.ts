@@ -25,15 +25,18 @@ export interface CycleShape {
 /** A search may visit `BASE_WORK` edges, plus this many edges for each node of the component. */
 const WORK_PER_NODE = 50;
 const BASE_WORK = 100_000;
-/** Until the first cycle has been found, the search may do this many times its normal budget of work. */
+/**
+ * If a search has used up its work budget without finding any cycle, it may continue up to this
+ * multiple of the budget.
+ */
 const FIRST_CYCLE_BUDGET_FACTOR = 8;
 
 export class CycleFinder {
   private readonly graph: BuiltDependencyGraph;
   /**
-   * `componentOf` marks the nodes in the current component, and `visitedBySearch` marks the states
-   * that the current search has visited. Each component and each search marks with a new id, so
-   * neither array needs clearing.
+   * `componentOf[node]` is the id of the last component that contained the node, and
+   * `visitedBySearch[state]` is the id of the last search that visited the state. Ids are never
+   * reused, so neither array needs clearing.
    */
   private readonly componentOf: Int32Array;
   private readonly visitedBySearch: Int32Array;

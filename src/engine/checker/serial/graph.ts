@@ -63,6 +63,10 @@ class IntList {
   }
 }
 
+/**
+ * A dependency graph to which edges are still being added. `BuiltDependencyGraph` is the searchable
+ * form.
+ */
 export class DependencyGraph {
   /** The number of transactions. They are nodes 0 to `transactionCount - 1`; all other nodes are auxiliary. */
   readonly transactionCount: number;
@@ -154,6 +158,7 @@ export interface CycleFilter {
   readonly forbidsAdjacentRw: boolean;
 }
 
+/** A finished dependency graph, with its edges grouped by source node for fast traversal. */
 export class BuiltDependencyGraph {
   readonly transactionCount: number;
   readonly nodeCount: number;
@@ -233,8 +238,8 @@ export class BuiltDependencyGraph {
       stack.push(state);
       path.push(state);
     };
-    // Start from the latest transaction, so that `rank` follows time as far as the edges allow. The
-    // searches for cycles later use `rank` to skip nodes.
+    // Start from the latest transaction, so that the topological order (`rank`) stays close to the
+    // order of the history. The cycle finder uses `rank` to skip nodes that cannot be on a cycle.
     for (let at = 0, found = 0; at < this.nodeCount; at++) {
       const root = 2 * (at < this.transactionCount ? this.transactionCount - 1 - at : at);
       if (index[root] !== 0) continue;

@@ -28,9 +28,9 @@ import type { RecordedTransaction } from '../steps.ts';
 export interface IsolationAnomaly {
   readonly name: AnomalyName;
   /**
-   * How often the anomaly occurs. If a single read shows the anomaly, this counts such reads. If
-   * the anomaly is a dependency cycle, this counts the strongly connected components that contain
-   * such a cycle.
+   * How often the anomaly occurs. For an anomaly that one read reveals by itself, it is the number
+   * of such reads. For a dependency cycle, it is the number of strongly connected components that
+   * contain such a cycle.
    */
   readonly count: number;
   /**
@@ -202,8 +202,8 @@ function lostUpdates(
 }
 
 /**
- * The name of a pseudo-process that runs every transaction, so that its process order is the
- * real-time order. No real process can have this name.
+ * The name of an imaginary process that runs every transaction. Its process order is the real-time
+ * order, so the same code can add both kinds of edge. No real process can have this name.
  */
 const ALL_PROCESSES = '\u0000all';
 

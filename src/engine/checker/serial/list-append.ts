@@ -13,6 +13,7 @@ import type { DependencyGraph } from './graph.ts';
 import { valueKeyOf } from '../steps.ts';
 import type { RecordedTransaction } from '../steps.ts';
 
+/** An anomaly that one read reveals by itself, without a dependency cycle. */
 export interface FoundAnomaly {
   readonly flaw: ReadAnomaly;
   /**

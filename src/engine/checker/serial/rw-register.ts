@@ -140,8 +140,9 @@ export class RwRegisterAnalysis {
     register.writers = [...writers].toSorted(
       (a, b) => this.transactions[a]!.invokeIndex - this.transactions[b]!.invokeIndex,
     );
-    // Count the blind writes, which did not first read the version that they replaced. The order of
-    // all versions is known only if there are none, except for the register's very first write.
+    // Count the blind writes, which replaced a version without reading it. A blind write has no
+    // known place in the order of versions, unless it is the register's very first write. Any other
+    // blind write therefore clears `hasTotalOrder`.
     const [first, ...others] = [...register.versions.values()];
     const updates =
       others.flatMap(({ readersThatWrote }) => readersThatWrote).length +
@@ -188,9 +189,9 @@ export class RwRegisterAnalysis {
   }
 
   /**
-   * Finds transactions that must have overwritten this version. Once a process has written or read
-   * the version, its next write to the register must produce a later version. So the function
-   * returns that next write for each such process.
+   * Returns transactions that must have overwritten the given version. For each process that wrote
+   * or read the version, it returns that process's next write to the register, which must have
+   * produced a later version.
    */
   private overwritersOf(
     { writer, readers }: Version,

@@ -9,9 +9,9 @@ import type { Verdict } from '../verdict.ts';
 
 export interface ReplicaConvergence {
   /**
-   * True if the replicas ought to have converged by now. This requires that the run is over and the
-   * replicas have had time to catch up. It also requires that no link is cut, no message is held
-   * back, and no node is paused or down.
+   * True if the replicas ought to have converged by now: the run is over, they have had time to
+   * catch up, and no fault is active. The faults are cut fibres (connections between sites),
+   * delayed messages, and nodes that are paused or down.
    */
   readonly due: boolean;
   /** True if, for every key, every live replica holds the newest version or a descendant of it. */
@@ -34,6 +34,7 @@ export interface ConvergenceResult {
   readonly operations: readonly number[];
 }
 
+/** Checks eventual and strong eventual consistency from the observed state of the replicas. */
 export function judgeConvergenceFromReplicas(
   records: readonly OperationRecord[],
   { due, converged, forgotten }: ReplicaConvergence,

@@ -16,14 +16,14 @@ export interface OrderEdge {
    */
   readonly reader?: number;
   /**
-   * Set on an anti-dependency edge, where `from` read a value that `to` overwrote. It is the
-   * operation that wrote this value.
+   * Set only if the edge is an anti-dependency, which means that `from` read a value and `to`
+   * overwrote it. This field is the operation that originally wrote the value.
    */
   readonly replaced?: number;
   /**
-   * Set on an edge that was inferred from a path in the graph. A proof has to show that path, and
-   * this field says how to find it again. The path runs from `rests.from` to `rests.to`, and uses
-   * only the first `rests.edges` edges of the graph.
+   * Set if this edge was inferred from a path in the graph, which a proof must also show. The path
+   * runs from node `rests.from` to node `rests.to`, and uses only the first `rests.edges` edges of
+   * the graph.
    */
   readonly rests?: { readonly from: number; readonly to: number; readonly edges: number };
 }
@@ -96,9 +96,9 @@ function cycleIn(size: number, edges: readonly OrderEdge[]): readonly OrderEdge[
   };
   const isLeft = ({ from, to }: OrderEdge): boolean => !clear[from] && !clear[to];
   clearSorted(edges);
-  // Prune the graph until every remaining node has a successor, and so leads to a cycle. The
-  // topological sort above removed the nodes that no cycle leads to. Sorting the reversed graph now
-  // removes the nodes that lead to no cycle.
+  // Remove nodes that cannot be on a cycle. The topological sort above removed every node that is
+  // not reachable from a cycle. Sorting the reversed graph now removes every node from which no
+  // cycle is reachable. Each node that remains in `core` has a successor.
   const left = edges.filter(isLeft);
   clearSorted(left.map((edge) => ({ ...edge, from: edge.to, to: edge.from })));
   const core = left.filter(isLeft);

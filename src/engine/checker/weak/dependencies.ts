@@ -44,6 +44,7 @@ interface WrittenValue {
   isWrittenTwice: boolean;
 }
 
+/** The session order and the reads-from relation of a history of transactions. */
 export class SessionDependencies implements SessionChains {
   readonly transactionCount: number;
   /**

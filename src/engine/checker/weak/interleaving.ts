@@ -69,7 +69,10 @@ export class InterleavingSearch {
     }
   }
 
-  /** Backtracks to the latest untried write and appends it to the order. Returns false if none is left. */
+  /**
+   * Backtracks to the most recent `ChoicePoint` that still has an untried write, and appends that
+   * write to the order. Returns false if every choice has been tried.
+   */
   private tryNextChoice(turns: ChoicePoint[]): boolean {
     for (let turn = turns.at(-1); turn; turn = turns.at(-1)) {
       while (this.order.length > turn.orderedCount) this.backtrack();

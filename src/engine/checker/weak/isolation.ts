@@ -28,8 +28,9 @@ export type WeakIsolationLevel =
   | 'weak-causal';
 
 /**
- * A callback that orders transaction `seen` before the transaction from which `read` got its value.
- * This order is required if `seen` wrote the same key and is visible to the reader.
+ * A callback that records an ordering constraint: transaction `seen` must precede the transaction
+ * that wrote the value of `read`. Call it when `seen` wrote the same key and is visible to the
+ * reader.
  */
 type Force = (seen: number, read: ExternalRead) => void;
 

@@ -37,8 +37,8 @@ export type WeakModel = (typeof WEAK_MODELS)[number];
 
 const SEARCH_BUDGET = 1_000_000;
 /**
- * The step limit for the first, quick search for a valid order is this number plus the number of
- * transactions.
+ * The extra steps allowed in the first, quick search for a valid order, on top of one step per
+ * transaction.
  */
 const QUICK_BUDGET = 1000;
 const PROOF_BUDGET = 10_000;

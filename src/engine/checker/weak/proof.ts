@@ -38,6 +38,10 @@ export function proofOfInvalidRead({ kind, reader, writer }: InvalidRead): Model
   return { kind, operations, blame: reader, cycle: [], support: [] };
 }
 
+/**
+ * Shrinks the violation `contradiction` to a small proof. `judge` tests whether a subset of the
+ * transactions still violates the model.
+ */
 export function minimalProofOf(
   transactions: readonly WeakModelTransaction[],
   contradiction: EdgeCycle,
@@ -59,8 +63,8 @@ export function minimalProofOf(
     }
   }
   const left = subHistory(transactions, members);
-  // Search for the dependency cycle, unless one was already found above. If the search exceeds its budget, report the
-  // violation without a cycle.
+  // `found` is set only if the shrinking above removed something. Otherwise, run `judge` to get the
+  // cycle. If `judge` exceeds its budget, report the violation without a cycle.
   found ??= judge(new SessionDependencies(left)) ?? { edges: [], cycle: [] };
   const { cycle, support } = withSupportingEdges(left, found);
   const readers = cycle.flatMap(({ why, from, to, reader }) => {
@@ -123,10 +127,10 @@ export function reindexProof(proof: ModelProof, names: readonly number[]): Model
 }
 
 /**
- * Returns the transactions from which shrinking starts: those on the cycle and on its supporting
- * edges. A transaction that lies only on session edges is left out. For example, if a session runs
- * A, B and C, then A precedes C even without B. In a long history, this leaves out most of the
- * transactions.
+ * Returns the transactions that a proof needs before it is shrunk: those on the cycle, or on the
+ * edges from which the cycle was inferred. A transaction that is touched only by session-order
+ * edges is left out. For example, if a session runs A, B and C, then A precedes C even without B.
+ * In a long history, this leaves out most of the transactions.
  */
 function membersOf(all: readonly WeakModelTransaction[], contradiction: EdgeCycle): number[] {
   if (contradiction.cycle.length === 0) return all.map((_, i) => i);

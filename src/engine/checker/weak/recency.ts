@@ -80,6 +80,10 @@ export function proofOfStaleRead(records: readonly OperationRecord[], read: numb
   };
 }
 
+/**
+ * Counts the pairs of operations that overlap in time, use the same key, and include at least one
+ * write.
+ */
 export function countConcurrentPairs(records: readonly OperationRecord[]): number {
   const open = new Map<string, { readonly end: number; readonly writes: boolean }[]>();
   let pairs = 0;

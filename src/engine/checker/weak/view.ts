@@ -9,8 +9,8 @@ import type { SessionChains, PartialOrder } from './partial-order.ts';
 interface AddedEdge {
   readonly edge: OrderEdge;
   /**
-   * The transactions that this edge places before `edge.to`, as a vector clock. An entry n for a
-   * session means the first n transactions of that session.
+   * The transactions that must precede `edge.to` because of this edge, as a vector clock. If a
+   * session's entry is n, its first n transactions are included.
    */
   readonly clock: Int32Array;
 }
@@ -47,9 +47,10 @@ export class SessionView {
     const { sessionOf, positionInSession } = this.chains;
     const sharedClock = this.causalOrder.clockOf(by);
     const clock = new Int32Array(sharedClock.length);
-    // Merge into `clock` the clock of every added edge that precedes transaction `by`. If edge A
-    // precedes edge B, then B's clock already includes A's. So go from the newest edge to the
-    // oldest, and skip each edge that `clock` already covers. That saves most of the merges.
+    // Each added edge has a vector clock of the transactions that it places before its target.
+    // Merge the clocks of all added edges that lead to transaction `by`. If edge A precedes edge B,
+    // B's clock already includes A's. So going from the newest edge to the oldest, and skipping
+    // those that `clock` already covers, saves most of the merges.
     for (let i = this.addedEdges.length - 1; i >= 0; i--) {
       const added = this.addedEdges[i]!;
       const { to } = added.edge;

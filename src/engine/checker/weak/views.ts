@@ -43,9 +43,9 @@ export function findCycleInSessionViews(
     if (!happened.contradiction) {
       const shared = { order: happened, edges: dependencies.edges };
       const found = contradictionOfView(dependencies, shared, reads, []);
-      // The causal check above settles this session in two cases. Either causal consistency is the
-      // model being checked, or the check passed, which implies PRAM (pipelined RAM) too.
-      // Otherwise, go on to the PRAM check below.
+      // Causal consistency implies PRAM (pipelined RAM), so a session that passes the causal check
+      // above satisfies both. Fall through to the PRAM check only if the session failed the causal
+      // check and PRAM is the model being checked.
       if (!found || memory === 'causal') {
         if (found) return found;
         continue;
@@ -159,10 +159,9 @@ export function saturateEdges(
 }
 
 /**
- * Thins out the candidates. It picks one candidate that no other candidate precedes, and drops
- * every candidate that follows the picked one. The dropped candidates need no edges of their own:
- * whatever precedes the picked candidate precedes them too. Returns the remaining candidates,
- * including the picked one.
+ * Removes candidates that need no ordering edge of their own, and returns the rest. It picks one
+ * candidate that no other precedes, and removes those that follow it. An edge to the picked
+ * candidate already implies an edge to each of them.
  */
 function foremost(
   candidates: readonly number[],

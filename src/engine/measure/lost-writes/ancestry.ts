@@ -36,9 +36,9 @@ interface VersionNode {
 }
 
 /**
- * The length at which a client's list of seen versions is pruned. A client has one such list per
- * key. Seeing a version implies seeing its ancestors, so they need not be listed. Once the list has
- * this length, adding a version therefore removes that version's ancestors.
+ * For each key, a client has a list of the versions that it has seen. Once a list reaches this
+ * length, adding a version removes that version's ancestors from it. Nothing is lost, because
+ * seeing a version implies seeing its ancestors.
  */
 const CONTEXT_PRUNE_SIZE = 8;
 const NONE: readonly VersionId[] = [];
@@ -144,8 +144,8 @@ export class Ancestry {
   }
 
   /**
-   * Collects `others` and all their ancestors, and returns those from which `version` does not
-   * descend.
+   * Returns the versions that `version` does not descend from, out of `others` and all their
+   * ancestors.
    */
   missingFrom(version: VersionId, others: readonly VersionId[]): VersionId[] {
     // Walk from the newest version to the oldest. All children of a version then come before it, so

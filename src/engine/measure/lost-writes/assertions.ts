@@ -18,6 +18,10 @@ interface Meter {
   canBeLost(write: OperationRecord): boolean;
 }
 
+/**
+ * The assertions that the lost-write meter runs. `active` is null while assertions are switched
+ * off.
+ */
 export const meterAssertions: { active: ReturnType<typeof createMeterAssertions> | null } = {
   active: null,
 };

@@ -23,9 +23,9 @@ import type { ReplicaHoldings } from './holdings.ts';
 import type { ModeSwitches } from './mode-switches.ts';
 
 /**
- * Returns true for a confirmed write that another write could replace. A write to a CRDT cannot be
- * replaced, because the CRDT merges all writes. Nor can a write that went through a log, because
- * the log orders all writes.
+ * Returns true for a confirmed write that could be lost by being overwritten. This excludes writes
+ * to a CRDT, which merges all writes, and writes that went through a replicated log, which puts all
+ * writes in one order.
  */
 export const canBeLost = (write: OperationRecord, world: World, switches: ModeSwitches): boolean =>
   write.outcome === 'ok' &&
@@ -56,8 +56,8 @@ export function judgeWriteLoss(
   // replica had the write. The crashed replica may restart with the write, and a later update may
   // then build on it.
   if (held.length === 0 || holdings.crashedWith(write)) return 'undecided';
-  // If every replica holds a later timestamp, the write is lost, because a late copy of it would be
-  // rejected everywhere.
+  // If every replica holds a version with a later timestamp than the write's, the write is lost.
+  // Even if a delayed copy of it arrived, every replica would reject it.
   const attempts = holdings.attempts.of(write.id);
   if (held.every((version) => attempts.every((own) => stamps.beats(version, own)))) return 'lost';
   return mayStillArrive(write, evidence) ? 'undecided' : 'lost';

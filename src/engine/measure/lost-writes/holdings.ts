@@ -76,8 +76,8 @@ export class ReplicaHoldings {
     let searched: VersionId | undefined;
     for (const slot of this.slotsOf(write)) {
       const held = this.bySlot[slot]!.get(write.op.key);
-      // Skip a replica whose version was just searched. Replicas usually hold the same version, so
-      // this saves most searches.
+      // Do not search the ancestry of the same version twice in a row. Replicas usually hold the
+      // same version, so this saves most searches.
       if (held === undefined || held === searched) continue;
       if (this.ancestry.isAncestor(version, held)) return true;
       searched = held;

@@ -50,13 +50,11 @@ interface VersionEntry {
   examined: number;
   list: ListNode | null;
   /**
-   * Only the updates that were invoked after this event index can count as missing from the
-   * version.
+   * An update counts as missing from this version only if it was invoked after this event index.
    *
-   * The limit matters if the version is a blind write (a write that reads nothing), or descends
-   * from one. A blind write may rightly overwrite any update that began before the blind write
-   * ended. Lacking such an update is therefore not an anomaly. The limit is Infinity if the
-   * version's ancestry is not known.
+   * If the version is a blind write (a write that reads nothing) or descends from one, this is the
+   * index at which the blind write ended. A blind write may legitimately overwrite any update that
+   * began before then. The value is Infinity if the version's ancestry is not known.
    */
   readonly countsAfter: number;
 }
@@ -70,18 +68,17 @@ interface KeyState {
   /** The entries that were created last, oldest first. */
   readonly recent: VersionWithEntry[];
   /**
-   * Tells which cached summaries are out of date. A summary covers one confirmed write and the
-   * writes before it. It goes out of date when any of them becomes lost, or stops being lost.
+   * Used to detect outdated summaries. The summary of confirmed write i covers writes 0 to i, and
+   * becomes outdated when one of them is lost or restored.
    *
-   * Item i is the "time" of the last such change among the confirmed writes 0 to i. Time is
-   * measured as the length of `losses.changes`. The summary for write i is invalid if its
-   * `summarizedAt` is smaller than item i.
+   * `changedAt[i]` is the length that the log `losses.changes` had after the last such change. The
+   * summary of write i is outdated if its `summarizedAt` is less than `changedAt[i]`.
    */
   readonly changedAt: number[];
   /**
-   * Where the next update of `changedAt` must start. Some writes may have become lost, or stopped
-   * being lost, since the last update. This is the event index at which the earliest of them was
-   * confirmed, or Infinity if there are none.
+   * Marks where `changedAt` must be refreshed from. Among the writes that were lost or restored
+   * since the last refresh, this is the event index of the earliest confirmation. It is Infinity if
+   * there are no such writes.
    */
   earliestChange: number;
 }
@@ -91,7 +88,10 @@ type VersionWithEntry = readonly [VersionId, VersionEntry];
 /** The latest entries of each key, from which a clone's cache starts. */
 export type CacheSnapshot = ServiceKeyMap<readonly VersionWithEntry[]>;
 
-/** A snapshot has this many entries of each key. Most new versions are built on one of those. */
+/**
+ * The number of cache entries per key that a clone of the simulation inherits. Most new versions
+ * descend directly from one of these few recent versions.
+ */
 const RECENT_ENTRIES = 6;
 
 export class MissingWritesFinder {
@@ -103,8 +103,8 @@ export class MissingWritesFinder {
   private changesRead: number;
 
   /**
-   * `inherited` is the result of `snapshot` on the finder of the original simulation, if this
-   * simulation is a clone.
+   * If the simulation is a clone, pass the original finder's `snapshot()` as `inherited`, to
+   * prefill the cache.
    */
   constructor(
     holdings: ReplicaHoldings,
@@ -156,14 +156,14 @@ export class MissingWritesFinder {
   }
 
   /**
-   * Returns the version whose ancestry shows what an answer lacks. That is normally the version
-   * that the answer read.
+   * Returns the version whose ancestors should be searched to find the updates that `answer` lacks.
+   * This is normally the version that `answer` read.
    *
-   * But the ancestry graph may not contain that version: when a replicated log applies several
-   * writes in one step, only the last is recorded. This method then substitutes another version
-   * from the log, which some replica holds. A log skips none of its own writes, so its versions can
-   * lack only writes from before the switch to the log. They all lack the same ones, so any of them
-   * will do.
+   * That version may be absent from the ancestry graph, because when a replicated log (Raft)
+   * applies several writes in one step, only the last is recorded. The method then returns another
+   * version from the log, one that a replica holds. This gives the same result: a log never skips
+   * its own writes, so all its versions lack the same updates, which date from before the service
+   * switched to the log.
    */
   private versionReadBy(answer: OperationRecord, history: History): VersionId {
     const { holdings } = this;
@@ -188,13 +188,14 @@ export class MissingWritesFinder {
     history: History,
   ): VersionEntry {
     const { ancestry, attempts } = this.holdings;
-    // The ancestor's entry lists the writes that the ancestor lacks. `version` may include some of
-    // them, namely the writes on the path from the ancestor to `version`. So reuse the list only up
-    // to `keptUntil`, the earliest confirmation of a write on that path.
+    // The cache entry of `ancestor` lists the writes that it lacks. `version` lacks them too,
+    // except for the writes on the path from `ancestor` to `version`. `keptUntil` is the event
+    // index at which the earliest write on that path was confirmed, so the list can be reused up to
+    // there.
     let keptUntil = Infinity;
     let ancestor: VersionEntry | undefined;
-    // Walk up the chain of versions. Limit the number of steps, because a retry across a mode
-    // switch can create a cycle in the chain.
+    // Walk from `version` towards its ancestors. Limit the number of steps, because an update that
+    // is retried after the service switches replication mode can create a cycle in the ancestry.
     for (let at = version, steps = 0; !(ancestor = entries.get(at)); steps++) {
       const write = history.operation(attempts.operationOf(at));
       const parents = ancestry.parentsOf(at);
@@ -231,9 +232,9 @@ export class MissingWritesFinder {
     const positions: number[] = [];
     for (let position = from; position < confirmed.length; position++) {
       const write = confirmed.at(position)!;
-      // Consider only updates, and skip those in the current replicated log, because their ancestry
-      // is incomplete. Nothing is missed by that: a log orders its writes, so `StalenessMeter`
-      // already detects a read that lacks one.
+      // Consider only updates. Skip those that went through the current replicated log, because
+      // their ancestry is incomplete. A read that lacks one of them is still detected: the log
+      // orders its writes, so `StalenessMeter` reports the read as stale.
       const counts = write.op.f === 'update' && !this.isInLog(write);
       if (counts && write.id !== version && write.invokedIndex > entry.countsAfter)
         positions.push(position);
@@ -327,8 +328,9 @@ function withWrite(
   const surviving = isLost ? 0 : 1;
   if (!earlier) return { surviving, oldest: write, example: write, balanceChange: change };
   const total = earlier.balanceChange;
-  // Choose the write to show as the example. Prefer a write that is not lost, because that is what
-  // makes the answer stale. After that, prefer the user's own write, and then the latest write.
+  // Choose one missing write to show as the example. Prefer a surviving (not lost) write, because
+  // only those make the answer stale. Next prefer a write that the user made (`byHand`), and then
+  // the latest write.
   const isFirstSurvivor = !isLost && earlier.surviving === 0;
   const isEqual = isLost === (earlier.surviving === 0);
   const isExample = isFirstSurvivor || (isEqual && (write.byHand || !earlier.example.byHand));

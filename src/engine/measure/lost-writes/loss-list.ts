@@ -2,9 +2,9 @@
  * The list of writes that were found to be lost.
  *
  * A loss may turn out to be temporary. An update can read a write just before every replica
- * replaces that write, and then bring its effect back. So a loss is not reported at once. It waits
- * until each update that was in progress on the same key has written its value or ended. A reported
- * loss can still be retracted later.
+ * overwrites that write. When the update is stored, the write's effect comes back. So a loss is
+ * reported only after every update that was in progress on the same key has written its value or
+ * ended. A reported loss can still be retracted later.
  */
 import { OperationMap } from '../../history/by-operation.ts';
 import { ChunkedList } from '../../history/chunked-list.ts';

@@ -44,19 +44,23 @@ export class LostWriteMeter {
   stamps = new VersionTimestamps();
   private switches = new ModeSwitches();
   /**
-   * The lost writes that a late hint (hinted handoff) has put back on a replica. Such a write
-   * brings its ancestors back too, and may be the only stored version that includes them. So when
-   * the write is replaced again, its ancestors must be checked for loss again.
+   * The lost writes that a late hint (hinted handoff) has put back on a replica. Such a write may
+   * be the only stored version that includes its ancestors. So when it is overwritten a second
+   * time, its ancestors must be checked for loss again.
    */
   private restored = new OperationMap<true>();
   /** For each write that has reached a coordinator, true if it has done so more than once. */
   private retried = new OperationMap<boolean>();
   /**
-   * A cache for `lackedBy`. It is created on first use, and dropped whenever a replicated log
-   * reveals new ancestors of old versions.
+   * The finder that `lackedBy` uses, with its cache. It is created on first use. It is discarded
+   * whenever reading a replicated log adds ancestors to old versions, because the cache is then out
+   * of date.
    */
   private lacking: MissingWritesFinder | null = null;
-  /** The entries with which a clone's `lacking` cache starts. */
+  /**
+   * If this meter is a clone, the cache entries that it inherited from the original. They prefill
+   * the `lacking` finder.
+   */
   private inheritedEntries: CacheSnapshot | null = null;
 
   constructor(world: World, holdings = new ReplicaHoldings(world)) {
@@ -112,9 +116,9 @@ export class LostWriteMeter {
   }
 
   /**
-   * Returns a summary of the updates in `confirmed` that are missing from an answer. Returns null
-   * if none is missing, or if the service has always used a replicated log and is therefore not
-   * tracked.
+   * Returns a summary of the updates in `confirmed` that the value in `answer` does not include.
+   * Returns null if there are none. It also returns null for a service that has always used a
+   * replicated log, because the meter does not track such services.
    */
   lackedBy(
     answer: OperationRecord,
@@ -221,9 +225,9 @@ export class LostWriteMeter {
    */
   onRestart(slot: Slot, watched: LiveRunState): void {
     const { holdings } = this;
-    // Skip a service that is not tracked yet. Its tracking starts at its first mode switch, when
-    // all versions are read from the log in order. Recording a version now would leave it without
-    // its ancestors.
+    // A service that has only ever used a replicated log is not tracked, so skip it. Tracking
+    // starts at its first switch of replication mode, which reads all versions from the log in
+    // order. A version recorded before that would have no ancestors.
     const { name } = this.world.services[watched.replicas[slot]!.service]!;
     if (holdings.slotsOf({ service: name }).length === 0) return;
     this.afterReplicaStep(slot, watched, null);
@@ -232,8 +236,8 @@ export class LostWriteMeter {
   }
 
   /**
-   * Marks the suspects among `versions` for another check. Call it when a message or a hint that
-   * carried these versions no longer exists.
+   * Schedules another loss check for each of `versions` that is suspected of being lost. Call it
+   * when a message or a hint that carried these versions (a "carrier") no longer exists.
    */
   onCarrierGone(versions: readonly VersionId[], history: History): void {
     if (this.suspects.isEmpty) return;
@@ -304,8 +308,8 @@ export class LostWriteMeter {
         const change = { replica, key, before, version, isNew, leftLog };
         this.switches.learnParents(change, name, this.holdings, history);
       }
-      // Retract losses before recording `version` as held. Otherwise all its ancestors would
-      // already count as included, and nothing would be retracted.
+      // Call `retractLossesBehind` before `held.set`. It stops at the first ancestor that a replica
+      // already includes, and after `held.set` that would be true of every ancestor of `version`.
       this.retractLossesBehind(version, history);
       held.set(key, version);
       if (before !== undefined && !ancestry.isAncestor(before, version))
@@ -425,18 +429,18 @@ export class LostWriteMeter {
   private retractLossesBehind(version: VersionId, history: History): void {
     const { holdings, losses } = this;
     const { ancestry, attempts } = holdings;
-    // If `version` is itself a lost write, a late hint has brought it back. Mark it as restored but
-    // keep it listed as lost, because the write that beat its timestamp will overwrite it again.
-    // The exception is a write that was retried. `version` may then be another attempt, which has
-    // its own timestamp and may win.
+    // If `version` is itself a lost write, a late hint has put it back on a replica. Add it to
+    // `restored`, but keep it listed as lost, because the write with the later timestamp will
+    // overwrite it again. A retried update is the exception: `version` may be a different attempt,
+    // with a timestamp of its own that may win.
     if (
       losses.has(version) &&
       !(this.retried.get(version) && ancestry.baseOf(version) !== undefined)
     )
       return this.restored.set(version, true);
     if (!losses.hasEverHadLoss) return;
-    // Remember the visited versions, because a retry across a mode switch can create a cycle in the
-    // chain of versions.
+    // Remember the visited versions. An update that is retried after the service switches
+    // replication mode can create a cycle in the ancestry.
     const seen = new Set<VersionId>();
     for (let v: VersionId | undefined = version; v && !seen.has(v); v = ancestry.baseOf(v)) {
       const id = attempts.operationOf(v);

@@ -44,8 +44,8 @@ export class ModeSwitches {
   private latest: ReadonlyMap<string, { readonly at: Micros; readonly agreesBy: AgreementMethod }> =
     new Map();
   /**
-   * The replicas' logs, as saved by the method `before`. The method `after` needs them, but by then
-   * the replicas have discarded their logs.
+   * The replicas' logs from just before a switch. Replicas discard their logs when they switch, so
+   * `before()` saves them here for `after()` to read.
    */
   private logs: Logs = [];
   /** For each replica, true if it used a log at its last step. */
@@ -126,9 +126,9 @@ export class ModeSwitches {
   }
 
   /**
-   * Adds some parents of a newly stored version to the ancestry: those that only the replica's
-   * state can reveal. They are the version that the write read and, in a replicated log, the
-   * previous write of the same key.
+   * Records the parents of a newly stored version that can be learned only from the replica's
+   * state. One is the version that the write read. In a replicated log, another is the previous
+   * write of the same key.
    */
   learnParents(
     change: Change,
@@ -142,9 +142,9 @@ export class ModeSwitches {
     if (change.isNew && replica.protocol.agreesBy === 'log' && before !== undefined) {
       const held = attempts.operationOf(before);
       const base = baseInLog(replica, key, held, this.timeOf(service), history);
-      // If `base` differs from `held`, then `base` is the write that won when the replicas' data
-      // was merged at the mode switch. Its operation id is known, but not which of its attempts
-      // won. Assume the latest attempt, which usually has the latest timestamp.
+      // `base` differs from `held` if another replica's write won when the replicas' data was
+      // merged at the mode switch. If that write was retried, we do not know which of its attempts
+      // won. Assume the last one, which usually has the latest timestamp.
       ancestry.addParent(version, base === held ? before : attempts.of(base).at(-1)!);
     }
     // Ask the replica which version the write had read. The clients' history is no substitute,
@@ -153,9 +153,10 @@ export class ModeSwitches {
     if (!read) return;
     const seen = attempts.find(read);
     ancestry.addParent(version, seen);
-    // When a replica stops using a log, it applies all its remaining entries in one step. The
-    // version `seen` may have existed only during that step, and so was never recorded. In that
-    // case, make `seen` descend from the version that the replica held before.
+    // `seen`, the version that the write read, may be missing from the ancestry. A replica that
+    // stops using a log applies all its remaining entries in one step, and a version that exists
+    // only within a step is never recorded. In that case, make `seen` descend from `before`, the
+    // version that the replica held earlier.
     if (change.leftLog && before !== undefined && !ancestry.hasAppeared(seen))
       ancestry.addParent(seen, before);
   }

@@ -15,8 +15,8 @@ import type { LiveRunState, World } from '../world.ts';
 type Service = World['services'][number];
 
 /**
- * Caches each `LostWrite`, so that the worker can compare objects by identity to see which it has
- * already sent to the main thread.
+ * Caches the `LostWrite` object of each rolled-back write. The Web Worker compares these objects by
+ * identity to tell which ones it has already sent to the main thread.
  */
 const described = new WeakMap<OperationRecord, LostWrite>();
 

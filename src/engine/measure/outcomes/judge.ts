@@ -60,14 +60,18 @@ export interface RequestJudgeInput extends RequestSource {
    */
   readonly partitionAt: (at: Micros) => PartitionSpan | undefined;
   /**
-   * Returns the start of the first fault window at or after the given time, or Infinity if there is
-   * none.
+   * Returns the first time, at or after `at`, when a period of faults begins. Returns Infinity if
+   * there is none.
    */
   readonly nextFaultAt: (at: Micros) => Micros;
 }
 
 export const isSent = (request: AnyRequest): request is OperationRecord => 'id' in request;
 
+/**
+ * Returns true for an outcome that breaks consistency: a stale read, a lost write or another
+ * anomaly.
+ */
 export const isAnomaly = (outcome: JudgedRequest['outcome']): boolean =>
   outcome === 'staleRead' || outcome === 'lostWrite' || outcome === 'otherAnomaly';
 
@@ -91,9 +95,8 @@ export class RequestJudge {
    */
   readonly firstViolationByVersion = new Map<VersionId, FoundViolation>();
   /**
-   * A cache for `waitedForRepair`. It records whether one side of a partition answered any reads,
-   * or any writes, while the partition lasted. The key combines the partition, the service, the
-   * side and the kind of request.
+   * A cache for `waitedForRepair`. For each partition, service, side and kind of request (read or
+   * write), it records whether any such request was answered before the partition healed.
    */
   private readonly wasServed = new Map<string, boolean>();
   private readonly replicaLocations: ReadonlyMap<string, readonly { host: number; site: number }[]>;
@@ -114,9 +117,9 @@ export class RequestJudge {
   advance(source: RequestJudgeInput): void {
     this.source = source;
     const { foundViolations } = source.measurer;
-    // Add only the violations that are new since the last call. The map's size tells how many were
-    // added before, because no two violations share a key. Each one blames the operation whose
-    // completion revealed it.
+    // Add only the violations that are new since the last call. `this.violations` is keyed by the
+    // operation that revealed each violation, and no operation reveals two. Its size is therefore
+    // the number of violations already added.
     for (let at = this.violations.size; at < foundViolations.length; at++) {
       const violation = foundViolations.at(at)!;
       const { kind, missed } = violation.cause;
@@ -145,9 +148,11 @@ export class RequestJudge {
   }
 
   /**
-   * Returns true if a request was held up by a partition. Two conditions must hold:
-   * - The request was due during the partition, but ended only after the repair.
-   * - The client's side answered no request of the same kind (read or write) during the partition.
+   * Returns true if a request had to wait for a partition to be repaired. Two conditions must hold:
+   * - The client wanted to send the request during the partition, and the request ended only after
+   *   the repair.
+   * - The client's side of the partition answered no request of the same kind (read or write) while
+   *   the partition lasted.
    *
    * The second condition excludes a request that merely happened to be in flight at the repair, on
    * a side that was available all along.
@@ -156,9 +161,10 @@ export class RequestJudge {
     const { history, partitionAt } = this.source;
     const split = partitionAt(this.dueAt(request));
     if (!split || this.endOf(request) <= split.until) return false;
-    // A request may be due only an instant before the repair, for example when the user acts on a
-    // paused run. It would then end after the repair even if the partition did not delay it. So
-    // count it as held up only if a replica on another side of the partition answered it.
+    // If the request was due only an instant before the partition healed, it would have ended
+    // afterwards in any case. This happens when the user acts while the run is paused. Such a
+    // request counts as having waited only if a replica on another side of the partition answered
+    // it.
     const isAcross = (replica: number): boolean => {
       const { site } = this.replicaOf({ ...request, replica });
       return split.sideOf(site) !== split.sideOf(request.place);
@@ -198,9 +204,9 @@ export class RequestJudge {
     if (this.violations.has(id)) return 'otherAnomaly';
     if (outcome === 'failed') return 'refused';
     const lacked = measurer.lackedBy(id);
-    // `lacked` describes the confirmed writes that the answer does not include. If any of them is
-    // not lost (`surviving`), the answer was stale. Stale reads were handled above, so this is an
-    // update made from a stale value.
+    // `lacked` summarises the confirmed writes that the answer does not include. If all of them are
+    // lost, the outcome is `agreed`, which is not an anomaly. If any survives, the answer is stale.
+    // Stale reads returned above, so the request must be an update that was based on a stale value.
     if (lacked) return lacked.surviving > 0 ? 'otherAnomaly' : 'agreed';
     return measurer.world.merges?.(service, op.key) ? 'unchecked' : 'correct';
   }
@@ -221,8 +227,8 @@ export class RequestJudge {
     if (write.op.f !== 'write' || lost?.cause !== 'concurrent-lww') return false;
     const { history } = this.source;
     let winner = history.operation(lost.replacedBy);
-    // `hadEnded` looks only at what was known when the write was lost. Using later outcomes would
-    // make the result depend on when this method is called.
+    // Count an operation as ended only if it had succeeded before `write` was lost. If later
+    // outcomes counted too, the result would depend on when this method is called.
     const hadEnded = (record: OperationRecord): boolean =>
       record.outcome === 'ok' && record.finishedAt < lost.at;
     while (winner && winner.op.f !== 'write')

@@ -51,11 +51,12 @@ const explains = ({ faults }: OutcomeWindow, cause: keyof typeof FAULTS_BY_CAUSE
   FAULTS_BY_CAUSE[cause]?.some((kind) => faults.includes(kind)) ?? false;
 
 /**
- * Returns true if two versions diverged before the repair. That is the case if a write from before
- * the repair is an ancestor of one version but not of the other.
+ * Returns true if two versions had already diverged at `repairedAt`, the time at which the faults
+ * ended. They had if a write from before that time is an ancestor of one version but not of the
+ * other.
  *
- * The function finds a write's parent in the write's answer, which names the version that it read.
- * Only answers that were given before `knownAt` are used.
+ * Ancestors are traced through the answers to the writes, because each answer names the version
+ * that the write read. Only answers given before `knownAt` are used.
  */
 function divergedBefore(
   judge: RequestJudge,
@@ -76,9 +77,9 @@ function divergedBefore(
 }
 
 /**
- * Returns true if `dueAt` lies after the end of a fault window, and before the next fault. Requests
- * that were due during the next fault are left to that fault's window, so that no anomaly is
- * counted twice.
+ * Returns true if the time `dueAt` lies after the faults of `window` were repaired, and before the
+ * next fault began. A request from after that belongs to the next fault's window, so that no
+ * anomaly is counted twice.
  */
 const isAfterRepair = (
   judge: RequestJudge,
@@ -91,8 +92,8 @@ const isAfterRepair = (
   dueAt < judge.source.nextFaultAt(window.until);
 
 /**
- * Returns true if `record` was due after the repair, and its answer was wrong because of the
- * window's faults.
+ * Returns true if `record` was due after the faults of `window` had ended, but still got a wrong
+ * answer because of them.
  */
 export function isAnomalyAfterRepair(
   judge: RequestJudge,
@@ -124,7 +125,8 @@ export function isAnomalyAfterRepair(
 }
 
 /**
- * Returns true if `write` was due after the repair, and was lost because of the window's faults.
+ * Returns true if `write` was due after the faults of `window` had ended, but was still lost
+ * because of them.
  */
 export function isLossAfterRepair(
   judge: RequestJudge,

@@ -80,12 +80,13 @@ export class SecondsTally {
   private longestWait: Micros = 0;
 
   /**
-   * Returns an index into `settled` after which every request was due later than `time`. Callers
-   * can skip those requests, but must still check the due times of the others.
+   * Returns an upper bound for scanning `settled`: every request after this index was due later
+   * than `time`. Requests up to the index may have been due later too, so callers must still check
+   * them.
    *
-   * The index is only a bound, because `settled` is sorted by end time and not by due time. No
-   * request took longer than `longestWait` from its due time to its end. So a request that ended
-   * after `time + longestWait` must have been due after `time`.
+   * The bound is inexact because `settled` is sorted by end time, not by due time. No request took
+   * longer than `longestWait` from its due time to its end, so one that ended after `time +
+   * longestWait` must have been due after `time`.
    */
   lastDueBy(time: Micros): number {
     const { settled, longestWait } = this;
@@ -162,9 +163,9 @@ export class SecondsTally {
 }
 
 /**
- * Groups items by a numeric key. d3-array has `group` for this, but importing it here would slow
- * down the page's start. The workers use much more of d3-array, and the bundler would move all of
- * that code into the page's first script.
+ * Groups items by a numeric key. Do not use `group` from d3-array here. The workers use much of
+ * d3-array, and importing it here would make the bundler move all that code into the app's entry
+ * script, which would slow down startup.
  */
 function groupBy<T>(items: readonly T[], keyOf: (item: T) => number): Map<number, T[]> {
   const groups = new Map<number, T[]>();

@@ -13,7 +13,8 @@ import type { OutcomeWindow, RequestFilter } from './types.ts';
 type Figure = RequestFilter['figure'];
 
 /**
- * Returns true if `figure` is one of the counts of requests that are still waiting for an answer.
+ * A figure is one of the request counts in a time window's statistics. Returns true if `figure`
+ * counts requests that are still waiting for an answer.
  */
 export const isWaitingRequestsFigure = (figure: Figure): boolean =>
   figure === 'waiting' || figure === 'overdue';

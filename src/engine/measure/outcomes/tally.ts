@@ -136,9 +136,9 @@ export class WindowTally {
     const dueAt = judge.dueAt(request);
     const isDue = isDueInWindow(window, dueAt);
     if (isAnomaly(outcome) && isSent(request)) {
-      // A `named` window is a time range that a lesson or system has chosen. An anomaly after its
-      // end is not counted in it, but still makes its verdict "not linearizable". The reason is
-      // that the anomaly may have revealed a write that was lost inside the window.
+      // A `named` window is a time range chosen by a lesson or a system. An anomaly after its end
+      // may reveal a write that was lost inside it. Such an anomaly therefore makes the window's
+      // verdict "not linearizable", although it is not added to the window's counts.
       if (window.kind === 'named' && dueAt >= window.since) this.isNonLinearizable = true;
       if (!isDue && !isAnomalyAfterRepair(judge, window, request)) return;
       this.isNonLinearizable = true;
@@ -189,10 +189,10 @@ export class WindowTally {
   }
 
   /**
-   * Makes `record` the example anomaly that captions quote, if it ranks higher than the current
-   * example. An anomaly that a checker has proved is preferred. Among equal ranks, the user's
-   * latest request wins. Among background requests the earliest wins, so that the example does not
-   * keep changing.
+   * Makes `record` the example anomaly that is shown to the user, if it ranks higher than the
+   * current example. An anomaly that a checker has proved ranks higher than one that it has not.
+   * Ties go to the user's latest request. Between background requests, the earliest wins, so that
+   * the example does not keep changing.
    */
   private considerExampleAnomaly(record: OperationRecord, isLost: boolean): void {
     const cause = this.judge.violations.get(record.id)?.cause;

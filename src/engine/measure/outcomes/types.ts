@@ -11,10 +11,12 @@ import type { Availability, FoundViolation, LostWrite } from '../measures.ts';
 export const ANOMALY_OUTCOMES = ['staleRead', 'lostWrite', 'otherAnomaly'] as const;
 export const UNANSWERED_OUTCOMES = ['refused', 'timedOut', 'notSent'] as const;
 /**
- * All outcomes that a request can have. `agreed` needs an example: a confirmed payment is lost, and
- * a later read returns the balance without it. An answer is `agreed` if, like this read, it lacks
- * only writes that were already lost. Such an answer is not correct. But it does not count as an
- * anomaly either, because each lost write has already been counted once.
+ * All outcomes that a request can have.
+ *
+ * `agreed` means that the answer lacks some confirmed writes, but only writes that were already
+ * lost. For example, a confirmed payment is lost, and a later read returns the balance without it.
+ * Such an answer is not correct. It is not counted as an anomaly either, because the lost write has
+ * already been counted.
  */
 export const REQUEST_OUTCOMES = [
   'correct',
@@ -26,8 +28,9 @@ export const REQUEST_OUTCOMES = [
 export type RequestOutcome = (typeof REQUEST_OUTCOMES)[number];
 
 /**
- * The kinds of fault that a window can contain. A `cut` leaves every site reachable, whereas a
- * `partition` does not. `block` and `hold` act on one direction between two hosts.
+ * The kinds of fault that a time window can contain. `partition` and `cut` both break network
+ * connections, but after a `cut` every site is still reachable by another route. `block` drops, and
+ * `hold` delays, the messages in one direction between two hosts.
  */
 export type WindowFaultKind =
   | 'partition'
@@ -59,9 +62,9 @@ export interface OutcomeWindow {
   /** The kinds of fault in a `fault` window, in order of first appearance. */
   readonly faults: readonly WindowFaultKind[];
   /**
-   * Set if the window covers only part of a fault, because a fault of the same kind was already
-   * active when the window began. The UI must then not label the window as the whole fault. If the
-   * window began with the crash of a single host, `crashed` is that host.
+   * Set if the window began while a fault of the same kind was already active, so that it covers
+   * only part of that fault. The UI must then not label the window as the whole fault. If the
+   * window began with the crash of a single host, `crashed` names that host.
    */
   readonly partial?: { readonly crashed?: string };
 }
@@ -120,9 +123,9 @@ export interface OutcomeCounts extends Readonly<Record<RequestOutcome, number>> 
   /** The number of anomalies, which is `staleRead + lostWrite + otherAnomaly`. */
   readonly anomalies: number;
   /**
-   * The number of anomalies that the window's faults caused after the window had ended. An example
-   * is a stale read from a replica that has not caught up since the repair. These anomalies are
-   * included in the counts above, although their requests were due after the window.
+   * The number of anomalies in requests that were due after the window, but that the window's
+   * faults caused. An example is a stale read from a replica that has not caught up since a
+   * partition healed. These anomalies are also included in the counts above.
    */
   readonly later: number;
   /**
@@ -210,16 +213,16 @@ export interface Outcomes<Side = unknown> extends OutcomeCounts {
 export type MedianLatencies = Readonly<Record<'read' | 'write', Micros | null>>;
 
 /**
- * The shortest time that a combination of faults must last to be mentioned in a window's label.
- * Shorter combinations arise when the user makes several changes to a paused run, because those
- * changes are recorded 1 µs apart.
+ * A window's label names the combinations of faults in it, but only those that lasted at least this
+ * long. Very short combinations are artefacts: when the user makes several changes while the run is
+ * paused, the changes are recorded 1 µs apart.
  */
 export const MIN_LABELLED_FAULT_MICROS: Micros = 1000;
 /** With fewer requests than this, a result is shown as a count instead of a percentage. */
 export const MIN_REQUESTS_FOR_PERCENTAGE = 10;
 /**
- * The id of the time line's single lane, which holds all clients as long as there has been no
- * partition.
+ * The time line has one lane (row) for each side of a partition. Until there has been a partition,
+ * it has a single lane for all clients, with this id.
  */
 export const ALL_CLIENTS_LANE_ID = -1;
 
@@ -260,8 +263,8 @@ export interface RecentCounts extends RequestSummary {
 export type TimelineMark = 'answered' | 'agreed' | 'silent' | 'wrong' | 'violation' | 'lost';
 
 /**
- * The counts for one lane of the time line during one `OutcomesInSecond`. A lane holds the clients on
- * one side of a partition.
+ * The counts for one lane (row) of the time line during one second. A lane shows the clients on one
+ * side of a partition.
  */
 export interface LaneOutcomes extends RequestSummary {
   readonly marks: Readonly<Partial<Record<TimelineMark, number>>>;
