@@ -189,12 +189,12 @@ export class MissingWritesFinder {
   ): VersionEntry {
     const { ancestry, attempts } = this.holdings;
     // The cache entry of `ancestor` lists the writes that it lacks. `version` lacks them too,
-    // except for the writes on the path from `ancestor` to `version`. `keptUntil` is the event
+    // except for the writes on the path between `ancestor` and `version`. `keptUntil` is the event
     // index at which the earliest write on that path was confirmed, so the list can be reused up to
     // there.
     let keptUntil = Infinity;
     let ancestor: VersionEntry | undefined;
-    // Walk from `version` towards its ancestors. Limit the number of steps, because an update that
+    // Walk up through the ancestors of `version`. Limit the number of steps, because an update that
     // is retried after the service switches replication mode can create a cycle in the ancestry.
     for (let at = version, steps = 0; !(ancestor = entries.get(at)); steps++) {
       const write = history.operation(attempts.operationOf(at));

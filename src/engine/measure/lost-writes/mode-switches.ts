@@ -142,9 +142,9 @@ export class ModeSwitches {
     if (change.isNew && replica.protocol.agreesBy === 'log' && before !== undefined) {
       const held = attempts.operationOf(before);
       const base = baseInLog(replica, key, held, this.timeOf(service), history);
-      // `base` differs from `held` if another replica's write won when the replicas' data was
-      // merged at the mode switch. If that write was retried, we do not know which of its attempts
-      // won. Assume the last one, which usually has the latest timestamp.
+      // `base` and `held` differ if another replica's write won when the replicas' data was merged
+      // at the mode switch. If that write was retried, we do not know which of its attempts won.
+      // Assume the last one, which usually has the latest timestamp.
       ancestry.addParent(version, base === held ? before : attempts.of(base).at(-1)!);
     }
     // Ask the replica which version the write had read. The clients' history is no substitute,
@@ -155,7 +155,7 @@ export class ModeSwitches {
     ancestry.addParent(version, seen);
     // `seen`, the version that the write read, may be missing from the ancestry. A replica that
     // stops using a log applies all its remaining entries in one step, and a version that exists
-    // only within a step is never recorded. In that case, make `seen` descend from `before`, the
+    // only within a step is never recorded. In that case, give `seen` the parent `before`, the
     // version that the replica held earlier.
     if (change.leftLog && before !== undefined && !ancestry.hasAppeared(seen))
       ancestry.addParent(seen, before);
