@@ -68,8 +68,8 @@ const initialChunk = (name: string, matches: (id: string) => boolean): Group => 
 });
 
 /**
- * The chunks that Web Workers load. The page uses many of them too. These groups come first,
- * because a worker cannot load a chunk that contains any page-only code.
+ * The chunks that Web Workers load. The main thread uses many of them too. These groups come first,
+ * because a worker cannot load a chunk that contains any code for the main thread only.
  */
 const WORKERS: Group[] = [
   // Worker code that the page also needs in its initial load.
@@ -95,9 +95,11 @@ const WORKERS: Group[] = [
     'engine/(analysis/promises-linearizability|history/as-of|simulation/value-rules)',
     'worker/shared/(metrics|situation)',
   ),
-  // The simulation worker. The app's opening sequence needs no other worker code.
+  // The simulation worker. The opening (the app's guided first-visit introduction) needs no other
+  // worker code.
   code('simulator', 'worker/run/run.worker'),
-  // The engine code that is needed for the caption, the text that describes the run on screen.
+  // The engine code that the main thread needs to write the caption that describes the run on
+  // screen.
   code(
     'kinds',
     'engine/(scenario/(kinds|serial)|reading/(definitions|results)|run/built-in|systems/text)',
@@ -140,9 +142,9 @@ const WORKERS: Group[] = [
   code('experiments', 'tools/model/laboratory/(custom-system|experiments?)'),
   code('events', 'engine/diagram/diagram'),
 
-  // The entry point of each kind of worker, and the background tasks of each product, such as the
-  // whiteboard. These groups must come after the groups that name their shared code. Otherwise the
-  // first of them would absorb that code.
+  // The entry point of each kind of worker, and the background tasks of each part of the app, such
+  // as the whiteboard. The code that they share is named in the groups above. Those groups must
+  // come first, or the shared code would end up in the first chunk below that imports it.
   code('tasks.worker', 'worker/tasks/tasks.worker'),
   code('whiteboard-tasks', 'whiteboard/tasks'),
   code('core-tasks', 'worker/tasks/core-tasks', 'engine/(mechanism/source|reading/evaluate)'),
@@ -155,9 +157,9 @@ const WORKERS: Group[] = [
 ];
 
 /**
- * Matches the modules that the page uses like a library, such as the engine and d3. The page
- * imports them at startup, but needs only a part of them then. They are excluded from the `first`
- * group below, which would otherwise put them in the initial download.
+ * Matches library-like modules, such as the engine and d3. The app imports them at startup, but
+ * uses only some of their code then. The `first` group below excludes them, to keep them out of the
+ * initial download.
  */
 const isLibrary = matcher([
   'engine',
@@ -205,8 +207,7 @@ const CORE: Group[] = [
     'ui/(diagram|systems|text/(challenges|flows|safeguard-purposes))',
     'course/path',
   ),
-  // When a user skips the app's opening sequence right away, this is the only chunk that the user
-  // has to wait for.
+  // The only chunk that a user has to wait for after skipping the guided introduction right away.
   code(
     'caption',
     'ui/(wording/(run-caption|sentence)|phones/live-phones|toast/notices|map/render/crowd)',
@@ -311,12 +312,13 @@ const PRODUCTS: Group[] = [
   ...text('ask', 'course/ask'),
   ...text('course', 'course/(content/(?!answers/text/scenes).*|lesson|learn/text)'),
   ...text('learn', 'course'),
-  // Give the folder `text/operate` its own chunks. Its Hindi files import some labels from its
-  // English file, so Hindi users download that English chunk too. If the folder shared a chunk,
-  // they would download all the other English text with it.
+  // Give `text/operate` its own chunks. Its Hindi files import some labels from its English file,
+  // so Hindi users download the English chunk too. If that chunk held other English text, they
+  // would download all of it.
   ...text('operate', 'tools/test-layout/text/operate'),
   ...text('layout', 'tools/test-layout'),
   ...text('tools', '.*'),
 ];
 
+/** All chunk groups in priority order. A module goes to the first group that it fits. */
 export const CHUNK_GROUPS: Group[] = [...WORKERS, ...FIRST_LOAD, ...CORE, ...PRODUCTS];

@@ -100,6 +100,7 @@ export const ASSET_HEADERS = {
   'Cache-Control': 'max-age=31536000, immutable',
 } as const;
 
+/** Returns a plugin that makes Vite's preview server send `ASSET_HEADERS`. */
 export function assetHeadersPlugin(): Plugin {
   return {
     name: 'asset-headers',

@@ -8,8 +8,8 @@ export function customMediaPlugin(queries: Readonly<Record<string, string>>) {
     rule.params = rule.params.replaceAll(/\(--([\w-]+)\)/g, (use, name: string) => {
       const query = queries[name];
       if (query === undefined) throw new Error(`Unknown breakpoint ${use}`);
-      // A named query that contains a comma cannot be combined with other conditions. In `a, b and
-      // c`, the condition `c` would apply only to `b`.
+      // Reject a breakpoint that is combined with other conditions if its query contains a comma.
+      // Expanding it would give `a, b and c`, in which `c` applies only to `b`.
       if (query.includes(',') && rule.params !== use) throw new Error(`${use} must stand alone`);
       return query;
     });

@@ -7,7 +7,10 @@ import type { Plugin } from 'vite';
 /** Markup shown before any script runs, prerendered from the app's own components. */
 interface FirstFrameModule {
   firstFrame(): string;
-  /** Markup of the map's outlines. It is separate from `firstFrame` because React does not replace it. */
+  /**
+   * Returns the markup of the map's outlines. When the app starts, React replaces the markup of
+   * `firstFrame` but keeps the outlines, so the two are rendered separately.
+   */
   outlines(): string;
   readonly head: {
     readonly title: string;
@@ -58,9 +61,9 @@ export function firstFramePlugin(): Plugin {
           const link = new RegExp(`<link([^>]*href="[./]*${file.fileName}"[^>]*)>`);
           if (file.type !== 'asset' || !file.fileName.endsWith('.css') || !link.test(page))
             continue;
-          // Keep the `<link>` element of an inlined stylesheet, but disable it. If the element were
-          // missing, lazy-loaded chunks would request the stylesheet again. If it were enabled, the
-          // browser would fetch the file.
+          // Disable the inlined stylesheet's `<link>` element instead of removing it. Lazy-loaded
+          // chunks request any stylesheet that has no such element, and an enabled element would
+          // fetch the file itself.
           page = page.replace(link, '<link disabled$1>');
           // Rewrite the stylesheet's URLs, which were relative to its own folder, to be relative to
           // the page.

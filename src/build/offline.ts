@@ -47,8 +47,8 @@ const REST_CHUNKS = [
   'check|tasks|prepare|sandbox|emscripten|ffi|module',
 ];
 /**
- * Matches the files that the playground does not need: the chunks in `REST_CHUNKS`, and the pages
- * outside the app.
+ * Matches the files that the playground does not need: the chunks in `REST_CHUNKS`, and the files
+ * in folders other than assets/, such as the manual.
  */
 const REST = new RegExp(`^(?!assets/).*/|^assets/(${REST_CHUNKS.join('|')})[.-]`);
 
@@ -85,8 +85,8 @@ const offlineFile = (name: string, body: Buffer): OfflineFile => ({
 });
 
 /**
- * Marks the direct and indirect imports of the playground's chunks as files that the playground
- * needs. This overrides `REST`.
+ * Sets `part` to `playground` for every file that a playground chunk imports, directly or
+ * indirectly, even if the file matches `REST`.
  */
 function withImports(files: readonly OfflineFile[], folder: string): OfflineFile[] {
   const urls = new Set(files.map(({ url }) => url));

@@ -6,9 +6,9 @@ const OLDEST = 'Chrome 111, Edge 111, Firefox 121, Safari 16.4';
 
 /**
  * The inline script that removes the "old browser" notice if the browser is new enough. It tests
- * for ES2023 and for three CSS features. The app needs more CSS features than these, but in each
- * browser it is enough to test the one that arrived last: `color-mix()` in Chrome, `:has()` in
- * Firefox and `lh` in Safari.
+ * for ES2023 and for three CSS features. Of all the CSS features that the app needs, these are the
+ * last that each browser implemented: `color-mix()` in Chrome, `:has()` in Firefox and `lh` in
+ * Safari.
  */
 const SCRIPT = `(function () {
   var notice = document.getElementById('old-browser');

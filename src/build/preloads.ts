@@ -47,11 +47,11 @@ const EARLY_CHUNK = 'engine';
 /**
  * Returns the source of the preload script.
  *
- * The script preloads the `early` files at once, but only if the document has the class
- * `returning`. index.html sets that class whenever the opening sequence will not play.
+ * The `early` files are preloaded at once, but only if the guided introduction will not play.
+ * index.html signals that with the class `returning`.
  *
- * The `late` files are requested only after the page's script has run, so that they do not delay
- * it. They contain English text, so they are not preloaded for other languages.
+ * The `late` files are preloaded only after the app's main script has run, so that they do not
+ * delay it. They contain English text, so they are skipped for other languages.
  */
 const script = (early: readonly number[], late: object, files: readonly string[]): string => `{
 const files = ${JSON.stringify(files)};

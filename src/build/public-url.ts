@@ -1,6 +1,7 @@
 /** Writes the site's public address into the built page, for shared links, QR codes, embeds and the preview image. */
 import type { Plugin } from 'vite';
 
+/** The environment variable that holds the URL at which the site is published. */
 export const PUBLIC_URL_VARIABLE = 'CAP_LOCAL_URL';
 
 /**

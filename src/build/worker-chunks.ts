@@ -87,9 +87,9 @@ export function workerChunksPlugin(): Plugin {
     renderChunk(code, { fileName }, _, { chunks }) {
       if (loadedByWorker(chunks).has(fileName)) codes.set(fileName, code);
     },
-    // Make each worker chunk's hash depend on the code of all worker chunks. These chunks import
-    // each other by hashed file name. So when one chunk changes, the chunks that import it change
-    // too, and need new hashes.
+    // Make each worker chunk's hash depend on the code of all worker chunks. After hashing,
+    // `generateBundle` writes hashed file names into these chunks' imports. So a change in one
+    // chunk also changes the chunks that import it, and they need new hashes too.
     augmentChunkHash({ fileName }) {
       if (!codes.has(fileName)) return undefined;
       return createHash('sha256')
@@ -105,8 +105,9 @@ export function workerChunksPlugin(): Plugin {
         const fileOf = (stable: string) => basename(imports[`./assets/${stable}`] ?? stable);
         for (const name of loadedByWorker(chunks)) {
           names.add(name);
-          // A worker has no import map, so replace each name from the import map with the real file
-          // name. Both names have the same length, so the source map stays valid.
+          // Chunks import each other by stable names, which the page's import map translates to
+          // real file names. A worker has no import map, so write the real names into its chunks. A
+          // real name is as long as its stable name, so the source map stays valid.
           chunks[name]!.code = chunks[name]!.code.replaceAll(/(?<=["`]\.\/)[\w.-]+\.js/g, fileOf);
           chunks[name]!.code = chunks[name]!.code.replace(
             CODE_END,

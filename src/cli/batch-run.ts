@@ -26,7 +26,10 @@ export interface BatchRunResult {
 export interface BatchRunOptions {
   readonly until: Micros;
   readonly readings: Readings;
-  /** If true, computes only the requested metrics and skips the full report. */
+  /**
+   * If true, computes only `readings` (named numbers measured from the run) and skips the full
+   * report.
+   */
   readonly readingsOnly: boolean;
 }
 
@@ -50,8 +53,9 @@ export function* measureBatchRun({
   yield {
     scenario: simulation.scenario.name,
     mode: modeOf(simulation.scenario),
-    // Leave out the counts of failed requests (`reasons` and `abandoned`). A report omits a count
-    // that is zero, so a mean over the reports would ignore those runs and be too high.
+    // Leave out the counts of failed requests (`reasons` and `abandoned`). The batch averages each
+    // number over the reports that contain it. A report omits these counts when they are zero, so
+    // their means would be too high.
     numbersByPath: [...numericLeaves({ ...report, reasons: {}, abandoned: {} })],
     droppedRequests: {
       ...(abandoned && { abandoned }),

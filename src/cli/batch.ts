@@ -21,9 +21,9 @@ export interface BatchReport {
 }
 
 /**
- * A warning that something went wrong in some runs: requests were skipped, a key reached its size
- * limit, or a scheduled action such as a fault failed. `runs` is the number of affected runs. The
- * other fields describe the first affected run.
+ * A warning that something went wrong in some runs of a batch: requests were skipped, a key reached
+ * its size limit, or an intervention such as a fault failed. `runs` is the number of affected runs.
+ * The other fields describe the first of them.
  */
 export interface BatchWarning extends DroppedRequests {
   readonly seed: number;

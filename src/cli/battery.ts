@@ -65,12 +65,12 @@ const runJson = (run: BatteryRun, targets: KpiTargets) => ({
 });
 
 /**
- * Returns true if any test lost a confirmed write. A loss in `runs` always counts.
+ * Returns true if any test lost a confirmed write that it should have kept.
  *
- * A loss in `table`, which lists the outcome of each failure, counts only for log-based protocols.
- * A leaderless protocol may deliberately confirm a write before a second site has it, so losing the
- * first site can lose the write by design. For such a protocol, `table` is judged only against the
- * `--survive` goal.
+ * Losses are reported in `runs` and in `table`. A loss in `runs` always counts. `table` lists the
+ * outcome of each failure, and its losses count only for log-based protocols. A leaderless protocol
+ * may confirm a write that only one site has, so it loses that write by design if the site fails.
+ * Its `table` is judged only against the `--survive` goal.
  */
 const hasLoss = ({ runs, table }: BatteryResult, scenario: Scenario): boolean =>
   runs.some(({ incident }) => incident.kpis.lostWrites) ||

@@ -76,9 +76,8 @@ export async function searchScenarioForFailures(
     ...lines,
     '',
   ].join('\n');
-  // Exit with code 1 if a counterexample was found. An outage is an exception, unless it was the
-  // only goal of the search. Outages are expected, because cutting enough links stops any strongly
-  // consistent system.
+  // Exit with code 1 if a counterexample was found. An outage counts only if it was the sole goal
+  // of the search, because cutting enough network connections stops any strongly consistent system.
   const isFailure = results.some(
     ({ goal, counterexample }) => counterexample && (goal !== 'outage' || goals.length === 1),
   );

@@ -169,6 +169,10 @@ function summary(judged: readonly JudgedRecord[], words: HistoryIoMessages): str
   return words.judged.all({ ...parts, unreadable: of('broken') });
 }
 
+/**
+ * Returns a message that counts the unreadable histories and quotes the first problem, or null if
+ * all could be read.
+ */
 export function parseErrorSummary(
   judged: readonly JudgedRecord[],
   words: HistoryIoMessages,

@@ -89,7 +89,8 @@ export async function loadChosenRun(
     throw new UsageError(`${source.locationOf(run, problem.path)}${problemLine(words, problem)}`);
   }
   await loadSandboxFor(run);
-  // A saved run may extend past the scenario's duration; simulate up to the saved time.
+  // A saved run may have been played past the scenario's duration. In that case, simulate up to
+  // `savedPlayhead`, the simulated time at which the run was saved.
   const savedEnd = Math.max(scenario.value.duration, source.savedPlayhead);
   const endTime = chosenEnd ?? (isBoardRun(run) ? boardEndTime(run) : savedEnd);
   const warnings = collectInputWarnings(run, scenario.value, endTime, options, source, words);

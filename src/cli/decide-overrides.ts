@@ -26,9 +26,9 @@ export function applyDecideOptions(
     const given = values[name];
     if (given === undefined) return file.sites.map((site) => site[name]);
     const items = given.split(',').map((item) => item.trim());
-    // Reject a list that does not have one value per site. Also reject a zero between a comma and
-    // another digit, because that comma is a thousands separator. For example, "1,000" is one
-    // number and not the rates of two sites.
+    // Accept either a single value or one value per site. Also reject text such as "1,000". A comma
+    // followed by a zero and another digit is a thousands separator, so the user did not mean two
+    // values.
     if ((items.length > 1 && items.length !== file.sites.length) || /,0\d/.test(given))
       refuse(
         cli.perSite({

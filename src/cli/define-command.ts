@@ -12,6 +12,7 @@ import type { CommandContext } from './parser.ts';
 import { npmRunPrefix } from './usage.ts';
 import type { CommandPrefix, CommandResult } from './usage.ts';
 
+/** The parsed command line and the translations that a command's `run` function receives. */
 export interface CommandInput<Definition extends CommandDefinition> {
   readonly values: OptionValues<Definition['options']>;
   /**

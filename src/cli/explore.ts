@@ -32,9 +32,9 @@ import { UsageError, showProgress } from './usage.ts';
 const EXIT_CODES = { none: 0, found: 1, error: 2, unfinished: 3 };
 
 /**
- * Loads the whiteboard to search. If `protocol` is given, the whiteboard uses that user-written
- * protocol instead of its own. `what` is the command's argument. `text` is the content of the file
- * that `what` names, or null if `what` is not a file.
+ * Loads the board (a run on the whiteboard) that the command's argument `what` names. `text` is the
+ * file's content if `what` is a file, and null otherwise. `protocol`, if given, is a user-written
+ * protocol that replaces the board's protocol.
  */
 async function chosenBoard(
   what: string,
@@ -102,8 +102,8 @@ export const exploreCommand = defineCommand(
   EXPLORE_DEFINITION,
   async ({ values, positionals: [what], language, words }) => {
     const content = what === STDIN || existsSync(what!) ? await readInputText(what!, words) : null;
-    // Treat a file as a history unless it is JSON. A whiteboard's file is a JSON object, and a
-    // history never starts with a brace.
+    // Decide whether the file is a history or a whiteboard run. A whiteboard run is a JSON object,
+    // whereas a history never starts with a brace.
     if (content !== null && !/^\s*\{/.test(content) && !what!.endsWith('.json'))
       return exploreHistory({ path: what!, content, values, language, words });
     const forHistory = values.allow?.find((fault) => HISTORY_ONLY_FAULTS.includes(fault));

@@ -85,6 +85,7 @@ const splitBrainRows = ({ splitBrainMs }: Findings, { findings: messages }: CliW
       ]
     : [];
 
+/** Returns the rows of the text report that show the run's `Findings`, such as the money audit. */
 export const findingRows = (report: RunReport, words: CliWords): Row[] => [
   ...moneyRows(report, words),
   ...invariantRows(report, words),
@@ -92,7 +93,10 @@ export const findingRows = (report: RunReport, words: CliWords): Row[] => [
   ...splitBrainRows(report, words),
 ];
 
-/** Returns a row for each default of the real database that the simulator cannot reproduce. */
+/**
+ * With `--as-shipped`, a run uses the real database's default settings. Returns a row for each
+ * default that the simulator cannot reproduce.
+ */
 export function unsupportedDefaultRows(
   { notAsShipped = [] }: Findings,
   { findings }: CliWords,
@@ -101,6 +105,10 @@ export function unsupportedDefaultRows(
   return notAsShipped.map((id) => [findings.differs, known[id] ?? id]);
 }
 
+/**
+ * Returns warnings about requests that were never sent, and about keys that reached their size
+ * limit.
+ */
 export function findingWarnings(
   { skipped = [], fullKeys = [] }: Pick<Findings, 'skipped' | 'fullKeys'>,
   words: CliWords,

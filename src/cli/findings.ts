@@ -112,8 +112,8 @@ export class FindingsCollector {
   }
 
   /**
-   * Returns the leadership metrics for all Raft services together, and also for each service if
-   * there are several.
+   * Returns the number of Raft leader changes and the time without a leader. They cover all Raft
+   * services together, and also each service separately if there are several.
    */
   metrics({ now }: Simulation): Record<string, number> {
     const all = this.leadership?.until(now) ?? [];
@@ -134,6 +134,10 @@ export class FindingsCollector {
   }
 }
 
+/**
+ * The findings about requests that were skipped, abandoned or refused by a full key, and about
+ * interventions that went wrong.
+ */
 export type DroppedRequests = Pick<
   Findings,
   'skipped' | 'abandoned' | 'fullKeys' | 'interventionWarnings'

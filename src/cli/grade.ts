@@ -63,10 +63,9 @@ export const gradeCommand = defineCommand(
     const exemption = sameLinkNote(text, task, rows);
     if (values.csv) {
       if (exemption) process.stderr.write(`${exemption}\n`);
-      // Print the notes about how the table of submissions was parsed. They go to stderr, because
-      // the CSV output has no place for them. The notes matter because one of them says which
-      // columns were read as the students' names. The output's "Identical to" column uses those
-      // names.
+      // Print the notes on how the submissions were parsed to stderr, because the CSV has no place
+      // for them. The reader needs them to know which input columns supplied the student names in
+      // the CSV's "Identical to" column.
       if (submissions.nameColumns.length + submissions.skippedLines.length > 0)
         process.stderr.write(`${listParsingNotes(text, submissions).join(' ')}\n`);
       const csv = resultsCsv(text, submissions, rows, describe);

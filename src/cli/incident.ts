@@ -26,8 +26,8 @@ import { runTasks } from './tasks.ts';
 import { withPlainSpaces } from './usage.ts';
 
 /**
- * Returns the translated wording for CLI reports. The wording refers to sites and other parts of a
- * scenario by id instead of by display name, so that users can paste the ids into options.
+ * Returns the wording of CLI reports in `language`. It calls sites and other scenario items by
+ * their ids instead of their display names, so that users can paste the ids into options.
  */
 export const cliWordingFor = (language: Language): OperateWording => ({
   messages: { en, 'hi-Latn': hiLatn, hi }[language],

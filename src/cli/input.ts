@@ -15,6 +15,10 @@ export const inputName = (path: string): string => (path === STDIN ? 'stdin' : p
 export const readInputText = async (...given: Parameters<typeof readInputBytes>): Promise<string> =>
   decodeFileText(await readInputBytes(...given));
 
+/**
+ * Reads a file or standard input. Throws a `UsageError` if the input is unreadable or exceeds
+ * `limit`.
+ */
 export async function readInputBytes(
   path: string,
   words: CliWords,

@@ -29,6 +29,10 @@ function windowJson({ scenario }: Simulation, outcomes: ReportedOutcomes['wholeR
   };
 }
 
+/**
+ * Returns the counts of request outcomes for the whole run, for its latest fault, and for the
+ * scenario's own time window if it has one.
+ */
 export function outcomesJson(simulation: Simulation) {
   const { wholeRun, latestFault, namedWindow } = reportedOutcomes(simulation);
   return {

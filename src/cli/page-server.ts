@@ -73,8 +73,8 @@ export function createPageServer(site: Site['files'], network: () => readonly st
     } else if (files.has(`${path}/index.html`)) {
       response.writeHead(301, { Location: `${path}/` }).end();
     } else if (file === undefined && isShareLink(readAddress(url))) {
-      // Repair a share link with a redirect. Some mail filters escape the link's `#`, and the
-      // fragment then arrives here as a path.
+      // Some mail filters escape the `#` in a share link, so the link's fragment arrives here as a
+      // path. Redirect to the original link.
       response.writeHead(302, { Location: `/#${readAddress(url).fragment}` }).end();
     } else if (file === undefined) {
       response.writeHead(404, { 'Content-Type': 'text/plain' }).end('Not found\n');

@@ -30,6 +30,10 @@ export const createCommanderCommand = (
     .configureOutput({ writeOut: write, writeErr: () => {} })
     .configureHelp({ commandUsage: (command) => `${invocation(name)} ${command.usage()}` });
 
+/**
+ * Parses `argv` and runs the command. Resolves to the command's result or to the help text, and
+ * rejects with a `UsageError` if the arguments are invalid.
+ */
 export async function parseAndRun(
   commandFor: (call: CommandContext) => Command,
   argv: readonly string[],

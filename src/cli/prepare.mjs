@@ -32,9 +32,9 @@ function installDependencies() {
 }
 
 /**
- * Replaces npm's symlink with an empty folder, to work around npm/cli#3692. `npm install -g
- * git+URL` makes the install folder a symlink to its temporary clone, and unpacks the package
- * there. It then deletes the clone, which would leave nothing installed.
+ * Works around npm/cli#3692. `npm install -g git+URL` makes the install folder a symlink to a
+ * temporary clone, unpacks the package there, and then deletes the clone. That would leave nothing
+ * installed, so this function replaces the symlink with an empty folder.
  */
 function unlinkClone() {
   const lib = process.platform === 'win32' ? '' : 'lib';

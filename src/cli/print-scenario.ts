@@ -10,7 +10,10 @@ import {
 import type { Run, Scenario } from '../engine/internal.ts';
 import { simulateRun } from './report.ts';
 
-/** Returns the text of a scenario file that contains the run's settings and the user's actions. */
+/**
+ * Returns the text of a scenario file that reproduces the run. The run's settings are applied to
+ * the scenario, and its interventions are added to the timeline.
+ */
 export function scenarioFileText(run: Run): string {
   const written = scenarioAsSaved(run);
   if (!written.ok) throw new Error(`the run does not resolve: ${written.problem.path}`);

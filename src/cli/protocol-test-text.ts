@@ -25,11 +25,11 @@ import { loadWords } from '../ui/text/load.ts';
 export const CODE_TEXT = { en, 'hi-Latn': hiLatn, hi };
 
 /**
- * The limit on the requests that are listed for a failed run. It applies in two cases:
- * - An operation had a wrong result. If the run has more requests than this, only those that show
- *   the failure are listed.
- * - The protocol made no progress during a fault-free period. The first requests of that period are
- *   listed, up to this number.
+ * The maximum number of requests to list for a failed run.
+ * - If an operation had a wrong result and the run has more requests than this, only the requests
+ *   that show the failure are listed.
+ * - If the protocol made no progress during a fault-free period, at most this many requests from
+ *   the start of that period are listed.
  */
 const REQUESTS_MAX = 20;
 const INDENT = ' '.repeat(14);

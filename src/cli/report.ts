@@ -55,8 +55,9 @@ export interface RunReport extends Findings {
    */
   readonly waiting?: number;
   /**
-   * The requests counted by outcome, with exactly one outcome per request, as on the web page. The
-   * numbers in `availability` and `consistency` may differ from these counts.
+   * The number of requests with each outcome. As on the web page, every request is counted under
+   * exactly one outcome, so these counts may differ from the numbers in `availability` and
+   * `consistency`.
    */
   readonly outcomes: OutcomesJson;
   readonly availability: {
@@ -104,7 +105,10 @@ export interface RunReport extends Findings {
   readonly latencyMs: { readonly read: Percentiles; readonly write: Percentiles };
   readonly messages: { readonly sent: number; readonly delivered: number; readonly lost: number };
   readonly metrics: Readonly<Record<string, number>>;
-  /** Metric values by name; null if the run had nothing to measure. */
+  /**
+   * The value of each reading (a named number measured from the run), or null if the run had
+   * nothing to measure.
+   */
   readonly readings: Readonly<Record<string, number | null>>;
   /** The share link's URL fragment; null if the scenario is too large for a link. */
   readonly link: string | null;
@@ -139,6 +143,7 @@ interface Simulated {
   readonly report: RunReport;
 }
 
+/** Simulates a run, and returns the simulation with its report. */
 export function simulateRun(
   run: Run,
   until: Micros | null,
@@ -175,7 +180,7 @@ function simulateAsWritten(
   const collector = new FindingsCollector();
   const simulation = createSimulation(run, {
     notes: true,
-    // Turn off the event log, which only the UI needs.
+    // Turn off the event log (`chronicle`), which only the UI needs.
     chronicle: false,
     ...(until === null ? {} : { end: until }),
     observers: (...given) => [...collector.observers(...given), ...(trace ? [trace.log] : [])],

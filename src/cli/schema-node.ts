@@ -1,3 +1,4 @@
+/** A JSON Schema, or one of its subschemas. */
 export interface SchemaNode {
   readonly properties?: Readonly<Record<string, SchemaNode>>;
   readonly description?: string;

@@ -130,8 +130,8 @@ function sourceOf(path: string, words: CliWords, file: RunFile): LoadedRun {
 }
 
 /**
- * Returns the time by which all of the user's recorded actions have ended. A client request is
- * taken to end at its deadline.
+ * Returns the time by which all of the run's interventions have ended. A client request (`invoke`)
+ * is taken to end at its deadline.
  */
 function endOfInterventions(run: Run): Micros {
   const scenario = resolveScenario(run);

@@ -53,8 +53,8 @@ export function numericLeaves(report: object): Map<string, number> {
     if (typeof value !== 'object' || value === null) return;
     for (const [name, part] of Object.entries(value)) {
       const label = Array.isArray(value) ? (part as { readonly name?: string }).name : name;
-      // Skip array items that have no `name`. The reports of different runs are compared by path,
-      // and such an item has no name to put in its path.
+      // Skip array items that have no `name`. Numbers from different runs are matched by path, and
+      // an item appears in a path only by its name.
       if (label === undefined) continue;
       walk(part, path === '' || path === 'metrics' ? label : `${path}.${label}`);
     }

@@ -14,8 +14,8 @@ export interface SwarmResult {
   readonly livenessFailures: number;
   readonly wallMs: number;
   /**
-   * The failing run with the lowest seed. Its `link` is a share link to a minimised copy of the
-   * run, which has only the faults needed for the failure.
+   * The failing run with the lowest seed. Its `link` is a share link to a shrunk copy of the run,
+   * which keeps only the faults needed for the failure.
    */
   readonly firstFailure: {
     readonly seed: number;
@@ -73,8 +73,8 @@ function trySeeds({ profile, firstSeed, runs, onlyProperty }: SwarmRequest, unti
 
 /**
  * Simulates the requested seeds in parallel, and counts the failures. If `untilFound` is true, it
- * stops as soon as the lowest failing seed is known. The result's `shrunk` is the first failing run
- * after minimisation, and is the run that `firstFailure.link` opens.
+ * stops as soon as the lowest failing seed is known. The result's `shrunk` is that seed's run,
+ * reduced to the faults needed for the failure.
  */
 export async function runSwarmSeeds(
   request: SwarmRequest,
@@ -106,8 +106,8 @@ export async function runSwarmSeeds(
 }
 
 /**
- * Minimises a failing run. Returns the minimised run and `at`, the time of its failure. That is the
- * time of the broken engine invariant or of the first linearizability violation. If the run has
+ * Shrinks a failing run to the faults that cause the failure. The result's `at` is the time at
+ * which the shrunk run breaks an engine invariant or first violates linearizability. If it does
  * neither, `at` is its end time.
  */
 function shrink(failure: FailureWithAssertion): { readonly run: Run; readonly at: Micros } {

@@ -79,8 +79,8 @@ async function runSwarm({
     );
     return runBugDetectionTable(bugs, firstSeed, runs, json, words);
   }
-  // Use the faults that best expose the chosen bug. `--sound` is the control experiment: it injects
-  // the same faults, but not the bug.
+  // Use the bug's `profile`, which selects the faults that best expose the bug. `--sound` is the
+  // control experiment: it injects the same faults, but not the bug.
   const injectBug = bug !== undefined && !values.sound;
   const usual = values.serial ? SERIAL_PROFILE : DEFAULT_PROFILE;
   const aimed = injectBug ? bug.profile : withoutBug(bug?.profile ?? usual);
@@ -117,8 +117,9 @@ function checkSearchOptions(
 }
 
 /**
- * Returns lines that explain the linearizability violation in a minimised run. A run can also fail
- * without such a violation, if the system does not recover. The list is then empty.
+ * Returns lines that explain the linearizability violation in a run that was shrunk to its
+ * essential faults. The list is empty if the run failed for another reason, such as a system that
+ * does not recover.
  */
 async function shrunkLines(run: Run, language: Language): Promise<string[]> {
   const failure = findCounterexample(run);

@@ -4,9 +4,8 @@ import type { SchemaNode } from './schema-node.ts';
 import { describeEnumValues } from './schema-values.ts';
 
 /**
- * Matches two kinds of path in a system file: an `action` in a demo, and a `timeline` entry in a
- * variant. Both have the same fields as a timeline entry in a scenario, so they reuse the
- * descriptions of those fields.
+ * Matches the paths in a system file that hold an intervention: a demo's `action` and a variant's
+ * `timeline` entry. Their fields reuse the descriptions of a scenario's timeline entry.
  */
 const INTERVENTION = /^.*\.(action|timeline\[\])(?=\.)/;
 

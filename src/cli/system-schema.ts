@@ -10,9 +10,9 @@ type Schema = Parameters<typeof toJsonSchema>[0];
 type Node = Record<string, unknown>;
 
 /**
- * Sample inputs for valibot's `lazy` schemas. A `lazy` schema looks at its input to choose among
- * several schemas, so the only way to list them is to try inputs. Together these samples reach
- * every choice, so that the JSON Schema includes them all.
+ * Sample inputs for valibot's `lazy` schemas. A `lazy` schema picks one of several schemas
+ * depending on its input, so its alternatives can be listed only by trying inputs. These samples
+ * trigger every alternative, so that the JSON Schema includes them all.
  */
 const INPUTS = [undefined, 0, [], {}, { op: '' }, ['', 'in']];
 
@@ -49,9 +49,9 @@ function mapped(part: unknown, replace: (part: Node) => unknown): unknown {
 }
 
 /**
- * Returns the schema of the scenario inside a system file. Such a scenario inherits the file's
- * `version`, so that field must be optional here. A single reference to the scenario schema would
- * require `version`, so the result refers to each field separately.
+ * Returns the schema of the scenario inside a system file. It differs from a standalone scenario
+ * only in that `version` is optional, since the system file supplies it. A reference to the whole
+ * scenario schema would make `version` required, so each field is referenced separately.
  */
 function innerScenario(): Node {
   const { properties, required } = JSON.parse(scenarioJsonSchema()) as {
@@ -72,11 +72,11 @@ function innerScenario(): Node {
 }
 
 /**
- * Some objects have a required field that a file may omit, because the field has a default. Returns
- * the name of that field: `from` for a demo, and `unit` for a metric. Returns null for any other
- * object.
+ * Returns the field that a file may omit although the validation schema requires it, because a
+ * default is filled in first. This is `from` for a demo, `unit` for a reading (a named
+ * measurement), and null for any other object.
  *
- * A metric that is a product or a ratio must still give its `unit`. The engine checks that rule,
+ * A reading that is a product or a ratio must still give its `unit`. The engine checks that rule,
  * but the JSON Schema does not.
  */
 function defaultedIn(fields: object): string | null {

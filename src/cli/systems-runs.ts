@@ -9,6 +9,10 @@ export interface EvaluatedClaim {
   readonly evaluation: ClaimCheck;
 }
 
+/**
+ * Simulates a system with `runs` consecutive seeds, and checks whether each claim's measured values
+ * lie in the claimed range.
+ */
 export async function evaluateClaims(
   { scenario, variants, readings, claims }: SystemRecord,
   from: number,

@@ -1,7 +1,8 @@
 /**
  * The `systems` command. A system is a scenario modelled on a real service. It comes with claims,
- * each of which gives the range in which one metric should lie. The command checks those claims by
- * simulation, plays the system's demos (prepared runs), or prints the system as a file.
+ * each of which gives the expected range of one reading (a named number measured from a run). The
+ * command checks those claims by simulation, plays the system's demos (prepared runs), or prints
+ * the system as a file.
  */
 
 import { existsSync } from 'node:fs';
@@ -33,7 +34,7 @@ import { evaluateClaims } from './systems-runs.ts';
 import { UsageError } from './usage.ts';
 import type { CommandResult } from './usage.ts';
 
-/** One printed row: a claim that a system makes about a metric, and the measured result. */
+/** One printed row: a claim about the range of a reading, and the measured result. */
 interface Row extends Pick<Claim, 'id' | 'range'>, ClaimCheck {
   readonly run: string;
   readonly unit: NamedReading['unit'];
@@ -135,7 +136,10 @@ async function runSystems(
   };
 }
 
-/** Builds the default label for a system's claim: the metric's name, then the configuration in brackets. */
+/**
+ * Builds a claim's default label: the name of its `reading`, followed by its strategy and variant
+ * in brackets.
+ */
 function labelOf({ reading, strategy, variant }: Claim, text: SystemText): string {
   const setup = [
     strategy && (text[`choice.${strategy}`] ?? strategy),

@@ -68,6 +68,10 @@ const openWorker: TaskWorkerFactory = (onReply, onCrash) => {
   };
 };
 
+/**
+ * Creates a pool with up to one worker thread per core. With `keepAlive`, idle workers are kept
+ * until `stop` is called.
+ */
 export const createTaskRunner = (keepAlive = false) =>
   new TaskRunner<Tasks>({ openWorker, maxWorkers: availableParallelism(), keepAlive });
 

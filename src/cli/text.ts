@@ -214,7 +214,10 @@ const SHOWN = [
   'wallMs',
 ];
 
-/** Formats a batch summary. If `readings` is given, only those metrics are listed. */
+/**
+ * Formats the summary of a batch of runs. If `readings` is given, only the measurements with those
+ * names are listed.
+ */
 export function batchReportText(
   batch: BatchReport,
   words: CliWords,

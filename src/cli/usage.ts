@@ -24,6 +24,7 @@ export type CommandPrefix = (command: string) => string;
 
 export const npmRunPrefix: CommandPrefix = (command) => `npm run --silent ${command} --`;
 
+/** Returns the translated message for a validation problem or a problem with a share link. */
 export function problemLine({ problems }: CliWords, problem: Problem | LinkProblem): string {
   const { kind, parameters } = problem;
   const field = 'path' in problem ? problem.path : problem.field;

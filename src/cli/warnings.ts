@@ -32,8 +32,8 @@ export function collectInputWarnings(
   words: CliWords,
 ): readonly InputWarning[] {
   const scenarioWarnings = scenarioWarningsIn(run);
-  // Give a warning a line number only if the scenario file alone causes it. `own` holds the paths
-  // of those warnings. Any other warning comes from a command-line option.
+  // A warning may be caused by the scenario file or by a command-line option, and only the first
+  // kind gets a line number. `own` holds the paths of the warnings that appear without any options.
   const own = new Set(scenarioWarningsIn(source.run).map(({ path }) => path));
   const listed = scenarioWarnings.slice(0, MAX_LISTED_WARNINGS).map((warning) => {
     const written = source.lacksUnit(warning.path) ? warning : withoutUnitHint(warning);
@@ -104,9 +104,9 @@ function modeIgnored(
   { mode, set = [] }: SimulateOptions,
   { warnings }: CliWords,
 ): string[] {
-  // This function warns if the scenario's own consistency levels override those of `--mode`. The
-  // option `--as-shipped` sets further levels, which should cause no warning. So resolve the
-  // scenario with that option turned off.
+  // Resolve the scenario without `--as-shipped`. The code below warns about consistency levels that
+  // the scenario sets and that override those of `--mode`. The levels that `--as-shipped` adds
+  // should not cause that warning.
   const ours = [...run.settings, { path: AS_SHIPPED_SETTING_PATH, value: false }];
   const written = scenarioAsSaved({ ...run, settings: ours });
   if (mode === undefined || !written.ok) return [];
@@ -169,9 +169,8 @@ function sharesIgnored({ services }: Scenario, { findings }: CliWords): string[]
 }
 
 /**
- * Returns advice if a client had to abandon a request because its next request was due before the
- * reply came. The advice is to change the gaps between requests. Users can do that only in their
- * own scenarios, so built-in scenarios get no advice.
+ * Returns advice to change the gaps between requests, if a client abandoned a request because its
+ * next one was due. A built-in scenario gets no advice, because users cannot edit it.
  */
 export const abandonedRequestWarnings = (
   { abandoned }: Pick<Findings, 'abandoned'>,

@@ -7,8 +7,8 @@ export type CsvCell = string | number | null;
 export type Table = readonly (readonly CsvCell[])[];
 
 /**
- * Merges the tables of several runs, adding a first column called `heading` that names each row's
- * run. If there is only one table, it is returned unchanged.
+ * Merges the tables of several runs. A new first column, titled `heading`, says which run each row
+ * comes from. A single table is returned unchanged.
  */
 export function mergeTables(
   heading: string,

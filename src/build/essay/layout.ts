@@ -26,9 +26,9 @@ export interface AppFiles {
 const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('"', '&quot;');
 
 /**
- * Returns an inline script that fetches the app's script at the reader's first interaction. It also
- * records clicks and drags on a static figure, so that the interactive figure can apply them once
- * it has loaded.
+ * Returns an inline script that fetches the app's script at the reader's first interaction. Until
+ * then, the essay's figures are static pictures. The inline script records clicks and drags on
+ * them, so that the interactive figures can replay that input once they have loaded.
  */
 const loader = (script: string): string => `
 const wake = () => import(${JSON.stringify(`../${script}`)}).catch(() => {});

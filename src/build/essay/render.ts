@@ -25,7 +25,7 @@ export interface RenderedPage {
 
 export interface RenderedEssay {
   readonly pages: readonly RenderedPage[];
-  /** Every style that a figure or the essay can need. */
+  /** The CSS for the essay's text and all of its figures. */
   readonly styles: string;
   readonly fonts: readonly Rolldown.OutputAsset[];
 }

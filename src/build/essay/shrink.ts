@@ -66,7 +66,10 @@ export function shrinkMarkup(body: string): string {
   return `${used}<svg class="essay-paths" aria-hidden="true"><defs>${shared}</defs></svg>`;
 }
 
-/** Splits a stylesheet at its outermost braces. */
+/**
+ * Yields each top-level rule of a stylesheet as its `head` (the selector or at-rule) and its
+ * `body`.
+ */
 function* rulesOf(css: string): Generator<readonly [head: string, body: string]> {
   let start = 0;
   let opened = 0;

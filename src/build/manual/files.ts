@@ -53,6 +53,7 @@ function sectionsOf(contents: string, pages: ReadonlyMap<string, ManualPage>): M
   return sections;
 }
 
+/** Returns the content of every file in the site's manual/ folder, by file name. */
 export function buildManualFiles({
   pages: names,
   read,

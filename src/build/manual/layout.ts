@@ -33,6 +33,10 @@ function withOutline({ html, headings }: ManualPage): string {
   return html.replace('</h1>', (end) => end + outline);
 }
 
+/**
+ * Returns a page's full HTML. `moved` is the markup that redirects the page's old anchors (see
+ * moved.ts).
+ */
 export function renderManualPage(
   page: ManualPage,
   sections: readonly ManualSection[],

@@ -8,6 +8,7 @@ interface Heading {
   readonly html: string;
 }
 
+/** One Markdown file rendered to HTML, without the site's header and navigation. */
 export interface Article {
   readonly title: string;
   readonly html: string;

@@ -9,6 +9,7 @@
  * if the whole page has moved.
  */
 type Anchors = Readonly<Record<string, string>>;
+/** For each old page of the manual, the new URLs of the page or of its anchors. */
 export type ManualRedirects = Readonly<Record<string, Anchors>>;
 
 /**

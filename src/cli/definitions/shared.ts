@@ -25,6 +25,7 @@ export const SEED_OPTION = {
   range: [0, Number.MAX_SAFE_INTEGER],
 } as const;
 
+/** The largest value of `--runs`. The `swarm` command has its own limit. */
 export const RUNS_MAX = 100_000;
 export const SWARM_RUNS_MAX = 10_000_000;
 

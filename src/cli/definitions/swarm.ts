@@ -7,6 +7,7 @@ export const DEFAULT_SWARM_RUNS = 1000;
 /** Default number of seeds that `--table` runs with each bug, and again without it. */
 export const DEFAULT_BUG_TABLE_RUNS = 2000;
 
+/** The protocols for which `swarm` has properties to check. */
 export const SWARM_PROTOCOLS = [...new Set(SWARM_PROPERTIES.map(({ protocol }) => protocol))];
 
 /**

@@ -2,8 +2,8 @@ import { FIRST_SEED_OPTION, JSON_OPTION, RUNS_MAX } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
 
 /**
- * The default number of runs used to check a claim. A claim is the range in which one metric of a
- * modelled system should lie.
+ * The default number of runs used to check a claim. A claim states the range in which a number
+ * measured from a system's runs should lie.
  */
 export const DEFAULT_CLAIM_RUNS = 20;
 

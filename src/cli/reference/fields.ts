@@ -106,8 +106,8 @@ function fieldsIn(
 }
 
 /**
- * Returns a field's description as lines, without the first line. Each of the returned lines
- * explains one allowed value of the field.
+ * Returns the lines that explain a field's allowed values, one line per value. They follow the
+ * first line of the field's description.
  */
 const explainedValues = ({ nodes }: Field): string[] =>
   unique(nodes.flatMap((node) => linesOf(node).slice(1)));
@@ -115,9 +115,9 @@ const explainedValues = ({ nodes }: Field): string[] =>
 const MAX_NAMED_FIELDS = 6;
 
 /**
- * Returns a sentence that lists the fields specific to one union variant. `value` identifies the
- * variant, and is a value of a discriminator such as `kind` or `measure`. Returns an empty string
- * if there are too many fields to list.
+ * Returns a sentence such as "Fields: `at`, `host`." for the union variant whose discriminator
+ * (such as `kind`) equals `value`. Fields that all variants share are left out. Returns an empty
+ * string if there are too many fields to list.
  */
 function fieldsWith(value: string, { owners }: Field): string {
   const variant = owners.find((owner) => namesOf(owner).includes(value));

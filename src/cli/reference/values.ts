@@ -15,9 +15,8 @@ export function schemaAlternatives(node: SchemaNode, definitions: SchemaDefiniti
 }
 
 /**
- * The manual mentions a string's length limit only if the limit is above this value. The lower
- * limits are not worth mentioning: they apply only to ids and paths, and real ids and paths never
- * come close to them.
+ * The manual mentions a string's maximum length only if it is above this value. Lower maximums
+ * apply only to ids and paths, which in practice are far shorter.
  */
 const SHORT_TEXT = 200;
 

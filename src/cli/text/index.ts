@@ -17,6 +17,7 @@ import type { CliMessages } from './en.ts';
 import { hiLatn } from './hi-latn.ts';
 import { hi } from './hi.ts';
 
+/** All of the CLI's messages in one language. */
 export type CliWords = CliMessages &
   OutcomeMessages & {
     readonly problems: ProblemMessages;

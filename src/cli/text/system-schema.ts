@@ -177,8 +177,8 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
 };
 
 /**
- * The descriptions of the fields of a reading, which is a named metric of a run. A system's
- * mechanism views filter their data with the same fields, and so reuse these descriptions.
+ * The descriptions of the fields of a reading, which is a named number measured from a run. The
+ * `mechanism` views of a system file have the same filter fields, and reuse these descriptions.
  */
 export const readingDescriptions: Readonly<Record<string, string>> = {
   measure:

@@ -15,16 +15,23 @@ export type UpstreamDefaultId = Row['id'];
 
 const RECORDS: readonly ProtocolRecord[] = Object.values(PROTOCOLS);
 
+/** A default setting of a real system, with its id. `whose` names that system. */
 export interface NamedUpstreamDefault extends UpstreamDefault {
   readonly id: UpstreamDefaultId;
   readonly whose: Row['whose'];
 }
 
+/**
+ * The default settings of the real systems that the protocols model, such as etcd and Cassandra.
+ */
 export const UPSTREAM_DEFAULTS = Object.values(PROTOCOLS).flatMap(
   ({ originals }): readonly NamedUpstreamDefault[] => originals,
 );
 
-/** Lists the given settings as paths within a service: `read`, `write` and `<protocol>.<name>`. */
+/**
+ * Returns the path of each given setting within a service: `read`, `write`, or `<protocol>.<name>`
+ * for the protocol-specific settings in `own`.
+ */
 const pathsOf = (
   protocol: string,
   { read, write, own = {} }: UpstreamSettings,

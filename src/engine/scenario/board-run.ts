@@ -1,6 +1,6 @@
 /**
- * Recognizes a run that belongs on the whiteboard (where the user steps a run by hand), so that
- * links and files can be routed there without loading the whiteboard's code.
+ * Recognizes a board: a run that the user steps through by hand on the whiteboard. Links and files
+ * can thus be routed to the whiteboard without loading its code.
  */
 import type { Micros } from '../model.ts';
 import type { Run } from './types.ts';

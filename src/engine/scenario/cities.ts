@@ -31,6 +31,10 @@ const CITIES: readonly (readonly [name: string, lon: number, lat: number, others
 
 export const CITY_NAMES: readonly string[] = CITIES.map(([name]) => name);
 
+/**
+ * Lowercases a name and removes its spaces, underscores and dashes, so that different spellings
+ * compare equal.
+ */
 export const normalizeName = (name: string): string =>
   name
     .normalize('NFKC')

@@ -1,8 +1,13 @@
 import type { Micros } from '../model.ts';
 import type { Crowd, Fibre, ScenarioInvariant } from './types.ts';
 
+/** Converts milliseconds to microseconds. */
 export const ms = (count: number): Micros => count * 1000;
 
+/**
+ * Creates a fibre (a network connection) between sites `a` and `b`, with a uniformly distributed
+ * latency between `min` and `max`.
+ */
 export function uniformLatencyFibre(
   id: string,
   a: string,
@@ -16,7 +21,10 @@ export function uniformLatencyFibre(
 /** The latency between a client's phone and its host within the same city. */
 export const CITY_ACCESS_LATENCY = { kind: 'uniform', min: ms(1), max: ms(2) } as const;
 
-/** The default background clients (`Crowd`). There are none until `crowd.size` is set. */
+/**
+ * A `Crowd` (a group of generated background clients) with size 0. Its other fields are the
+ * defaults that apply once `crowd.size` is set.
+ */
 export const NO_CROWD: Crowd = {
   size: 0,
   skew: 1,

@@ -37,6 +37,10 @@ export function zipfWeights(count: number, skew: number): number[] {
   );
 }
 
+/**
+ * Returns the id of the service that the background clients use, which defaults to the scenario's
+ * first service.
+ */
 export const crowdServiceIdOf = ({ services }: Pick<Scenario, 'services'>, crowd: Crowd): string =>
   crowd.service ?? Object.keys(services)[0]!;
 
@@ -112,8 +116,8 @@ function customers(scenario: Scenario, crowd: Crowd, keys: Key[]): ClientSetting
     const turn = payers.indexOf(client);
     if (turn < 0) return client;
     const amount = amounts[turn % amounts.length]!;
-    // Pay in the middle of each client's time slot, so that payments do not coincide with faults
-    // that are scripted at round times.
+    // The payers take turns, one every `gap`. Pay halfway through the turn, so that payments do not
+    // coincide with faults, which are scripted at times such as whole seconds.
     const timing = { phase: turn * gap + Math.floor(gap / 2), gapMin: round, gapMax: round };
     const payment = { readShare: 0, payMin: amount, payMax: amount };
     return { ...client, workload: { ...workload, ...timing, ...payment } };

@@ -1,7 +1,7 @@
 /**
- * Handles the run setting `protocol`, which holds the source code of a user-written protocol. The
- * run's `mode` is applied after this setting, and overrides it. So if the user chooses a mode, the
- * run is replayed under a built-in protocol, but the setting still keeps the user's code.
+ * Handles the run setting `protocol`, which holds the source code of a user-written protocol. If
+ * the run also has a `mode`, the built-in protocol of that mode is simulated instead. The setting
+ * stays in the run, so the user's code is not lost.
  */
 import type { Run, Scenario } from './types.ts';
 
@@ -24,8 +24,8 @@ export function withProtocol(original: Run, source: string): Run {
 }
 
 /**
- * Makes the switchable services run the user-written protocol. If no service is switchable, the
- * first service runs it.
+ * Makes every `switchable` service (one whose mode the user may change) run the user-written
+ * protocol in `source`. If there is no such service, the first service runs it.
  */
 export function applyCustomProtocol(draft: Scenario, source: string | undefined): void {
   if (source === undefined) return;

@@ -1,4 +1,7 @@
-/** Fills in the fields that a scenario file may leave out. Links and saved runs always carry the values. */
+/**
+ * Fills in the fields that a scenario file may leave out. Share links and saved runs always include
+ * these fields.
+ */
 import { SECOND } from '../model.ts';
 import { ALL_MODES } from '../protocol/modes.ts';
 import { fillEachItem, withMissingFields, fillIfObject } from '../validation/defaults.ts';
@@ -36,8 +39,9 @@ const hasBlocks = ({ mode }: UnknownFields): boolean =>
   ALL_MODES.some((known) => known === mode && isBlockchainMode(known));
 
 /**
- * Returns the defaults of a workload's schedule. If only one end of a range is given, the other end
- * defaults to the same value. The first request is sent after Raft's first election.
+ * Returns the defaults of a workload's schedule. If only one end of a range, such as `gapMin`, is
+ * given, the other end gets the same value. The default `start` leaves time for Raft's first
+ * election.
  */
 function scheduleDefaults(
   { gapMin, gapMax, payMin, payMax, writesTime }: UnknownFields,

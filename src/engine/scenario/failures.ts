@@ -9,6 +9,7 @@ export interface FailureDomain {
   readonly hosts: readonly string[];
 }
 
+/** The start and end time of a failure. */
 export interface FailureSpan {
   readonly from: Micros;
   readonly to: Micros;
@@ -17,9 +18,9 @@ export interface FailureSpan {
 /** Groups sites into data centres: one per region if the hosts span several regions, else one per site. */
 export function failureDomainsOf({ sites, hosts }: Scenario): FailureDomain[] {
   const used = sites.filter(({ id }) => hosts.some(({ site }) => site === id));
-  // Detect a scenario whose hosts all sit in the racks of one data centre. Such a scenario has a
-  // hub site without hosts, named after the region, and rack sites at the hub's coordinates. The
-  // whole region then counts as one data centre, instead of one per rack.
+  // Detect a scenario that models one data centre as several sites, one per rack. It has a hub site
+  // without hosts, whose id is the racks' region and whose coordinates they share. Such a region
+  // counts as one data centre, instead of one per rack.
   const hasHub = sites.some(
     (hub) =>
       !used.includes(hub) &&
@@ -41,7 +42,10 @@ export const failureDomainsWithHosts = (scenario: Scenario): FailureDomain[] =>
 const leaves = ({ sites }: FailureDomain, { a, b }: Fibre): boolean =>
   sites.includes(a) !== sites.includes(b);
 
-/** Returns the interventions that cut `places` off from all other sites for the given time span. */
+/**
+ * Returns the interventions that cut the data centres in `places` off from all other sites for the
+ * given time span.
+ */
 export function isolationInterventions(
   { fibres: all }: Scenario,
   places: readonly FailureDomain[],
@@ -57,8 +61,8 @@ export function isolationInterventions(
 }
 
 /**
- * Returns the interventions that block all traffic between two data centres. Unlike a cut link, a
- * block cannot be routed around.
+ * Returns the interventions that block all messages between two data centres. Messages can be
+ * rerouted around a cut fibre (network connection), but not around a block.
  */
 export function dataCentreBlockInterventions(
   source: FailureDomain,
@@ -74,7 +78,7 @@ export function dataCentreBlockInterventions(
   ];
 }
 
-/** Returns the ids of the links between data centres. */
+/** Returns the ids of the fibres (network connections) between data centres. */
 export function interDataCentreLinkIds(scenario: Scenario): string[] {
   const places = failureDomainsWithHosts(scenario);
   return scenario.fibres
@@ -83,7 +87,7 @@ export function interDataCentreLinkIds(scenario: Scenario): string[] {
 }
 
 /**
- * Returns the intervention that puts a storm (extra delay and loss) on every link between data
+ * Returns the intervention that puts a storm (extra delay and loss) on every fibre between data
  * centres.
  */
 export function dataCentreStormInterventions(

@@ -1,13 +1,16 @@
-/** Applies the run setting `hedgedRequests`. */
+/**
+ * Applies the run setting `hedgedRequests`. A hedged request is also sent to further replicas if
+ * the first ones are slow to answer.
+ */
 import { HEDGE_DELAY_MICROS } from '../protocol/dynamo/config.ts';
 import { HEDGED_REQUESTS_SETTING_PATH, usesUpstreamDefaults } from './presets.ts';
 import type { Run, Scenario } from './types.ts';
 
 /**
- * The failure detector's timeout when requests are hedged. It is long because rerouting around a
- * cut can delay a live replica's messages by over 400 ms. If that replica were suspected, a request
- * could be rejected although its quorum is reachable. The long timeout costs nothing, because a
- * hedged request does not wait for a dead replica.
+ * The failure detector's timeout when requests are hedged. Rerouting around a cut can delay a live
+ * replica's messages by over 400 ms. A shorter timeout would mark that replica as down, and could
+ * reject a request whose quorum is reachable. The long timeout costs nothing, because a hedged
+ * request does not wait for a dead replica.
  */
 const SUSPECT_AFTER = 500_000;
 

@@ -20,9 +20,11 @@ import { PAYMENT_STOPS } from './meaning.ts';
 import type { ClientRequest, Intervention, PlainIntervention, TimelineEntry } from './types.ts';
 
 export const rupeesSchema = integerInRange(-LIMITS.money, LIMITS.money);
+/** A point in simulated time, or a run's duration, in microseconds. */
 export const runTimeSchema = microsInRange(1, LIMITS.duration);
 export const fibreIdsSchema = listSchema(idSchema, LIMITS.fibres, 1);
 export const hostIdsSchema = listSchema(idSchema, LIMITS.hosts, 1);
+/** Where a cut is drawn on each of its fibres, in thousandths of the fibre's length. */
 export const cutPositionsSchema = v.exactOptional(
   listSchema(integerInRange(0, 1000), LIMITS.fibres),
 );
@@ -50,6 +52,10 @@ const request: v.GenericSchema<unknown, ClientRequest> = v.variant('kind', [
   v.strictObject({ kind: v.literal('change'), key: keySchema, change }),
 ]);
 
+/**
+ * An intervention with a concrete target and time, and without the `meant` field that records the
+ * user's intent.
+ */
 export const plainInterventionSchema = v.variant('kind', [
   v.strictObject({
     kind: v.literal('cut'),

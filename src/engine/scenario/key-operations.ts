@@ -34,7 +34,10 @@ const refusesWrites = (service: ServiceSettings, key: Key): boolean =>
 export const isRegisterKey = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
   !isCrdtKey(service, key) && dataKindLookupFor(service)(key).storedResult === undefined;
 
-/** Returns what a read of `content` shows: the items of a structured value, or else its number. */
+/**
+ * Converts a key's stored `content` to the result of a read: a list of items for a structured value
+ * such as a set, and otherwise a number.
+ */
 export function readResultOf(
   service: Pick<ServiceSettings, 'keys'>,
   key: Key,
@@ -45,8 +48,8 @@ export function readResultOf(
 }
 
 /**
- * Returns the service's keys that accept a multi-step payment, which are the keys whose data type
- * calls other services.
+ * Returns the service's payees: the keys that accept a multi-step payment. A key is a payee if its
+ * data type makes `calls` to other services.
  */
 export function payeesOf(service: ServiceSettings): readonly Key[] {
   const kindOf = dataKindLookupFor(service);
@@ -96,7 +99,10 @@ export function checkChange(
   return validationFailure('out-of-range', `${path}.${isAct ? 'name' : 'kind'}`, parameters);
 }
 
-/** Returns the key or service that does not support the intervention, or null if the intervention is supported. */
+/**
+ * An intervention may ask for something that its target key or service does not support. Returns
+ * the name of that key or service, or null if there is none.
+ */
 export function findUnsupportedTarget(
   { clients, services }: Pick<Scenario, 'clients' | 'services'>,
   asked: Intervention,

@@ -5,7 +5,10 @@ import type { ServiceSettings } from './types.ts';
 export const hasCrdtKeys = ({ keys }: Pick<ServiceSettings, 'keys'>): boolean =>
   Object.values(keys ?? {}).some(({ join = 'last-writer' }) => join !== 'last-writer');
 
-/** Builds a lookup from key to data type. The longest matching prefix in `keys` wins; the default is a wallet. */
+/**
+ * Returns a function that takes a service and builds a lookup from key to data type. A key has the
+ * type of its longest matching prefix in the service's `keys`, and is a wallet if none matches.
+ */
 export const createKindLookupFactory =
   (kinds: Readonly<Record<string, DataKind>>) =>
   ({ keys }: Pick<ServiceSettings, 'keys'>): DataKindLookup => {

@@ -10,7 +10,10 @@ import type { Micros } from '../model.ts';
 import { isSameRunPart } from './same.ts';
 import type { Intervention, PaymentStop, PlainIntervention, Run } from './types.ts';
 
-/** The points in a payment's progress at which an intervention can be set to strike. */
+/**
+ * The points in a payment's progress at which an intervention can be triggered. `PaymentStop`
+ * explains each.
+ */
 export const PAYMENT_STOPS = [
   'first',
   'second',
@@ -28,8 +31,8 @@ export const LEADERSHIP_TRANSFER_MICROS: Micros = 400_000;
 export type MissedTargetReason = 'no-leader' | 'other-leader' | 'no-stop';
 
 /**
- * An intervention that did not run exactly as listed. Either it ran on another host or at another
- * time, or its intended target was not found.
+ * An intervention whose actual host or time differs from the one stored in the run, or whose
+ * intended target was not found.
  */
 interface RetargetedIntervention {
   /** The intervention's index in the run's list of interventions. */
@@ -48,8 +51,8 @@ interface RetargetedIntervention {
 export interface InterventionResolution {
   readonly hits: readonly RetargetedIntervention[];
   /**
-   * The leadership transfers that were added so that each fault meets the same leader as when the
-   * user created it.
+   * The leadership transfers that were inserted into a replay. Each restores, just before a fault,
+   * the leader that was in charge when the user created the fault.
    */
   readonly transfers: readonly PlainIntervention[];
 }
@@ -57,14 +60,17 @@ export interface InterventionResolution {
 /** The resolution in which every intervention runs exactly as it is listed. */
 export const EMPTY_RESOLUTION: InterventionResolution = { hits: [], transfers: [] };
 
+/**
+ * Returns the intervention without its `meant` field, leaving only its concrete target and time.
+ */
 export function toPlainIntervention(intervention: Intervention): PlainIntervention {
   const { meant: _, ...plain } = intervention;
   return plain;
 }
 
 /**
- * Returns the intervention without `meant.stop`, which makes it strike at a point in a payment's
- * progress. Use this function when the intervention is given an explicit time instead.
+ * Removes `meant.stop`, the field that triggers an intervention at a point in a payment's progress.
+ * Use this when the intervention is given an explicit time instead.
  */
 export function withoutPaymentTrigger(intervention: Intervention): Intervention {
   const { stop: _, ...meant } = intervention.meant ?? {};
@@ -91,8 +97,8 @@ export function interventionAsPlayed(
 }
 
 /**
- * Returns the run as it actually happened: its first `count` interventions get their actual times
- * and hosts, and lose their symbolic meanings.
+ * Returns the run with its first `count` interventions made concrete: each gets the time and host
+ * at which it actually ran, and loses its `meant` field.
  */
 export function applyResolutionToRun(
   run: Run,

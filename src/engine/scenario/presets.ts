@@ -8,6 +8,7 @@ import type { ConsistencySettings, ModePreset } from '../protocol/record.ts';
 import { isSerialLevel } from '../validation/level.ts';
 import type { Intervention, Mode, Run, Scenario, ServiceSettings } from './types.ts';
 
+/** A service's settings, with those that it omits filled in from the preset of its mode. */
 export interface ResolvedService extends ConsistencySettings {
   readonly id: string;
   readonly mode: Mode;
@@ -29,6 +30,10 @@ export const runsUserCode = (mode: Mode): boolean => modePreset(mode).isUserCode
 export const modesOfProtocol = (protocol: string): readonly Mode[] =>
   ALL_MODES.filter((mode) => MODE_PRESETS[mode].protocol === protocol);
 
+/**
+ * Returns the settings that a service nests under the name of `protocol`, such as its `raft`
+ * object.
+ */
 export function protocolSettingsOf(
   settings: ServiceSettings,
   protocol: string,

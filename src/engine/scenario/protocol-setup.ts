@@ -9,7 +9,10 @@ import type { Scenario } from './types.ts';
 
 const nothingRuns = (): number => 0;
 
-/** Builds a service's protocol configuration. Pass the random source `draw` only if the protocol will run. */
+/**
+ * Builds the configuration that a service's protocol receives. `draw` is the source of randomness.
+ * A caller that only inspects the configuration, and does not run the protocol, omits it.
+ */
 export function protocolSetup(
   service: ResolvedService,
   { sites, hosts, clients }: Pick<Scenario, 'sites' | 'hosts' | 'clients'>,

@@ -14,6 +14,10 @@ export function cachedJson(part: object): string {
 
 const isObject = (part: unknown): part is object => typeof part === 'object' && part !== null;
 
+/**
+ * Returns true if two values from runs, such as two scenarios or interventions, are identical or
+ * have the same JSON.
+ */
 export const isSameRunPart = (a: unknown, b: unknown): boolean =>
   a === b || (isObject(a) && isObject(b) && cachedJson(a) === cachedJson(b));
 

@@ -223,8 +223,8 @@ const finite = v.pipe(v.number(), v.finite('number'));
 export const settingSchema = v.strictObject({
   path: shortTextSchema,
   value: v.union([
-    // Allow any string up to the size of a protocol's source code, which is the longest text that a
-    // setting can hold. The field that the setting changes enforces its own limit later.
+    // Allow a string as long as a protocol's source code, the longest text that any setting holds.
+    // A stricter limit is enforced later, by the scenario field that the setting overrides.
     protocolSourceSchema,
     finite,
     v.boolean(),
@@ -323,8 +323,8 @@ export function scenarioProblems(data: unknown): readonly Problem[] {
 }
 
 /**
- * Returns `data` as a scenario if its structure is right, even if some field values are invalid.
- * Returns null otherwise.
+ * Parses a scenario that is still being edited. Returns `data` if it has the structure of a
+ * scenario, even if some field values are invalid, and null otherwise.
  */
 export function parseDraftScenario(data: unknown): Scenario | null {
   const { value, hasValidStructure } = reportShapeProblems(scenarioSchema, data);

@@ -1,12 +1,13 @@
 /**
- * What a `set` intervention changes: a link's `loss` probability or `extra` latency (µs), a host's `disk` delay (µs),
- * or the waiting room's `rate` (requests/s).
+ * What a `set` intervention changes: the `loss` probability or `extra` latency (µs) of a fibre (a
+ * network connection), a host's `disk` delay (µs), or the `rate` (requests/s) at which the waiting
+ * room admits clients.
  */
 export type SettableProperty = 'loss' | 'extra' | 'disk' | 'rate';
 export interface SetInterventionTarget {
   readonly what: SettableProperty;
   /**
-   * The id of the link to change, or of the host if `what` is `disk`. It is empty if `what` is
+   * The id of the fibre to change, or of the host if `what` is `disk`. It is empty if `what` is
    * `rate`.
    */
   readonly id: string;

@@ -6,6 +6,7 @@
 import type { Availability, ReachabilityPeriod } from '../measure/measures.ts';
 import type { Scenario, Site } from './types.ts';
 
+/** One side of a partition: a group of hosts that can still reach each other. */
 export interface HostSide {
   /** The side's name from the scenario, such as "north", or else its regions and sites joined by '+'. */
   readonly name: string;
@@ -13,8 +14,8 @@ export interface HostSide {
 }
 
 /**
- * Finds the connected components of the network without the `cut` links. Maps each site to the site
- * that represents its component.
+ * Finds the connected components of the network without the fibres (network connections) in `cut`.
+ * Maps each site to the site that represents its component.
  */
 export function connectedComponentsOf(
   scenario: Scenario,
@@ -32,10 +33,9 @@ export function connectedComponentsOf(
 }
 
 /**
- * Returns the name that the scenario gives to one side of a partition, or undefined if it gives
- * none. `component` maps each site to the representative site of its side, and `root` is the
- * representative of the wanted side. The name comes from a group in the scenario's `cuts` that
- * lists exactly the sites of that side.
+ * Returns the name of one side of a partition, if a group in the scenario's `cuts` lists exactly
+ * that side's sites. `component` maps each site to the site that represents its side, and `root`
+ * represents the side to name.
  */
 const nameBySites = (
   { cuts }: Scenario,
@@ -69,8 +69,8 @@ const COMPASS: Readonly<Record<string, (site: Site) => number>> = {
 };
 
 /**
- * Returns the compass direction in which `hosts` lie, such as "north" if they are all north of all
- * other hosts. The direction `claimed` is tried first.
+ * Returns the compass direction of `hosts`, such as "north" if each of them is north of every other
+ * host, or null if no direction fits. The direction `claimed` is tried first.
  */
 function directionOf(
   { sites, hosts: all }: Scenario,
@@ -134,6 +134,10 @@ export interface SideWithAvailability extends HostSide, Availability {
   readonly id: number;
 }
 
+/**
+ * A period during which the partition did not change, with the name and request counts of each
+ * side.
+ */
 export interface PeriodWithNamedSides extends Pick<
   ReachabilityPeriod,
   'since' | 'until' | 'byPlace'
@@ -141,7 +145,10 @@ export interface PeriodWithNamedSides extends Pick<
   readonly sides: readonly SideWithAvailability[];
 }
 
-/** Caches each partition's sides. The key is the array of cut links, which the clones of a run share. */
+/**
+ * Caches each partition's sides. The key is the array of cut fibres, which the clones of a
+ * simulation share.
+ */
 const named = new WeakMap<
   ReachabilityPeriod['cut'],
   readonly (HostSide & { readonly id: number })[]

@@ -29,7 +29,10 @@ export function settingsOfStrategy(
       });
 }
 
-/** If a client's service has changed, removes the client's `move` events to hosts outside its new service. */
+/**
+ * Settings may assign a client to another service, which makes its scripted `move` events invalid.
+ * Removes each such event in `draft` whose host is outside the client's new service.
+ */
 export function dropMovesToOtherServices(before: Scenario, draft: Scenario): void {
   const isStranded = (entry: TimelineEntry): boolean => {
     if (entry.kind !== 'move') return false;
@@ -82,9 +85,9 @@ export function checkStrategies(
     };
     const wrong = wrongWith(settings.length);
     if (!wrong) continue;
-    // Find the setting to blame. `valid` is the largest number of leading settings that still gives
-    // a valid scenario. Apply the following settings one by one, and blame the first after which
-    // this problem appears.
+    // Find the setting to blame. The first `valid` settings are the longest prefix that gives a
+    // valid scenario. Add the remaining settings one by one, and blame the first that produces the
+    // problem `wrong`.
     const valid = settings.findLastIndex((_, before) => !wrongWith(before));
     const at = settings.findIndex((_, i) => i >= valid && isSameRunPart(wrongWith(i + 1), wrong));
     return validationFailure(wrong.kind, `strategies.${name}.${at}.${wrong.in}`, wrong.parameters);

@@ -16,8 +16,9 @@ const LIGHT = {
   gapMax: 1_200_000,
   // The deadline is long enough for the four round trips of a conditional write.
   deadline: 750_000,
-  // With these amounts, the two sides of a predefined partition never spend the same total,
-  // whichever side pays first. Their balances therefore always differ.
+  // The payers take turns paying these amounts. They are chosen so that the two sides of a
+  // predefined partition never spend the same total, whichever side pays first. The two sides'
+  // balances therefore always differ.
   turns: { gap: 1_000_000, amounts: [11, 2, 3, 13, 15] },
 };
 

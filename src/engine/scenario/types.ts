@@ -33,8 +33,8 @@ export type LatencyClass =
 export type ClassLatencies = Partial<Record<LatencyClass, LatencySpec>>;
 
 /**
- * The end-to-end latency between two sites, which is used instead of the sum of the links'
- * latencies. If a cut forces a longer route, this latency grows in proportion.
+ * The end-to-end latency between two sites, which is used instead of the sum of the latencies of
+ * the fibres between them. If a cut forces a longer route, this latency grows in proportion.
  */
 interface PathLatency {
   from: string;
@@ -51,6 +51,7 @@ export interface Site {
   region?: string;
 }
 
+/** A network connection between the sites `a` and `b`. */
 export interface Fibre {
   id: string;
   a: string;
@@ -65,17 +66,17 @@ export interface Fibre {
   /** Latencies by message class, for both directions. They override `latency` and `reverse`. */
   classes?: ClassLatencies;
   /**
-   * The probability (0 to 1) that a message entering the link is lost. See `Scenario.transport`.
+   * The probability (0 to 1) that a message entering the fibre is lost. See `Scenario.transport`.
    */
   loss?: number;
   /**
    * The probability (0 to 1) that a message between hosts is duplicated, if its route starts with
-   * this link. Forwarded requests and their replies are never duplicated.
+   * this fibre. Forwarded requests and their replies are never duplicated.
    */
   duplication?: number;
   /** The bandwidth in each direction, in bytes per second. If absent, it is unlimited. */
   capacity?: number;
-  /** The kind of link, which affects only how the map draws it. If absent, the link is a cable. */
+  /** Affects only how the map draws the connection. If absent, it is drawn as a cable. */
   medium?: 'satellite';
 }
 
@@ -193,6 +194,7 @@ export interface ClientSettings {
   follows?: Follows;
 }
 
+/** The site where a client is, and the host that it contacts. */
 export type ClientPlace = Pick<ClientSettings, 'site' | 'host' | 'routesAroundCuts'>;
 
 /**
@@ -246,7 +248,10 @@ export interface Workload {
 /** Generated background clients (`crowd-1`, …) with their own wallets (`family-1`, …). See crowd.ts. */
 export interface Crowd {
   size: number;
-  /** If true, background clients get the lowest indexes, so adding another client leaves their requests unchanged. */
+  /**
+   * If true, the background clients come before the other clients in the client list. Adding
+   * another client then does not shift their indexes, which would change their requests.
+   */
   first?: boolean;
   /** The service that the background clients use. The default is the scenario's first service. */
   service?: string;
@@ -284,14 +289,18 @@ export interface Crowd {
 export interface NamedCut {
   id: string;
   fibres: string[];
-  /** Where the cut is drawn on each link, in thousandths of its length from end `a`. Default 500. */
+  /**
+   * Where the cut is drawn on each fibre, in thousandths of its length from end `a`. Default 500.
+   */
   where?: number[];
-  /** If true, no link is cut. Instead, messages from the first group to all other hosts are dropped. */
+  /**
+   * If true, no fibre is cut. Instead, messages from the first group to all other hosts are
+   * dropped.
+   */
   oneWay?: boolean;
   /**
-   * The named sides of the partition. A group may also list the `sites` of its side. Its name is
-   * then used only for a side that consists of exactly those sites. The sites alone identify such a
-   * side, so its `hosts` may be empty.
+   * The named sides of the partition. If a group lists `sites`, its name applies only to a side
+   * with exactly those sites, and its `hosts` may be empty.
    */
   groups: { name: string; hosts: string[]; sites?: string[] }[];
 }
@@ -301,7 +310,10 @@ export interface Scenario {
   name: string;
   duration: Micros;
   detectionDelay: Micros;
-  /** How link loss is handled: `tcp` (default) resends the message, delaying later ones; `datagram` drops it. */
+  /**
+   * What happens to a lost message: `tcp` (default) resends it, delaying later ones; `datagram`
+   * drops it.
+   */
   transport?: 'tcp' | 'datagram';
   /**
    * The time at which manual stepping begins. From then on, a message between hosts is delivered
@@ -310,9 +322,12 @@ export interface Scenario {
   manualFrom?: Micros;
   sites: Site[];
   fibres: Fibre[];
-  /** Overrides the one-way latency between given sites. Other pairs use the latencies of their links. */
+  /**
+   * Overrides the one-way latency between given sites. Other pairs use the latencies of their
+   * fibres.
+   */
   paths?: PathLatency[];
-  /** The extra latency of every link between two regions, in microseconds. */
+  /** The extra latency of every fibre between two regions, in microseconds. */
   crossRegionDelay?: Micros;
   hosts: Host[];
   services: Record<string, ServiceSettings>;
@@ -338,9 +353,9 @@ export interface Scenario {
    */
   shown?: ShownData;
   /**
-   * The system (demos, metrics and text) that is attached to this scenario. It is either the name
-   * of a built-in system or an inline definition. A scenario that is derived from another scenario
-   * has `{ variantOf: original }` instead.
+   * The system attached to this scenario, which adds prepared runs (demos), measurements and text.
+   * The value is the name of a built-in system, an inline definition, or `{ variantOf: original }`
+   * if this scenario is derived from another.
    */
   system?: string | Record<string, unknown>;
   /**
@@ -358,6 +373,7 @@ export interface BoardLabels {
   values?: Record<string, Record<string, string>>;
 }
 
+/** The service and key that the UI displays. */
 export interface ScenarioFocus {
   service: string;
   key: Key;
@@ -395,9 +411,8 @@ export interface InterventionIntent {
   /** The service whose current leader a crash or a pause should hit. */
   leaderOf?: string;
   /**
-   * Makes a restart or a resume apply to whichever host an earlier fault hit. The value identifies
-   * that fault among the interventions that have `leaderOf`. For example, 0 means the first of
-   * them.
+   * For a restart or a resume: targets the host that an earlier fault on the leader actually hit.
+   * The value is that fault's index among the interventions that have `leaderOf`.
    */
   follows?: number;
   /**
@@ -406,8 +421,8 @@ export interface InterventionIntent {
    */
   ledBy?: { service: string; host: string };
   /**
-   * Times the intervention by a payment's progress. The payment is the one that `client` made at
-   * `paidAt`. The intervention strikes when this payment reaches the point `name`.
+   * Triggers the intervention when a payment reaches the point `name` in its progress. The payment
+   * is the one that `client` made at `paidAt`.
    */
   stop?: { client: string; paidAt: Micros; name: PaymentStop };
 }
@@ -421,8 +436,12 @@ export interface InterventionIntent {
  */
 export type PaymentStop = 'first' | 'second' | 'committed' | 'told';
 
+/** An intervention with a concrete target and time, without the user's intent (`meant`). */
 export type PlainIntervention =
-  /** `where` is the cut's position on each link, in thousandths of its length from end `a`. Default 500. */
+  /**
+   * `where` is the cut's position on each fibre, in thousandths of its length from end `a`. Default
+   * 500.
+   */
   | { kind: 'cut'; at: Micros; fibres: string[]; where?: number[] }
   | { kind: 'heal'; at: Micros; fibres: string[] }
   /**
@@ -452,8 +471,8 @@ export type PlainIntervention =
    */
   | { kind: 'set'; at: Micros; path: string; value: number }
   /**
-   * A storm gives the links 3 times their latency and 5% more loss. The links also flap, and lose
-   * messages while they are down.
+   * A storm gives the fibres 3 times their latency and 5% more loss. They also go down and up
+   * repeatedly, and lose messages while they are down.
    */
   | { kind: 'storm'; at: Micros; fibres: string[]; duration: Micros }
   /** Moves a client to `host`, which becomes its coordinator. The client keeps its access latency and session. */
@@ -537,6 +556,10 @@ export type ClientRequest =
   | { kind: 'check'; key: Key }
   | { kind: 'change'; key: Key; change: Change | OverwriteRequest };
 
+/**
+ * Everything needed to reproduce a simulation: a scenario, its overrides, a seed and the user's
+ * interventions.
+ */
 export interface Run {
   scenario: string | Scenario;
   /** The mode (e.g. CP or AP) of every service whose mode can be switched. If undefined, the scenario's modes apply. */

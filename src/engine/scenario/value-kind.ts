@@ -2,6 +2,7 @@ import type { ValueUnit } from '../datatypes/board/units.ts';
 import type { Key } from '../model.ts';
 import type { KeySettings, ServiceSettings } from './types.ts';
 
+/** What a key's value represents, which determines how it is displayed. */
 export type StoredValueKind = 'rupees' | ValueUnit | 'board' | 'list' | 'text';
 
 /** How each data type's values are displayed if the key has no unit. Other types are displayed as rupees. */

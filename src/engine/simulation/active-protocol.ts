@@ -1,6 +1,6 @@
 /**
  * Looks up the protocol that a service is running now, which depends on the service's mode and
- * policy, and the hosts that make its decisions.
+ * policy. Also finds the hosts that vote in that protocol.
  */
 import { newestKnownVoters } from '../measure/voters.ts';
 import type { Key } from '../model.ts';
@@ -39,8 +39,8 @@ export function activeProtocolOf(
 }
 
 /**
- * Returns the groups of hosts that decide on `key`. If the replicas on the hosts in `among` know
- * who the voters are, their view is used. Otherwise the protocol's setup gives the answer.
+ * Returns the groups of hosts that vote on `key`. The replicas on the hosts in `among` are asked
+ * first. If they do not know the voters, the groups come from the protocol's setup.
  */
 export function voterHostGroupsOf(
   simulation: Simulation,

@@ -7,8 +7,8 @@ import type { Simulation } from './simulation.ts';
  * Advances a simulation to the time `target`, and adds the `interventions` that it does not have
  * yet. The interventions that it already has must be a prefix of that list.
  *
- * Each intervention is added as late as possible, just before it can have an effect. A clone taken
- * before then lacks the intervention, so it can be reused for a run that continues differently.
+ * Each intervention is added as late as possible, just before it can have an effect. That way, an
+ * earlier clone of the simulation can be reused for a run that does not have the intervention.
  */
 export function advanceSimulation(
   simulation: Simulation,

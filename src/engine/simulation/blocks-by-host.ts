@@ -2,6 +2,7 @@ import { getProtocolRecord } from './plain-parts.ts';
 import type { EngineParts } from './plain-parts.ts';
 import type { Simulation } from './simulation.ts';
 
+/** Returns the blockchain blocks of each running replica of the service `id`, by host id. */
 export function blocksByHost(
   { scenario: { services, hosts }, replicas }: Pick<Simulation, 'scenario' | 'replicas'>,
   parts: EngineParts,

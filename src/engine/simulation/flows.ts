@@ -28,13 +28,13 @@ export interface ServiceCallQueries {
    */
   readonly inquiry: (operation: OperationId) => PendingWriteStatus | undefined;
   /**
-   * Returns the unanswered calls from the service `caller` to the service `callee`. They are taken
-   * from the newest leader of `caller`. Returns null if `caller` has no leader.
+   * Returns the unanswered calls from the service `caller` to the service `callee`, as the newest
+   * leader of `caller` knows them. Returns null if `caller` has no leader.
    */
   readonly awaited: (caller: string, callee: string) => PendingServiceCalls | null;
   /**
-   * Returns the clients that sent a status check in the last second. A client is listed once for
-   * each check.
+   * Returns the clients that asked for the status of a pending operation in the last second, once
+   * for each time they asked.
    */
   readonly checking: () => readonly ClientId[];
   readonly seen: (service: string) => FlowsSnapshot;

@@ -61,8 +61,8 @@ function whyIneffective(intervention: ResolvedIntervention, kernel: Kernel): Dia
 }
 
 /**
- * An intervention may have nothing to act on, because it targets hosts that run no replica. Returns
- * those hosts in that case, and an empty list otherwise.
+ * If an intervention has no effect because its target hosts run no replica, returns those hosts.
+ * Otherwise returns an empty list.
  */
 function emptyHosts(intervention: ResolvedIntervention, { replicas }: Kernel): readonly number[] {
   const isEmpty = (index: number): boolean => !replicas.some(({ host }) => host === index);
@@ -74,6 +74,7 @@ function emptyHosts(intervention: ResolvedIntervention, { replicas }: Kernel): r
   return [...new Set(intervention.pairs.flat())].filter(isEmpty);
 }
 
+/** The fixed description of a run that an `InterventionMonitor` needs. */
 export interface MonitoredRun {
   readonly scenario: Scenario;
   readonly world: World;
@@ -146,9 +147,9 @@ export class InterventionMonitor implements CloneableObserver {
       this.trackVoterChange(intervention);
     else if (intervention.kind === 'message' && intervention.action !== 'release')
       this.interventionsAwaitingMessage.push(intervention);
-    // Warn that the intervention had no effect. Make an exception for the release of a message
-    // while other interventions on messages are active. That release may have an effect after all,
-    // by cancelling a hold that is still waiting for its message.
+    // Warn that the intervention had no effect, unless it releases a message while other message
+    // faults are active. One of those may be a hold whose message has not been sent yet, and the
+    // release would cancel that hold.
     else if (intervention.kind !== 'message' || !kernel.touched?.any)
       this.finalizedWarnings.push(this.warning(intervention, whyIneffective(intervention, kernel)));
   }

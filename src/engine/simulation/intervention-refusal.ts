@@ -26,7 +26,7 @@ export function refusalOf(
   const modeSwitching = createModeSwitchResolver(scenario, run.seed, parts);
   const resolved = resolveIntervention(scenario, played, modeSwitching);
   if ('unknownId' in resolved) return { kind: 'unknown-entity', what: resolved.unknownId };
-  // Apply the same validation to a live intervention as to one in a loaded run.
+  // Validate an intervention that is added during the run in the same way as one in a loaded run.
   const refusedBy = parts.refusedBy?.(scenario, played) ?? null;
   if (refusedBy !== null) return { kind: 'unknown-entity', what: refusedBy };
   const modeOf = (service: number): Mode =>

@@ -6,7 +6,9 @@ import type { Intervention } from '../scenario/types.ts';
  * `InterventionWarning.hosts`.
  */
 export type InterventionWarningCause =
-  /** The requested state already holds, as when cutting a link that is already cut. */
+  /**
+   * The requested state already holds, as when cutting a network connection that is already cut.
+   */
   | 'already-so'
   /** The fault to be repaired does not exist, as when restarting a running host. */
   | 'nothing-to-undo'

@@ -1,12 +1,11 @@
 /**
- * Chooses the host and the time for each intervention that has a "meaning". The choice is made when
- * the run reaches the intervention.
+ * Chooses the host and the time for each intervention that has an intent (its `meant` field). The
+ * choice is made when the run reaches the intervention.
  *
- * A meaning describes an intervention by its intent. Examples are "crash whichever host leads" and
- * "act when this payment reaches its second replica". A point in a payment's progress, as in the
- * second example, is called a stop. A replay in another consistency mode may elect another leader,
- * or reach a stop at another time. The recorded host and time are therefore used only if the
- * meaning cannot be resolved.
+ * Examples of intents are "crash whichever host leads" and "act when this payment reaches its
+ * second replica". A point in a payment's progress, as in the second example, is called a stop. A
+ * replay in another consistency mode may elect another leader, or reach a stop at another time. The
+ * recorded host and time are therefore used only if the intent cannot be resolved.
  *
  * Interventions keep their order, so an unresolved intervention makes all later ones wait. The
  * first waiting intervention goes through each `Phase` in turn. The caller runs the simulation up
@@ -32,6 +31,10 @@ import type { SimulatedClients } from '../workload/clients.ts';
 import { leaderOf } from './leader.ts';
 import { PaymentTracker } from './payment-watch.ts';
 
+/**
+ * The parts of a simulation that an `IntentResolver` uses to inspect the run and schedule
+ * interventions.
+ */
 export interface IntentResolverPort {
   readonly scenario: Scenario;
   readonly kernel: Kernel;
@@ -39,8 +42,8 @@ export interface IntentResolverPort {
 }
 
 /**
- * The time at which an intervention is applied. `isAtStop` is true if the intervention asked to be
- * applied at a payment's stop, and that stop was found.
+ * The time at which an intervention is applied. `isAtStop` is true if that time was set by a stop,
+ * a point in a payment's progress that the intervention was waiting for.
  */
 interface Timing {
   readonly at: Micros;
@@ -70,7 +73,7 @@ const LONGEST_WAIT: Micros = 60_000_000;
 
 export class IntentResolver {
   resolution: InterventionResolution = EMPTY_RESOLUTION;
-  /** The host that each fault aimed at the leader actually hit, in the order of the faults. */
+  /** For each fault that was aimed at the leader, in order, the host that it actually hit. */
   private leadersHit: readonly string[] = [];
   private listed: readonly Intervention[] = [];
   /**
@@ -86,8 +89,8 @@ export class IntentResolver {
   private timing: Timing | undefined;
 
   /**
-   * Creates a resolver for a run that already has the interventions `earlier`. Those must be
-   * scheduled already, and must not have a meaning to resolve.
+   * Creates a resolver for a run that already has the interventions `earlier`. They must already be
+   * scheduled, and must have no intent to resolve.
    */
   constructor(earlier: readonly Intervention[]) {
     this.listed = earlier;
@@ -136,8 +139,8 @@ export class IntentResolver {
   }
 
   /**
-   * Returns the host that the intervention's meaning selects now. Returns undefined if the meaning
-   * selects no host, in which case the recorded host applies.
+   * Returns the host that the intervention's intent (`meant`) selects now. Returns undefined if the
+   * intent selects no host, in which case the recorded host applies.
    */
   hostFor({ meant }: Intervention, { scenario, kernel }: IntentResolverPort): string | undefined {
     if (meant?.follows !== undefined) return this.leadersHit[meant.follows];
@@ -184,9 +187,9 @@ export class IntentResolver {
     const reached = meant?.stop && this.timeOfStop(meant.stop, port);
     if (reached !== undefined && reached >= Math.max(lastAt, soonest - 1))
       return { at: reached + 1, isAtStop: true };
-    // The previous intervention may have been moved to a later time, so make sure that this one
-    // still follows it. Skip that if this one was recorded with an earlier time than the previous
-    // one, which happens only in an unsorted list.
+    // Keep this intervention after the previous one, which may have been postponed to `lastAt`.
+    // This does not apply in an unsorted list, where this intervention's recorded time can be the
+    // earlier of the two.
     const after = at >= (before?.at ?? 0) ? lastAt + 1 : 0;
     return { at: Math.max(at, after, soonest), isAtStop: false };
   }
@@ -232,9 +235,8 @@ export class IntentResolver {
     const { scenario, kernel } = port;
     const leaderIn = ({ replicas }: Kernel) => leaderOf({ scenario, replicas }, service);
     const leader = leaderIn(kernel);
-    // Check that the host can take over: it must be up, not paused, and running the built-in Raft.
-    // That is the only protocol that can transfer leadership, and it is recognised by its `wanted`
-    // method.
+    // Check that the host can become leader: it must be up, not paused, and running the built-in
+    // Raft. No other protocol can transfer leadership. Raft is recognised by its `wanted` method.
     const canLead = kernel.replicas.some(
       (replica) =>
         scenario.hosts[replica.host]!.id === host &&
@@ -243,8 +245,8 @@ export class IntentResolver {
         replica.protocol.wanted !== undefined,
     );
     if (leader === null || leader === host || !canLead || isUnused(ledBy, scenario)) return;
-    // Simulate ahead on a clone, and skip the transfer if the host becomes leader by itself in
-    // time. In the original run, too, it may have been elected only just before the fault.
+    // Simulate ahead on a clone, and skip the transfer if the host gets elected before the fault
+    // anyway. The original run may also have elected it only just before the fault.
     const ahead = kernel.clone([]);
     ahead.runUntil(at - 1);
     if (leaderIn(ahead) === host) return;
@@ -260,9 +262,9 @@ export class IntentResolver {
     const found = this.hostFor(next, port);
     const host = found !== listedHost && listedHost !== undefined ? found : undefined;
     const { leaderOf: service, ledBy } = meant;
-    // `isByRole` is true if the fault is aimed at the leader, but the recorded leader's host does
-    // not exist in this scenario. The fault can then only mean whichever host leads now. So do not
-    // report a different leader as a mismatch.
+    // `ledBy` names the host that led when the fault was recorded, and a different leader is
+    // normally reported as a miss. `isByRole` marks an exception: the fault is aimed at the leader
+    // and that host does not exist in this scenario, so any leader will do.
     const isByRole =
       service !== undefined && port.scenario.hosts.every(({ id }) => id !== ledBy?.host);
     const isMeant = ledBy && !isByRole && !isUnused(ledBy, port.scenario);
@@ -294,9 +296,8 @@ const isUnused = (
 ) => hosts.some(({ id }) => id === host) && !services[service]!.hosts.includes(host);
 
 /**
- * Describes which host leads instead of `host`. If the service has no leader now, the result has no
- * `leader` field. Returns undefined if `host` itself leads, or if the service's protocol has no
- * leaders.
+ * Returns undefined if `host` is the service's leader, or if the protocol has no leaders. Otherwise
+ * returns the actual `leader`, or an empty object if there is none now.
  */
 function otherLeader(
   { service, host }: NonNullable<InterventionIntent['ledBy']>,

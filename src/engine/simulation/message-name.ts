@@ -43,8 +43,8 @@ export function toMessageSelector(
 }
 
 /**
- * Builds an identifier by which an intervention can target a message. If earlier messages in `all`
- * have the same description, the identifier includes an index (`nth`) to tell them apart.
+ * Builds a selector that matches only `message`. If earlier messages in `all` match the same
+ * description, the selector includes an index (`nth`) to tell them apart.
  */
 export function toUniqueMessageSelector(
   scenario: Pick<Scenario, 'services' | 'clients'>,

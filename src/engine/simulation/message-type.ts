@@ -6,8 +6,9 @@ import type { Flight } from '../kernel/ports.ts';
  */
 export function typeOfMessage({ kind, payload }: Flight): string {
   const { json, round = 0 } = payload as { readonly json?: string; readonly round?: number };
-  // A pre-vote with a non-zero `round` is really a probe, so label it as one. A Raft replica
-  // without a leader sends probes only to count its reachable peers, whether or not PreVote is on.
+  // A Raft replica without a leader sends probes to count its reachable peers, whether or not
+  // PreVote is on. A probe is encoded as a pre-vote with a non-zero `round`, so label such a
+  // message as a probe.
   if (kind.startsWith('pre-vote') && round > 0) return kind.replace('pre-vote', 'probe');
   const type = json && (JSON.parse(json) as { readonly type?: unknown } | null)?.type;
   return typeof type === 'string' ? type : kind;

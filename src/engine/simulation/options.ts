@@ -18,8 +18,8 @@ export interface SimulationOptions {
     topology: { readonly scenario: Scenario; readonly world: World },
   ) => readonly RunObserver[];
   /**
-   * An end time that overrides the scenario's duration. It also affects the time to converge: in a
-   * run that repairs no fault, that time is measured from 10 s before `end`.
+   * An end time that overrides the scenario's duration. If the run repairs no fault, the replicas'
+   * convergence time is measured from 10 s before this time.
    */
   readonly end?: Micros;
   /**

@@ -47,9 +47,9 @@ export interface WatchedPayment {
   /** The index and term of the payment's log entry, when it was last seen. */
   entry?: { readonly index: number; readonly term: number };
   /**
-   * Set once the payment can no longer be committed. That is the case when a replica's log lacks
-   * the payment, and has a committed entry from a later term than the payment's. Every future
-   * leader must have that entry, and so cannot have the payment.
+   * Set once the payment can no longer be committed. This is detected when a replica's log lacks
+   * the payment but has a committed entry from a later term. Every future leader must have that
+   * entry, and so cannot have the payment.
    */
   dropped?: Sighting;
   /**

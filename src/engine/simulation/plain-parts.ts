@@ -70,8 +70,8 @@ export interface FullEngineParts extends PartsOf<ProtocolRecord> {
 
 export interface RaftOnlyEngineParts extends PartsOf<BasicProtocolRecord> {
   /**
-   * The Raft-only engine has just one data type (wallets). It need not check whether a request
-   * suits a key's type, so this is null.
+   * The check that a request suits its key's data type. It is null because this engine has only one
+   * data type, wallets.
    */
   readonly refusedBy: null;
   readonly missed: null;
@@ -87,6 +87,10 @@ export interface RaftOnlyEngineParts extends PartsOf<BasicProtocolRecord> {
   readonly Leadership: null;
 }
 
+/**
+ * The components from which a simulation is built: either all of them, or only those that Raft
+ * needs.
+ */
 export type EngineParts = FullEngineParts | RaftOnlyEngineParts;
 
 export const hasFullEngine = (parts: EngineParts): parts is FullEngineParts =>

@@ -12,6 +12,10 @@ import type { BasicProtocolRecord } from '../protocol/record.ts';
 import { hasPolicy } from '../scenario/references/policies.ts';
 import type { Scenario, ServiceSettings } from '../scenario/types.ts';
 
+/**
+ * The engine's hooks for policies. They wrap a protocol in its service's rules, and log the rule
+ * changes.
+ */
 export const policySupport = {
   wrap: (protocol: Protocol<ProtocolTypes>, service: ServiceSettings): Protocol<ProtocolTypes> =>
     hasPolicy(service)

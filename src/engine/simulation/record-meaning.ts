@@ -34,9 +34,9 @@ const FAULTS: ReadonlySet<Intervention['kind']> = new Set([
 ]);
 
 /**
- * Returns the intervention with its intent recorded in `meant`. `scope` says what the user is
- * looking at, which determines most of the intent. Lessons pass no `scope`. Only one kind of intent
- * is added then: a restart or a resume is linked to the fault that it repairs.
+ * Returns the intervention with the user's intent recorded in `meant`. `scope` says what the user
+ * is looking at, and determines most of the intent. Without `scope`, as in lessons, the only intent
+ * added is a reference from a restart or resume to the fault that it repairs.
  */
 export function withRecordedIntent(
   simulation: Simulation,
@@ -90,9 +90,9 @@ function leaderMet(
   fault: Intervention,
   service: string,
 ): InterventionIntent {
-  // Record no leader if the scenario chooses the voters (`members`), because who leads is then part
-  // of the design under test. A replay transfers the leadership to the recorded leader, and here
-  // that could promote a standby.
+  // A replay transfers the leadership to the recorded leader. If the scenario picks the voters
+  // itself (`members`), that could promote a standby and change the design under test. So record no
+  // leader in that case.
   if (simulation.scenario.services[service]?.raft?.members) return {};
   const host = FAULTS.has(fault.kind) ? leaderOf(simulation, service) : null;
   if (host === null || simulation.run.interventions.at(-1)?.at === fault.at) return {};
@@ -104,9 +104,9 @@ function leaderMet(
 }
 
 /**
- * If the run is paused exactly at a stop, returns an intent that ties the intervention to that
- * stop. A stop is a point in a payment's progress, such as its commit. If the intervention directly
- * follows another one, it gets the same stop as the other.
+ * If the run is paused exactly at a stop (a point in a payment's progress, such as its commit),
+ * returns an intent that triggers the intervention at that stop. If the run has not advanced since
+ * the previous intervention, that intervention's stop is reused.
  */
 function stopReached(simulation: Simulation): InterventionIntent {
   const { now, run, scenario } = simulation;

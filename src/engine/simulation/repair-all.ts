@@ -1,6 +1,6 @@
 /**
- * Computes the interventions that repair all active faults. A storm (a timed period of delay and
- * loss on a link) is left to end by itself.
+ * Computes the interventions that repair all active faults. A storm (a timed period of network
+ * delay and loss) is left to end by itself.
  */
 import { formatSetPath } from '../scenario/set-path.ts';
 import type { SettableProperty } from '../scenario/set-path.ts';

@@ -1,5 +1,5 @@
 /**
- * Converts an intervention to the form that the kernel uses, in which hosts, links, clients and
+ * Converts an intervention to the form that the kernel uses, in which hosts, fibres, clients and
  * services are indexes instead of names.
  */
 

@@ -49,7 +49,7 @@ export interface NoteRecord {
   readonly note: { readonly kind: string; readonly [parameter: string]: unknown };
 }
 
-/** The faults that are active now, by link and host id. */
+/** The faults that are active now. Hosts and fibres (network connections) are identified by id. */
 export interface Faults {
   /** Directed host pairs whose messages are dropped (`blocked`) or queued (`held`) on arrival. */
   readonly blocked: readonly (readonly [from: string, to: string])[];
@@ -59,7 +59,7 @@ export interface Faults {
   /** Maps each moved client to its current host. */
   readonly moved: Readonly<Record<string, string>>;
   /**
-   * The clients that have switched hosts to avoid a cut link, each mapped to the host that it now
+   * The clients that have switched hosts to avoid a cut fibre, each mapped to the host that it now
    * uses. The field is absent if no client has switched.
    */
   readonly rerouted?: Readonly<Record<string, string>>;
@@ -78,11 +78,11 @@ interface MessageFaults {
 }
 
 /**
- * The state of a network link that an intervention has degraded, or that is in a storm (a period of
- * added delay and loss).
+ * The state of a fibre (network connection) that an intervention has degraded, or that is in a
+ * storm (a period of added delay and loss).
  */
 export interface FibreFault {
-  /** Probability that a message entering the link is lost, excluding storm losses. */
+  /** Probability that a message entering the fibre is lost, excluding storm losses. */
   readonly loss: number;
   /** Extra one-way latency. */
   readonly extra: Micros;
@@ -104,9 +104,9 @@ interface Congestion {
   /** For each host, the requests that its full queue has refused. */
   readonly rejections: readonly QueueRejections[];
   /**
-   * For each host, the work that arrived at it, second by second. Each entry describes the latest
-   * second in which work arrived, and links to the earlier seconds. The data is valid only until
-   * the simulation advances.
+   * For each host, the work that arrived in the most recent second in which any arrived. Each entry
+   * is the head of a linked list of earlier seconds. The data is valid only until the simulation
+   * advances.
    */
   readonly offered: readonly (Readonly<OfferedWork> | null)[];
   /**
@@ -174,8 +174,8 @@ export interface Simulation {
   /** Protocol events reported by replicas. Empty unless the simulation was created with the `notes` option. */
   readonly notes: readonly NoteRecord[];
   /**
-   * Returns the latest period in which the service had no leader. The result is undefined if the
-   * event log is off. It is also undefined in the Raft-only engine, which the app loads first.
+   * Returns the latest period in which the service had no leader. Returns undefined if the event
+   * log is off, or in the small Raft-only engine that the app starts with.
    */
   leaderlessGap(service: string): LeaderlessGap | undefined;
   /** The times of protocol events and of leader changes. It is empty if the event log is off. */
@@ -289,11 +289,11 @@ export interface Simulation {
    */
   firstTry(id: OperationId): OperationId | undefined;
   /**
-   * For each network link, the position of its cut in thousandths of its length, or -1 if the link
-   * is intact.
+   * For each fibre, the position of its cut in thousandths of its length, or -1 if the fibre is
+   * intact.
    */
   readonly cuts: readonly number[];
-  /** Active faults other than link cuts and crashes. */
+  /** Active faults other than cut fibres and crashes. */
   readonly faults: Faults;
   /** Calls between services, or null if no service calls another. */
   readonly flows: ServiceCallQueries | null;

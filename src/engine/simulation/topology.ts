@@ -140,9 +140,9 @@ function networkOf(
 }
 
 /**
- * Returns a function that chooses which replica a client sends its requests to. The client keeps
- * its `usual` replica if no other replica is nearer, or if no replica is reachable. If several
- * replicas are equally near, `turn` picks one, so that clients spread over them.
+ * Returns a function that chooses the replica to which a client sends its requests. The client
+ * keeps its `usual` replica unless another reachable replica is nearer. `turn` breaks ties between
+ * equally near replicas, so that clients spread over them.
  */
 function routerOf(
   { sites, fibres }: NetworkSpec,

@@ -4,9 +4,9 @@ import type { ResolvedService } from '../scenario/presets.ts';
 import type { EngineParts } from './plain-parts.ts';
 
 /**
- * Returns the rules with which the checker verifies amounts: each key's initial value and update
- * function. Only keys that hold a single number have rules. Other kinds of data are checked by
- * their own invariants.
+ * Returns each key's initial value and update function, which the consistency checker uses to
+ * verify the amounts that clients saw. Keys that do not hold a single number are left out, and are
+ * checked by their own invariants.
  */
 export function valueRulesOf(
   services: readonly ResolvedService[],

@@ -1,6 +1,6 @@
 /**
- * Embeds a system (a scenario's demos, metrics and text) in its scenario's `system` field, so that
- * share links, files and the editor preserve it.
+ * Embeds a system (a scenario's demos, measurements and text) in its scenario's `system` field, so
+ * that share links, files and the editor preserve it.
  *
  * Editing the scenario can make parts of the system invalid. When the system is read back, those
  * parts are dropped and reported, and the rest is kept.
@@ -34,7 +34,10 @@ export function toSystemFile(carrying: Scenario, rest: UnknownFields): UnknownFi
   return { ...others, version: 1, freePlay, scenario: { ...scenario, timeline } };
 }
 
-/** Returns the path of the system item (such as a demo or a metric) that contains the invalid field. */
+/**
+ * Returns the path of the part of the system, such as one demo or one reading, that contains the
+ * invalid field.
+ */
 function partAt({ path }: Problem): string[] {
   const [field = '', item, ...more] = path.split('.');
   if (field === 'scenario') return ['timeline'];
@@ -61,6 +64,7 @@ function without(data: unknown, parts: readonly (readonly string[])[]): unknown 
  */
 const ROUNDS = 8;
 
+/** A system that was read from a scenario's `system` field. */
 export interface EmbeddedSystem {
   readonly record: SystemRecord;
   /** The name of the built-in system to take the UI text from, if `record` has no text of its own. */
@@ -103,8 +107,8 @@ export interface EmbeddedSystemReport {
 }
 
 /**
- * Names a list item by its id (`field.id`), or by its index if it has none. Ids are preferred because indexes shift as
- * invalid items are dropped.
+ * Returns the name of a dropped part: `field.id` for a list item with an id, and otherwise its
+ * path. Ids are preferred because indexes shift as invalid items are dropped.
  */
 function partName(rest: UnknownFields, part: readonly string[]): string {
   const [field = '', index] = part;

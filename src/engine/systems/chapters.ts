@@ -1,6 +1,6 @@
 /**
- * Works out the results table of a system. Each chapter has its own table, whose rows are demos and
- * whose columns are metrics ("readings").
+ * Works out a system's results tables (scoreboards). Each chapter has its own table. Its rows are
+ * demos (prepared runs), and its columns are readings (named numbers measured from a run).
  */
 import { isConditionMet, readingNamesIn } from '../reading/conditions.ts';
 import type { ReadingCondition, ReadingValues } from '../reading/conditions.ts';
@@ -22,7 +22,7 @@ export function systemViewFor(
   return own.find((view) => view.key === key) ?? own[0];
 }
 
-/** Returns the columns of a results table that belongs to no chapter. */
+/** Returns the results table's columns for use outside any chapter. */
 export const defaultColumns = (system: SystemRecord, view?: SystemView): readonly ScoreboardRow[] =>
   view?.scoreboard ??
   system.scoreboard ??
@@ -74,7 +74,7 @@ export function predictionAnsweredBy(
 }
 
 /**
- * Returns the demos of the main story in order, without the optional demos in `further`. The first
+ * Returns the system's demos in order, without the optional ones listed in `further`. The first
  * demo is always included.
  */
 export function mainDemos(system: SystemRecord): Demo[] {
@@ -89,6 +89,7 @@ export function mainDemos(system: SystemRecord): Demo[] {
 const conditionsOf = ({ must, goal }: ScoreboardRow): ReadingCondition[] =>
   [must, goal].filter((condition) => condition !== undefined);
 
+/** Returns the names of the readings that the columns show or use in their conditions. */
 export const readingsOfColumns = (columns: readonly ScoreboardRow[]): string[] => [
   ...new Set(
     columns.flatMap((column) => [column.reading, ...readingNamesIn(conditionsOf(column))]),
@@ -96,8 +97,8 @@ export const readingsOfColumns = (columns: readonly ScoreboardRow[]): string[] =
 ];
 
 /**
- * Returns which of a column's conditions fails, if any. A metric that has no value fails no
- * condition.
+ * Returns which of a column's two conditions fails: its invariant (`must`) or its `goal`. Returns
+ * undefined if neither fails, or if the column's reading has no value.
  */
 export function unmetConditionKindOf(
   column: ScoreboardRow,

@@ -16,20 +16,23 @@ export interface Slider {
   readonly steps: readonly { readonly id: string; readonly settings: readonly Setting[] }[];
 }
 
-/** One metric in a results table, with the conditions that it should meet. */
+/**
+ * One reading (a named number measured from a run) in a results table, with the conditions that it
+ * should meet.
+ */
 export interface ScoreboardRow {
   readonly reading: string;
   /**
-   * An invariant on the metric. While it is false, the value is highlighted, and no verdict is
+   * An invariant on the reading. While it is false, the value is highlighted, and no verdict is
    * shown as a success.
    */
   readonly must?: ReadingCondition;
   /**
-   * A desirable condition on the metric, such as no refusals. While it is false, the value is
+   * A desirable condition on the reading, such as no refusals. While it is false, the value is
    * highlighted as a cost of the chosen strategy.
    */
   readonly goal?: ReadingCondition;
-  /** Further metrics to show in this row's details. */
+  /** The names of further readings to show in this row's details. */
   readonly related?: readonly string[];
 }
 
@@ -45,6 +48,7 @@ interface ViewControls {
   readonly scoreboard?: readonly ScoreboardRow[];
 }
 
+/** A service and key that the user can choose to display, with the controls that go with it. */
 export interface SystemView extends ViewControls {
   readonly service: string;
   readonly key: string;
@@ -55,9 +59,8 @@ export interface SystemView extends ViewControls {
 export interface SystemControls extends ViewControls {
   readonly views?: readonly SystemView[];
   /**
-   * A grid with a strategy in each of its `rows` and a variant in each of its `columns`. The user
-   * can choose among these variants when exploring the system outside a demo. `cell` lists the
-   * metrics to show if there is no scoreboard.
+   * A grid of runs, with one strategy per row and one variant per column. Outside a demo, the user
+   * can choose among these variants. `cell` lists the readings to show if there is no scoreboard.
    */
   readonly grid?: {
     readonly rows: readonly string[];
@@ -71,7 +74,7 @@ export interface SystemControls extends ViewControls {
   };
 }
 
-/** Creates a scoreboard entry for a metric that must stay 0. */
+/** Creates a scoreboard entry for a reading that must stay 0. */
 export const mustBeZero = (reading: string, ...related: string[]): ScoreboardRow => ({
   reading,
   must: [reading, 'is', 0],
@@ -79,8 +82,8 @@ export const mustBeZero = (reading: string, ...related: string[]): ScoreboardRow
 });
 
 /**
- * Creates a scoreboard entry for a metric that should ideally be 0, but violates no invariant if it
- * is not.
+ * Creates a scoreboard entry for a reading that should ideally be 0, but violates no invariant if
+ * it is not.
  */
 export const ideallyZero = (reading: string): ScoreboardRow => ({
   reading,

@@ -46,8 +46,8 @@ const UNITS: readonly (readonly [Unit, readonly MeasureName[]])[] = [
 ];
 
 /**
- * Returns the default unit of a metric. Returns undefined for a product or a ratio, whose unit only
- * the author knows.
+ * Returns the default unit of a reading (a named number measured from a run). Returns undefined for
+ * a product or a ratio, whose unit only the author knows.
  */
 function unitOf({ measure, op, of }: UnknownFields): Unit | undefined {
   if (op === undefined)

@@ -29,11 +29,14 @@ import type { SystemText } from './text.ts';
 export interface DemoInput extends Pick<Run, 'scenario' | 'seed'> {
   readonly system: SystemRecord;
   readonly demo: Demo;
-  /** The system's text, which is used to find the metrics that the captions quote. */
+  /**
+   * The system's text, which is used to find the readings (measured values) that the captions
+   * quote.
+   */
   readonly text: SystemText;
 }
 
-/** What a demo shows at one point in time: the run, its captions and its metrics. */
+/** What a demo shows at one point in time: the run, its captions and its measured values. */
 export interface DemoMoment {
   readonly at: Micros;
   /**
@@ -43,7 +46,7 @@ export interface DemoMoment {
   readonly run: Run;
   /** The text keys of the step's caption or, at the end of the demo, of the closing sentences. */
   readonly textKeys: readonly string[];
-  /** The values of the metrics that the captions quote or that the results table shows. */
+  /** The values of the readings that the captions quote or that the results table shows. */
   readonly values: Readonly<Record<string, number | null>>;
   /** The playback speed that the demo requests up to this moment, or null for the default speed. */
   readonly speed: number | null;
@@ -144,9 +147,9 @@ class DemoPlanner {
 
   private get endingReadings(): string[] {
     const { system, demo, text } = this.input;
-    // The system's closing sentences are shown only if none of the demo's own applies. A demo
-    // sentence without conditions always applies, so the system's are then never shown. Leave out
-    // their metrics in that case, because measuring them may need costly extra runs.
+    // The system's `endings` (closing sentences) are a fallback for when none of the demo's own
+    // applies. If the demo has an unconditional ending, the fallback is never shown. Skip its
+    // readings in that case, because measuring them may need costly extra runs.
     const fallback = demo.endings?.some((ending) => !ending.if) ? {} : system;
     const { options = [] } = predictionAnsweredBy(system, demo) ?? {};
     return [

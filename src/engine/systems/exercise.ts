@@ -23,12 +23,13 @@ export interface ExerciseTrialInput extends Omit<DemoInput, 'demo'> {
   readonly focus: ScenarioFocus;
 }
 
+/** The run for one option of an exercise, and whether it meets the goal. */
 export interface ExerciseTrial {
   readonly run: Run;
   readonly scenario: Scenario;
   readonly at: Micros;
   readonly passes: boolean;
-  /** The values of the metrics that the exercise's goal, cost (`price`) and texts refer to. */
+  /** The values of the readings that the exercise's goal, cost (`price`) and texts refer to. */
   readonly values: Readonly<Record<string, number | null>>;
   readonly snapshot: MechanismSnapshot;
 }

@@ -30,9 +30,9 @@ const SCRIPTED = new Set([
   ...(['heal', 'unblock', 'release', 'restart', 'resume', 'invoke'] satisfies Kinds),
 ]);
 /**
- * The maximum number of settings that may be used to switch timeline entries off. The limit exists
- * because a run can hold only a few settings. If more would be needed, the entries are switched off
- * in a copy of the scenario instead.
+ * The maximum number of run settings to use for switching timeline entries off, since a run can
+ * hold only a few settings. If more would be needed, the entries are switched off in a copy of the
+ * scenario instead.
  */
 const MOST_SETTINGS = 16;
 

@@ -6,8 +6,8 @@ import type { DemoAction, Demo } from './story.ts';
 import type { SystemSetup, SystemRecord } from './system.ts';
 
 /**
- * Builds the run that the page plays for a strategy and a variant. Where possible, the run keeps
- * the scenario of `base` and only adds settings, so that its share link stays short.
+ * Builds the run that the app plays for a system's strategy and variant. Where possible, the run
+ * reuses `base.scenario` and only adds settings, so that its share link stays short.
  */
 export function playableRun(
   record: SystemRecord,
@@ -28,8 +28,9 @@ export function playableRun(
   // If the variant and the selected strategy set the same field, use the strategy's value.
   const overridden = new Set(strategies[strategy ?? '']?.map(({ path }) => path));
   const own = (settings as readonly Setting[]).filter(({ path }) => !overridden.has(path));
-  // If the variant sets the mode, move that from the settings to the run's `mode` field. As a
-  // setting, it would override a mode that the user picks later.
+  // If the variant's settings include the service's mode, move it to the run's `mode` field.
+  // Settings take precedence over that field, so the setting would override a mode that the user
+  // picks later.
   const [id = '', ...others] = Object.keys(services);
   const isSwitchable = others.length === 0 && services[id]!.switchable === true;
   const ofMode = own.find(({ path }) => isSwitchable && path === `services.${id}.mode`);

@@ -1,6 +1,6 @@
 /**
- * Checks a system's metrics (`readings`), and the conditions and scoreboard columns that refer to
- * them.
+ * Checks a system's readings (named numbers measured from a run), and the conditions and scoreboard
+ * columns that refer to them.
  */
 import { fieldConflictFailure } from '../validation/checks.ts';
 import { validationFailure } from '../validation/problem.ts';
@@ -15,6 +15,7 @@ import { checkIdIsKnown } from './reference-checks.ts';
 import type { CheckResults } from './reference-checks.ts';
 import type { PolledCondition, SystemRecord } from './system.ts';
 
+/** Checks that the system defines a reading called `name`. */
 export function checkReading(system: SystemRecord, name: string, path: string) {
   return checkIdIsKnown('reading', name, Object.keys(system.readings), path);
 }
@@ -22,7 +23,8 @@ export function checkReading(system: SystemRecord, name: string, path: string) {
 export function checkCondition(system: SystemRecord, [name, , to]: ReadingCondition, path: string) {
   const problem = checkReading(system, name, `${path}.0`);
   if (problem || typeof to !== 'string') return problem;
-  // A string operand must name a metric. Reject outcome names such as `ok`, which would be ambiguous here.
+  // If a condition compares with a string, that string must name a reading. Reject outcome names
+  // such as `ok`, which would be ambiguous here.
   if (OUTCOMES.includes(to))
     return validationFailure('out-of-range', `${path}.2`, {
       expected: 'operand',
@@ -48,8 +50,8 @@ export function* checkColumns(
 }
 
 /**
- * Checks a condition that is polled until it holds. Its metric may not come from another mode or
- * strategy, because each poll would then have to simulate a second run.
+ * Checks a condition that is polled until it holds. Its reading must not be measured under another
+ * mode or strategy, because each poll would then have to simulate a second run.
  */
 export function checkPolledCondition(
   system: SystemRecord,

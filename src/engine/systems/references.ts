@@ -241,9 +241,9 @@ class ReferenceChecker {
   }
 
   /**
-   * The variants that the page can play, which excludes those with `crashLeader`. Such a variant
-   * crashes the leader once a metric meets a condition. The page cannot do that; only the tool that
-   * checks a system's claims (expected results) can.
+   * The variants that the web app can play. A variant with `crashLeader` crashes the leader once a
+   * measured value meets a condition. Only the tool that checks a system's claims (expected
+   * results) supports that, so such variants are left out.
    */
   private get playableVariants(): string[] {
     return Object.entries(this.system.variants).flatMap(([id, { crashLeader }]) =>

@@ -35,6 +35,7 @@ function scenarioUnder(base: Scenario, { only, settings, timeline }: SystemVaria
 export const variantOf = ({ variants }: SystemRecord, { variant }: SystemSetup): SystemVariant =>
   variant === undefined ? {} : variants[variant]!;
 
+/** Returns a new run of the system with the variant and strategy in `setup`. */
 export const runOfSystem = (system: SystemRecord, setup: SystemSetup, seed: number): Run => ({
   scenario: scenarioUnder(system.scenario, variantOf(system, setup)),
   settings:
@@ -44,5 +45,6 @@ export const runOfSystem = (system: SystemRecord, setup: SystemSetup, seed: numb
   engineRevision: ENGINE_REVISION,
 });
 
+/** Returns a name such as `variant-strategy`, or `default` if neither is set. */
 export const setupName = ({ variant, strategy }: SystemSetup): string =>
   [variant, strategy].filter(Boolean).join('-') || 'default';

@@ -281,7 +281,10 @@ const track = strictObjectOf<TrackSettings>({
 
 export const systemScenarioSchema = v.omit(scenarioSchema, ['system']);
 
-/** The schema of a system file. Files list their fields in this order, most often edited first. */
+/**
+ * The schema of a system file. Files are written with their fields in this order, which puts the
+ * most often edited fields first.
+ */
 export const systemSchema = strictObjectOf<SystemRecord & { version: 1 }>({
   version: v.literal(1),
   scenario: systemScenarioSchema,

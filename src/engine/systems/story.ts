@@ -78,12 +78,13 @@ export interface Demo {
   /** The view to show under the map during the demo. It replaces the system's `mechanism`. */
   readonly mechanism?: Mechanism;
   /**
-   * The hosts or cities whose map labels show a value during the demo. This replaces the system's
-   * `boards`.
+   * The hosts or cities whose map labels show a value during this demo. This list overrides the
+   * system's `boards`.
    */
   readonly boards?: readonly string[];
   /**
-   * The sites and links to hide from the map during the demo. This replaces the system's `omit`.
+   * The sites and fibres to hide from the map during this demo. This list overrides the system's
+   * `omit`.
    */
   readonly omit?: readonly string[];
   readonly steps: readonly DemoStep[];
@@ -125,8 +126,8 @@ export interface ExerciseOption extends Pick<Demo, 'id' | 'strategy' | 'variant'
 }
 
 /**
- * An exercise with one question and one control. The correct answer is the option that meets `goal`
- * with the lowest value of the metric `price`.
+ * An exercise in which the user picks one of several options. The correct option is the one that
+ * meets `goal` with the lowest value of the reading `price`.
  */
 export interface Exercise {
   readonly options: readonly ExerciseOption[];
@@ -141,11 +142,17 @@ export interface Exercise {
    */
   readonly at: Micros;
   readonly goal: ReadingCondition;
-  /** The name of the metric that measures the cost of meeting the goal. */
+  /**
+   * The name of the reading (a number measured from the run) that gives the cost of meeting the
+   * goal.
+   */
   readonly price: string;
   readonly mechanism: Mechanism;
 }
 
+/**
+ * A system's guided tour: its demos, and the chapters, questions and closing sentences around them.
+ */
 export interface SystemStory {
   readonly exercise?: Exercise;
   readonly prediction?: Prediction;
@@ -221,9 +228,9 @@ export const withLastStepAt = (duration: Micros, steps: readonly DemoStep[]): De
 ];
 
 /**
- * Chooses the closing sentences that sum up a run, given the `values` of its metrics, and returns
- * their translation keys. The sentences of `demo`, the demo that was just played, take priority
- * over those of the system.
+ * Chooses the closing sentences that sum up a run, given the `values` of its readings, and returns
+ * their text keys. The endings of `demo`, which was just played, take priority over those of the
+ * whole `story`.
  */
 export function endingTextKeysOf(
   story: SystemStory,
@@ -251,6 +258,9 @@ export function correctOptionIndex(
   return right.length === 1 ? right[0]! : null;
 }
 
+/**
+ * Returns the names of the readings that are needed to choose and fill in the closing sentences.
+ */
 export const readingsForEndings = (
   story: SystemStory,
   demo: Demo | undefined,

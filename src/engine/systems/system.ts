@@ -14,7 +14,10 @@ import type { TrackSettings } from './track.ts';
 /** A range of numbers that includes both ends. */
 export type InclusiveRange = readonly [least: number, most: number];
 
-/** The first moment at which the metric `reading` has the value `equals`, polled at intervals of `every`. */
+/**
+ * The first time at which `reading` (a named number measured from the run) has the value `equals`.
+ * It is polled at intervals of `every`.
+ */
 export interface PolledCondition {
   readonly reading: string;
   readonly equals: number;
@@ -53,14 +56,15 @@ export interface SystemSetup {
   readonly strategy?: string;
 }
 
+/** An expected result: the range in which a reading must lie for a given variant and strategy. */
 export interface Claim extends SystemSetup {
   /** The id of this expected result, which is also the text key of its description. */
   readonly id: string;
   readonly reading: string;
-  /** When the metric is measured. If absent, it is measured at the end of the run. */
+  /** When the reading is measured. If absent, it is measured at the end of the run. */
   readonly at?: Micros | PolledCondition;
   /**
-   * The expected range of the metric. The mean over all runs must lie in this range, and so must
+   * The expected range of the reading. The mean over all runs must lie in this range, and so must
    * the values of at least 97% of the runs. If the range is a single value, every run must have
    * that value.
    */
@@ -70,8 +74,8 @@ export interface Claim extends SystemSetup {
 }
 
 /**
- * Returns a function that builds a `Claim`: the expected range of one metric in the run that `setup` describes. If
- * `range` is a single number, the metric must have exactly that value.
+ * Returns a function that builds a `Claim` about the run that `setup` describes. If the claim's
+ * `range` is given as a single number, the reading must have exactly that value.
  */
 export const claimBuilderFor =
   // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the caller names it

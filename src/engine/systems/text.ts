@@ -5,16 +5,16 @@
 export type Language = 'en' | 'hi-Latn' | 'hi';
 
 /**
- * A system's text templates, by key. A placeholder `{name}` is replaced by the value of the metric
- * `name`.
+ * A system's text templates, by key. A placeholder `{name}` is replaced by the value of the reading
+ * `name`, a number measured from the run.
  */
 export type SystemText = Readonly<Record<string, string>>;
 
 /**
  * Matches a placeholder in a text template:
- * - `{metric}` shows the metric's value.
- * - `{metric|one|other}` adds a singular or plural noun to the value.
- * - `{metric|named}` adds the names of the request results that the metric counts.
+ * - `{reading}` shows the value of that reading.
+ * - `{reading|one|other}` adds a singular or plural noun to the value.
+ * - `{reading|named}` adds the names of the request results that the reading counts.
  */
 export const PLACEHOLDER_PATTERN = /\{([^{}|]+)(?:\|([^{}|]*)\|([^{}|]*)|\|(named))?\}/g;
 

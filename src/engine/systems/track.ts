@@ -1,7 +1,7 @@
 /**
- * A client that moves in a straight line at constant speed, and regularly reports its position. The
- * value that it writes is just the current time. The route and the speed are known, so that time
- * determines the position.
+ * A client that moves in a straight line at constant speed, and regularly reports its position.
+ * Each report stores only the current time, from which the position follows, given the route and
+ * the speed.
  */
 export interface TrackSettings {
   readonly client: string;

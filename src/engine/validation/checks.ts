@@ -7,6 +7,10 @@ export function unknownReferenceFailure(what: string, id: string, path: string):
   return validationFailure('unknown-reference', path, { what, id });
 }
 
+/**
+ * Checks that every id in `ids` is `known` and occurs only once. `what` is the kind of entity, for
+ * the error message.
+ */
 export function checkIds(
   ids: readonly string[],
   known: ReadonlySet<string>,

@@ -9,8 +9,8 @@ const defined = (fields: UnknownFields): [string, unknown][] =>
   Object.entries(fields).filter(([, value]) => value !== undefined);
 
 /**
- * Returns `data` with the `defaults` that it lacks, and with the fields in `parts` replaced.
- * Undefined values in `defaults` and `parts` are ignored.
+ * Returns a copy of `data` in which `defaults` supplies the missing fields. The fields in `parts`
+ * always overwrite those in `data`. Undefined values in `defaults` and `parts` are ignored.
  */
 export const withMissingFields = (
   data: UnknownFields,

@@ -21,6 +21,7 @@ export const microsInRange = (min: number, max: number) => {
   );
   return v.union([whole, v.pipe(timeText, whole)], 'time');
 };
+/** The schema of a timer interval. */
 export const timerSchema = microsInRange(LIMITS.timerMin, LIMITS.timer);
 /** The schema of a timer interval, where 0 disables the timer. */
 export const timerOrOffSchema = v.pipe(
@@ -79,6 +80,7 @@ export const levelNameSchema = v.picklist([
   'SERIAL',
   'LOCAL_SERIAL',
 ]);
+/** The schema of a consistency level, given by name or as a number of replicas. */
 export const levelOrCountSchema = v.union(
   [levelNameSchema, integerInRange(1, LIMITS.hosts)],
   'level',

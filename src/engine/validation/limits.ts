@@ -38,7 +38,7 @@ export const LIMITS = {
   /** Maximum service time per input in microseconds, and maximum queue length per host. */
   service: 1_000_000,
   queue: 10_000,
-  /** Range of a link's capacity, in bytes per second. */
+  /** The minimum and maximum bandwidth of a fibre (network connection), in bytes per second. */
   capacityMin: 100,
   capacity: 1_000_000_000_000,
   /** Maximum clock drift, in microseconds per second. */

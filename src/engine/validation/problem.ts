@@ -30,11 +30,14 @@ export type ProblemKind =
   /** A consistency level or replica count (`level`) exceeds the number of replicas (`of`). */
   | 'too-many-copies'
   /**
-   * The `replicas` setting has the value `received`, which is not a valid layout. A layout gives a
-   * count for each of `places`, with at most `inPlace` replicas per place and `inAll` in total.
+   * The `replicas` setting has an invalid value, `received`. It must give a replica count for each
+   * of `places`, with at most `inPlace` replicas per place and `inAll` in total.
    */
   | 'bad-layout'
-  /** The `replicas` setting is given for a scenario that is not among `choices`. */
+  /**
+   * The `replicas` setting is given for a scenario that does not support it. `choices` lists the
+   * scenarios that do.
+   */
   | 'fixed-layout'
   /** Two fields conflict. `with` names the other field, and `how` is a `FieldConflictKind`. */
   | 'contradicts';

@@ -10,6 +10,10 @@ const MOST_PROBLEMS = 100;
 /** Uses valibot's `expected` as the issue message, unless the field has a custom one. */
 const message = ({ expected }: v.BaseIssue<unknown>): string => expected ?? '';
 
+/**
+ * Validates `data` against a valibot schema and the nesting limit. Returns the parsed value or the
+ * first problem.
+ */
 export function parseShape<T extends v.GenericSchema<unknown, unknown>>(
   schema: T,
   data: unknown,
@@ -29,6 +33,7 @@ export interface ShapeReport {
   readonly hasValidStructure: boolean;
 }
 
+/** Like `parseShape`, but reports the problems of all fields instead of only the first. */
 export function reportShapeProblems(
   schema: v.GenericSchema<unknown, unknown>,
   data: unknown,

@@ -32,6 +32,7 @@ export type TraversableSchema = v.GenericSchema &
     | { readonly type: 'boolean' | 'number' | 'string' }
   );
 
+/** An object whose fields have not been validated. */
 export type UnknownFields = Readonly<Record<string, unknown>>;
 
 export const isRecordObject = (value: unknown): value is UnknownFields =>
@@ -169,9 +170,9 @@ function inVariant(
 function inUnion(options: readonly TraversableSchema[], data: unknown): unknown {
   if (options.some((option) => v.is(option, data))) return data;
   const readings = options.map((option) => normalizeSpelling(option, data));
-  // Prefer a corrected value that is valid, but otherwise accept a corrected value that is not. For
-  // example, "999" then becomes a number and is reported as out of range, instead of as not being a
-  // number.
+  // `readings` holds the value as corrected for each option of the union. Prefer one that is valid,
+  // and otherwise take any that changed. For example, "999" then becomes a number and is reported
+  // as out of range, instead of as not being a number.
   return (
     readings.find((reading, i) => v.is(options[i]!, reading)) ??
     readings.find((reading) => reading !== data) ??

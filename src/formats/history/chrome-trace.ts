@@ -217,7 +217,8 @@ function arrows(
         : { pid: PROCESS.replicas, tid: end, ts };
     const key = Object.values(at).join();
     // An arrow in a Chrome trace must attach to a span, so add a span for this end of the arrow.
-    // Make it 1 µs long, because spans must not partly overlap and spans that short cannot.
+    // The format forbids partly overlapping spans, and a duration of 1 µs is too short to overlap
+    // partly.
     if (!steps.has(key)) steps.set(key, { ...at, name: 'step', ph: 'X', dur: 1 });
     return at;
   };

@@ -38,6 +38,7 @@ export interface ExplainedOperation {
   >;
 }
 
+/** The operations and the argument that show why a history violates consistency. */
 export interface Explanation {
   /**
    * The operations involved. If `contradiction` is set, the first would have to come both before and after the second.
@@ -91,13 +92,16 @@ const FLAWS: Readonly<Record<ReadAnomaly, NonNullable<Explanation['flaw']>>> = {
 };
 
 /**
- * Returns the kind of faulty read that explains an anomaly, or null if the anomaly is a dependency
- * cycle.
+ * Returns the `flaw` (the kind of invalid read) for an anomaly such as G1a, or null if the anomaly
+ * is a dependency cycle.
  */
 export const flawOfAnomaly = (name?: AnomalyName): Explanation['flaw'] =>
   name !== undefined && Object.hasOwn(FLAWS, name) ? FLAWS[name as ReadAnomaly] : null;
 
-/** Explains a violation from its witness. `operations` must be the whole history, since the witness indexes into it. */
+/**
+ * Explains a violation from its `Witness`, the set of operations that proves it. `operations` must
+ * be the whole history, since the witness indexes into it.
+ */
 export function explainHistory(
   { operations: members, edges, blame, fine }: Witness,
   operations: readonly RecordedOperation[],
@@ -127,6 +131,7 @@ export function explainUnprovenViolation(
   return buildExplanation([last], [], last, [], 'unproven', createOperationDescriber(operations));
 }
 
+/** Explains why a set or counter failed to converge. */
 export function explainDivergence(
   { kind, read, source, value }: ConvergenceBreach,
   operations: readonly RecordedOperation[],
@@ -185,6 +190,7 @@ function explainProof(
 
 type Describer = (at: number) => ExplainedOperation;
 
+/** Returns a function that converts the operation at an index to an `ExplainedOperation`. */
 export const createOperationDescriber =
   (operations: readonly RecordedOperation[]): Describer =>
   (at) => {
@@ -224,9 +230,9 @@ export function explainTransactions(
 }
 
 /**
- * Simplifies a dependency cycle that is caused by a single stale read. In the simplified cycle, the
- * read must come both after and before the write that it missed. It comes after that write because
- * of the edges in `support`. It comes before that write because it returned an older value.
+ * Simplifies a dependency cycle that is caused by a single stale read. The result orders the read
+ * both after and before the write that it missed: after, because of the edges in `support`, and
+ * before, because the read returned an older value.
  */
 function asReaderCycle(
   cycle: readonly OrderingEdge[],

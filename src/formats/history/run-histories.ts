@@ -1,7 +1,7 @@
 /**
- * Exports one history per service for external checkers, with version ids as values. An update's result is `[version
- * read, version written]`. A declined update becomes a read. Keys that are not registers get a separate `unchecked`
- * history.
+ * Exports one history per service for external consistency checkers. Each value is replaced by the
+ * id of its version, so an update's result is `[version read, version written]`. A declined update
+ * becomes a read. Keys that are not registers go into a separate history, marked `unchecked`.
  */
 import {
   INITIAL_VERSION_ID,
@@ -25,8 +25,8 @@ interface TimedEvent {
 }
 
 /**
- * Serializes the run's histories. In the EDN format, operations are converted to Jepsen
- * transactions, unless the option `updates` is set.
+ * Serializes the run's histories. For the EDN format, operations are converted to Jepsen
+ * transactions, unless `updates` is true.
  */
 export function serializeRunHistories(
   seen: ObservedRun,
@@ -40,7 +40,10 @@ export function serializeRunHistories(
   );
 }
 
-/** Converts a history to Jepsen's transaction format, unless its model is `unchecked` (not a register). */
+/**
+ * Converts a history to Jepsen's transaction format. A history of keys that are not registers
+ * (`unchecked`) is returned unchanged.
+ */
 const forJepsen = (history: TimedHistory): TimedHistory =>
   history.model === 'unchecked' ? history : asTransactions(history);
 
@@ -113,7 +116,8 @@ function historyOf(
     events[record.invokedIndex] = { event: invoke, time: record.invokedAt };
     if (completion) events[record.finishedIndex] = { event: completion, time: record.finishedAt };
   }
-  // `events` has holes where other services' events would be. `filter` removes the holes.
+  // `events` is a sparse array, with holes where other services' events would be. `filter` skips
+  // the holes.
   const own = events.filter(() => true);
   return {
     id: `${scenario.name}/${scenario.services[service]?.mode ?? ''}/${run.seed}/${service}`,

@@ -13,7 +13,10 @@ type Clock = ReadonlyMap<string, number>;
 
 interface LoggedEvent {
   readonly order: number;
-  /** The event's process: a replica's index among all replicas of the run, or `-1 - clientIndex` for a client. */
+  /**
+   * The host or client at which the event happens: a replica's index among all replicas of the run,
+   * or `-1 - clientIndex` for a client.
+   */
   readonly line: number;
   readonly text: string;
   readonly sentMessageId?: number;

@@ -18,8 +18,8 @@ export const LESSON_SEED = 7;
 export const LESSON_START_TIME = ms(1000);
 
 /**
- * The fibres (network links) to cut in order to partition the Mumbai scenario's island city from
- * the rest.
+ * The fibres (network connections) to cut in order to separate the southern sites of the Mumbai
+ * scenario (the "island city") from the rest.
  */
 export const ISLAND_FIBRES = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
 
@@ -69,9 +69,10 @@ export const lastWriteUnanswered = (client: string): ReadingCondition => [
 ];
 
 /**
- * The view that shows the replicas' values. A view's titles are looked up by the view's id. A
- * lesson may borrow a system's scenario, and that system may have its own titles for its `values`
- * view. The separate id `lesson` keeps those titles out of the lesson.
+ * The view under the map that shows the replicas' values. Its titles are looked up by `id`. Using
+ * the id `lesson` keeps a lesson from showing the titles that a system defines for its own `values`
+ * view, if the lesson borrows that system's scenario.
  */
 export const VALUES_VIEW = { view: 'values', id: 'lesson' } as const;
+/** The view under the map that draws requests in rows (lanes). */
 export const LANES_VIEW = { view: 'lanes', manual: true } as const;

@@ -40,8 +40,8 @@ export const isEqualIgnoringKeyOrder = (a: unknown, b: unknown): boolean =>
   isSameRunPart(a, b) || canonicalJson(a) === canonicalJson(b);
 
 /**
- * Returns the entry of an exercise's `allowed` list that permits this intervention: the client's id
- * for a request, and otherwise the intervention's kind.
+ * Returns the name that an exercise's `allowed` list must contain to permit this intervention: the
+ * client's id for a request, and otherwise the intervention's kind.
  */
 export const permissionFor = (intervention: LessonIntervention): string =>
   intervention.kind === 'invoke' ? intervention.client : intervention.kind;
@@ -95,6 +95,10 @@ export const settingCombinations = (
     [[]],
   );
 
+/**
+ * Returns the run with the `chosen` settings, which replace any existing settings with the same
+ * paths.
+ */
 export const withSettings = (run: Run, chosen: readonly Setting[]): Run => ({
   ...run,
   settings: [...run.settings.filter(({ path }) => !valuesOf(chosen).has(path)), ...chosen],

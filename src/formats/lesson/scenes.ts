@@ -29,7 +29,8 @@ export interface Scene extends RunMoment {
   /** The lesson's previous run, and the time at which the lesson left it. Null if there was no previous run. */
   readonly before: RunMoment | null;
   /**
-   * The run that preceded `before`. It is present only if the step's figure compares three runs.
+   * The run that the lesson showed before the run in `before`. It is present only if the step's
+   * figure compares three runs.
    */
   readonly earliest?: RunMoment;
 }

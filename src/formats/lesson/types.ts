@@ -16,13 +16,16 @@ import type { Intervention, ShownData, Run } from '../../engine/scenario/types.t
 
 export type { ReadingCondition, ReadingValue };
 
+/** The values of a lesson's readings (named numbers measured from its run). */
 export type LessonReadings = ReadingValues;
 
 type Untimed<Act> = Act extends Intervention ? Omit<Act, 'at'> : never;
 
+/** An intervention (a fault, repair or request) without its time. */
 export type LessonIntervention = Untimed<Intervention>;
 export type TimedLessonIntervention = LessonIntervention & { readonly after: Micros };
 
+/** One possible answer to a `Bet`, a lesson's prediction question. */
 export interface BetOption {
   /** Translation key of the option's label. If absent, a label is generated from the first condition. */
   readonly label?: string;
@@ -39,7 +42,10 @@ export interface BetOption {
 
 /** A multiple-choice question that asks the learner to predict what will happen in a step. */
 export interface Bet {
-  /** Translation key of the prediction question. Defaults to the name of the first metric that the options test. */
+  /**
+   * Translation key of the prediction question. Defaults to the name of the first reading (measured
+   * value) that the options test.
+   */
   readonly question?: string;
   readonly options: readonly BetOption[];
   /**
@@ -67,7 +73,7 @@ interface ExerciseSolution extends Partial<Pick<Run, 'mode' | 'settings'>> {
 
 /**
  * Feedback that explains why the learner's attempt has not reached the goal. The caption may
- * contain placeholders for the metrics in its conditions.
+ * contain placeholders for the readings (measured values) that its conditions test.
  */
 interface Miss {
   readonly if: readonly ReadingCondition[];
@@ -80,9 +86,8 @@ interface Miss {
 }
 
 /**
- * A point at which playback pauses and shows a caption. The pause comes `after` microseconds after
- * `client` makes a write. It is skipped if the learner has changed anything besides making that
- * write.
+ * Pauses playback and shows a caption, `after` microseconds after `client` makes a write. The pause
+ * is skipped if the learner has done anything besides making that write.
  */
 interface Pause {
   readonly client: string;
@@ -223,8 +228,8 @@ export interface LessonStep {
 }
 
 /**
- * A lesson's texts by key; `title` is the lesson's name. A step's text may contain a `{metric}` placeholder for any
- * metric that the step's `assertions` check.
+ * A lesson's texts by key; `title` is the lesson's name. A step's text may contain a `{name}`
+ * placeholder for any reading (measured value) that the step's `assertions` check.
  */
 type LessonWords = Readonly<Record<string, string>>;
 

@@ -19,6 +19,7 @@ const FRAGMENT = /^\d+\.[\w-]*|^[\w-]+/;
  */
 const ESCAPED_HASH = /%(?:25)?23(?=\d+\.[\w-]{4}|[a-z-]+-\d)/i;
 
+/** A URL, split into its parts. */
 export interface Address {
   /** The part of the URL before the query. */
   readonly page: string;
@@ -28,6 +29,7 @@ export interface Address {
   readonly fragment: string | null;
 }
 
+/** Splits a URL into its parts, undoing damage such as trailing punctuation or an escaped `#`. */
 export function readAddress(text: string): Address {
   const unescaped = text.includes('#') ? text : text.replace(ESCAPED_HASH, '#');
   const [before = '', fragment] = unescaped.trim().split(/#+/);

@@ -11,9 +11,9 @@ const STEP = 1024;
 export const toBase64Url = (bytes: Uint8Array): string => base64urlnopad.encode(bytes);
 
 /**
- * Decodes base64url text, or returns null if the text is invalid. A chat app may have appended `_`
- * or a word to the link, so the text need not end on a whole byte. A strict decoder would reject
- * the leftover bits, but this function ignores them.
+ * Decodes base64url text, or returns null if the text is invalid. Leftover bits at the end are
+ * ignored, although a strict decoder would reject them. They occur when a chat app appends `_` or a
+ * word to the link.
  */
 export function fromBase64Url(text: string): Uint8Array | null {
   try {

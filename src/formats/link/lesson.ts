@@ -2,6 +2,7 @@
 import { linkFailure } from './problem.ts';
 import type { LinkResult } from './problem.ts';
 
+/** The lesson and step that a share link opens. */
 export interface LessonPosition {
   /** The id of a built-in lesson, or a custom lesson's JSON. */
   readonly source: string | object;

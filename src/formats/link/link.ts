@@ -40,6 +40,7 @@ export { LINK_LANGUAGES };
 const LOCKS = ['none', 'play'] as const;
 export type LinkLock = (typeof LOCKS)[number];
 
+/** Everything that a share link stores. */
 export interface LinkContent {
   readonly run: Run;
   readonly playhead: Micros;
@@ -48,13 +49,16 @@ export interface LinkContent {
    * `playhead`.
    */
   readonly playedUntil?: Micros;
-  /** First 32 bits of the trace hash at the playhead, or null if the sender did not have it. */
+  /**
+   * The first 32 bits of the hash of the run's events up to the playhead, or null if the link's
+   * creator did not have the hash.
+   */
   readonly prefixHash: number | null;
   /** Time of the first linearizability violation up to the playhead, or null if none. */
   readonly firstContradiction: Micros | null;
   /** The language to open the share link in. Null unless the sender chose to include one. */
   readonly language: Language | null;
-  /** Saved branches, newest last. */
+  /** The saved branches (alternative continuations of the run), newest last. */
   readonly branches: readonly LinkBranch[];
   /** Runs compared side by side with the main run. */
   readonly comparedRuns: readonly Run[];
@@ -123,8 +127,8 @@ export const STORAGE_LINK_LIMITS: LinkLimits = {
 interface ReadOptions {
   readonly limits?: LinkLimits | undefined;
   /**
-   * If true, interventions beyond the limit are dropped. Otherwise a link with too many
-   * interventions is rejected.
+   * If true, a link with too many interventions loses the excess. Otherwise such a link is
+   * rejected.
    */
   readonly cutsShort?: boolean;
 }

@@ -2,9 +2,10 @@
  * Encodes the additional runs of a share link: its saved branches, and the runs compared side by
  * side. To keep the link short, each is stored as its difference from the link's main run.
  *
- * A run is the tuple [number of shared interventions, remaining interventions, mode, settings,
- * seed, scenario, meanings], in which 0 means unchanged. A branch's tuple starts with three more
- * fields, [leftAt, shownUntil, name], and may end with the branch's number.
+ * A run is the tuple [number of interventions shared with the main run, remaining interventions,
+ * mode, settings, seed, scenario, meanings], in which 0 means "same as the main run". `meanings`
+ * holds the interventions' `meant` fields. A branch's tuple starts with three more fields, [leftAt,
+ * shownUntil, name], and may end with the branch's number.
  */
 import { isSameRunPart } from '../../engine/internal.ts';
 import type { Micros, Run } from '../../engine/internal.ts';
@@ -14,6 +15,7 @@ import { packRun, readRun } from './runs.ts';
 import type { PackedRun, RunDecodeContext } from './runs.ts';
 import { readNumber, readText } from './values.ts';
 
+/** A saved alternative continuation of a share link's main run. */
 export interface LinkBranch {
   readonly name: string | null;
   readonly run: Run;

@@ -26,6 +26,7 @@ export function linkFailure(
   return { ok: false, problem: { kind, field, parameters } };
 }
 
+/** Converts a run's validation problem to a `LinkFailure`. */
 export function invalidRunFailure({ kind, path, parameters }: Problem): LinkFailure {
   return linkFailure(kind, path, parameters);
 }

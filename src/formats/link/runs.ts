@@ -23,13 +23,12 @@ export interface PackedRun {
   /** An index into the built-in scenarios, or an inline scenario. */
   readonly scenario: unknown;
   /**
-   * The run's mode, as a number. The number is the mode's index in `LINK_MODES` plus one, or 0 for
-   * the scenario's own mode.
+   * The run's mode as a number n, which is the mode's index in `LINK_MODES` plus one, or 0 for the
+   * scenario's own mode.
    *
-   * A negative number means that the run's first setting is `hedgedRequests=true`. Every new
-   * playground run has that setting, so it is left out of `settings` to save space. A mode number n
-   * is then stored as -2 - n. The offset is 2 so that the result stays negative when others.ts adds
-   * 1 to it.
+   * If the run's first setting is `hedgedRequests=true`, this field holds -2 - n instead, and that
+   * setting is left out of `settings`. This saves space, because every new playground run has the
+   * setting. The offset is 2 so that the number stays negative when others.ts adds 1 to it.
    */
   readonly mode: unknown;
   /** The run's settings as [path, value] pairs, or the number 0 if it has none. */
@@ -76,9 +75,9 @@ function scenarioOf(run: Run): LinkResult<Scenario> {
 }
 
 /**
- * Returns the scenario with the lists of hosts and fibres that a link's indexes refer to. These
- * lists are the same for every replica layout. They start with the default layout's hosts and
- * fibres, and continue with the hosts that only other layouts use.
+ * A share link refers to hosts and fibres by index, and those indexes must not depend on how many
+ * replicas the user chose. Returns the scenario with such fixed lists: the hosts and fibres of the
+ * default replica layout, followed by the hosts that only other layouts have.
  */
 function withAllMachines(scenario: Scenario, run: Run): Scenario {
   const usual =
@@ -130,7 +129,8 @@ export const packSettings = (settings: Run['settings']): unknown =>
   settings.length > 0 ? settings.map(({ path, value }) => [path, value]) : 0;
 
 /**
- * Decodes and validates settings that the link saves alongside `run` without applying them to it.
+ * Decodes and validates settings that the link stores but that `run` does not use now, such as the
+ * quorum sizes of another mode.
  */
 export function readSavedSettings(field: unknown, run: Run): LinkResult<Run['settings']> {
   if (field === 0) return { ok: true, value: [] };
@@ -146,7 +146,10 @@ function scenarioField(scenario: Run['scenario']): number | Scenario {
   return BUILT_IN.findIndex(({ name }) => name === scenario);
 }
 
-/** Decodes a run and prepends `prefix` to its interventions. `validated` is the run's scenario, if already parsed. */
+/**
+ * Decodes a run, and puts the interventions in `prefix` before its own. If the run's scenario has
+ * already been validated, pass it as `validated`.
+ */
 export function readRun(
   packed: PackedRun,
   report: RunDecodeContext,

@@ -6,6 +6,10 @@ import { fragmentIn } from './address.ts';
 import { LINK_DEFAULTS } from './link.ts';
 import type { LinkContent } from './link.ts';
 
+/**
+ * Returns a fragment such as `pending-4` for the 0-based `step`, or null if the lesson has no short
+ * URLs.
+ */
 export const shortFragmentOf = (lesson: Lesson, step: number): string | null =>
   LESSONS_WITH_SHORT_URLS.includes(lesson) ? `${lesson.id}-${step + 1}` : null;
 

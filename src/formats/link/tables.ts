@@ -1,8 +1,8 @@
 /**
- * The numbers that share links use for enum values that are defined elsewhere, such as modes and
- * languages. Fixing the numbers here means that the original definitions can be reordered freely.
- * Adding a value to such a type causes a compile error here: give the value the next free number,
- * and never change a number that has been released.
+ * The numbers by which share links encode enum values, such as modes and languages. The numbers are
+ * fixed here so that the enums, which are defined elsewhere, can be reordered freely. A new enum
+ * value causes a compile error here. Give it the next free number, and never change a number that
+ * has been released.
  */
 import type {
   Language,
@@ -43,6 +43,10 @@ export const MESSAGE_CLASSES = table<MessageClass>({
   repair: 5,
 });
 
+/**
+ * The points in a payment's progress (`PaymentStop`), in the order of their numbers in a share
+ * link.
+ */
 export const LINK_PAYMENT_STOPS = table<PaymentStop>({
   first: 0,
   second: 1,

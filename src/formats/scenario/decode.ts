@@ -2,12 +2,12 @@
 import { TextDecoder, getBOMEncoding, legacyHookDecode } from '@exodus/bytes/encoding-browser.js';
 
 /**
- * The encodings that detection may choose from, as listed in the user manual. The Encoding Standard
- * treats "ASCII" as Windows-1252.
+ * The encodings that the detector, chardet, may choose from, as listed in the user manual. The
+ * Encoding Standard treats "ASCII" as Windows-1252.
  *
- * The detector, chardet, guesses an encoding by comparing the text with natural languages. But some
- * files just list students' share links, which resemble no language. Given a free choice, chardet
- * would misdetect most such Windows-1252 files as Shift JIS.
+ * The list is needed because chardet guesses by comparing the text with natural languages. A
+ * Windows-1252 file that only lists students' share links resembles no language, and would usually
+ * be misdetected as Shift JIS.
  */
 const ENCODINGS = ['UTF-8', 'UTF-16LE', 'UTF-16BE', 'ASCII'];
 

@@ -10,8 +10,9 @@ export function migrateParsedJson(json: ParsedJson, migrate: Migration): ParsedJ
   const renamings: AppliedRename[] = [];
   const value = migrate(json.value, (renaming) => renamings.push(renaming));
   const lineOf = (path: string): number => {
-    // Find the most specific renaming that covers this path. A parent field's renaming is listed
-    // before its children's, so the last match is the most specific.
+    // The file may use an older name for this field or for one of its ancestors. Find the renaming
+    // of the deepest such field. Parents are listed before their children, so that is the last
+    // match.
     const found = renamings.findLast((renaming) => `${path}.`.startsWith(`${renaming.path}.`));
     return json.lineOf(found ? found.writtenPath + path.slice(found.path.length) : path);
   };

@@ -31,7 +31,7 @@ import { isBareNumber } from './warnings.ts';
 
 export interface RunFile {
   readonly run: Run;
-  /** The playhead position when the run was saved, or null if the file has none. */
+  /** The playback time at which the run was saved, or null if the file has none. */
   readonly playhead: Micros | null;
   /** The file's JSON, with spellings normalized. */
   readonly json: ParsedJson;
@@ -103,7 +103,10 @@ function readSystem(json: ParsedJson, lacksUnit: RunFile['lacksUnit']): ReadRunF
   };
 }
 
-/** Validates the system embedded in the run's scenario, reporting problems under `path`. */
+/**
+ * Validates the system (demos, measurements and text) that is embedded in the run's scenario. The
+ * problems' paths are prefixed with `path`.
+ */
 function carriedProblems(run: Run, path: string): readonly Problem[] {
   const scenario = baseScenarioOf(run.scenario);
   if (typeof scenario === 'string' || scenario.system === undefined) return [];

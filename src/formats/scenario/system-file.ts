@@ -1,6 +1,6 @@
 /**
- * Serializes a system (a scenario with its demos, metrics and texts) as JSON that is formatted for
- * editing by hand.
+ * Serializes a system (a scenario with its demos, measurements and texts) as JSON that is formatted
+ * for editing by hand.
  */
 
 import { LIMITS, serializeSystem } from '../../engine/internal.ts';

@@ -99,9 +99,9 @@ function keysOfRecord(record: SystemRecord): string[] {
 }
 
 /**
- * Returns the text keys that have no effect because they describe a sum of money. A system can
- * supply its own wording for a stored value, under text keys such as `value.SERVICE.KEY`. But if
- * the value is money, the app uses its fixed wording instead.
+ * A system can supply the wording for a stored value, under a text key such as `value.SERVICE.KEY`.
+ * The app ignores that wording if the value is money. Returns the text keys that are ignored for
+ * this reason.
  */
 function moneyKeys(record: SystemRecord): string[] {
   const adjustable = adjustableFields(record);
@@ -114,8 +114,8 @@ function moneyKeys(record: SystemRecord): string[] {
 }
 
 /**
- * Finds the texts that are never shown because another part of the file is missing. The result maps
- * each such text's key to the missing part.
+ * Finds the texts that are never shown because the file lacks something else, such as the label of
+ * a strategy that is not in `choices`. Maps each such text's key to what is missing.
  */
 function missingParts(record: SystemRecord): ReadonlyMap<string, string> {
   const { views = [], grid, scenario, text = {} } = record;

@@ -227,9 +227,9 @@ export function adjustableFields(data: unknown, found = new Set<string>()): Read
 }
 
 /**
- * Returns warnings about the fields that have no effect in this run. A field is not reported if it
- * could still come into effect, because a strategy, slider, variant or demo can change the setting
- * that disables it.
+ * Returns warnings about the fields that have no effect in this run because another setting
+ * disables them. There is no warning if a strategy, slider, variant or demo can change that other
+ * setting.
  */
 export function unusedFieldWarnings(run: Run): readonly ScenarioWarning[] {
   // Leave out the settings `asShipped` (a real database's defaults) and `hedgedRequests`. Each of

@@ -1,4 +1,7 @@
-/** Warnings about valid but implausible values, usually unit errors, such as a link faster than light. */
+/**
+ * Warnings about valid but implausible values, usually unit errors, such as a network connection
+ * that is faster than light.
+ */
 import { LIMITS, scenarioModelCard, delayRangeOf } from '../../engine/internal.ts';
 import type { ClassLatencies, LatencySpec, Micros, Scenario, Site } from '../../engine/internal.ts';
 import type { ParsedJson } from './json.ts';
@@ -6,13 +9,13 @@ import type { ParsedJson } from './json.ts';
 export interface ScenarioWarning {
   readonly kind:
     /**
-     * The link between sites `a` and `b` is faster than light: its latency is `given` µs, but `km` of fibre takes
-     * `least` µs.
+     * The connection between sites `a` and `b` is faster than light: its latency is `given` µs, but
+     * `km` of fibre takes `least` µs.
      */
     | 'too-fast'
     /**
-     * The link between sites `a` and `b` is implausibly long (`km`). It would be plausible if the latitude and
-     * longitude of `a` were swapped.
+     * The fibre between sites `a` and `b` is implausibly long (`km`). It would be plausible if the
+     * latitude and longitude of `a` were swapped.
      */
     | 'exchanged'
     /** The run's whole duration (`given` µs) is implausibly short. */
@@ -70,9 +73,9 @@ export const duplicateFieldWarnings = ({
   }));
 
 /**
- * Returns true if the value at `path` was written as a number without a unit. The file may not
- * contain the whole path, because an object can be written in shorthand. For example, a latency
- * object may be written as just "2 ms". The shorthand value is then tested instead.
+ * Returns true if the value at `path` was written as a number without a unit. If the path leads
+ * through an object that was written in shorthand, such as a latency given as just "2 ms", the
+ * shorthand value is tested.
  */
 export function isBareNumber(written: unknown, path: string): boolean {
   const [step, ...rest] = path.split('.');
@@ -104,15 +107,15 @@ export function scenarioWarnings(scenario: Scenario): readonly ScenarioWarning[]
 }
 
 /**
- * Suggests the intended time, assuming that the user wrote milliseconds where microseconds were
- * expected. The suggestion is `given * 1000`, and is made only if it is at least `least`.
+ * Times without a unit are in microseconds, but the user may have meant milliseconds. Suggests
+ * `given * 1000` as the intended time, if that is at least `least`.
  */
 const perhaps = (given: Micros, least: Micros): ScenarioWarning['parameters'] =>
   given * 1000 >= least ? { perhaps: given * 1000 } : {};
 
 /**
- * Warns about links that are faster than light. If the likely cause is a site whose latitude and longitude are swapped,
- * warns about that site instead.
+ * Warns about fibres whose latency is faster than light. If the likely cause is a site whose
+ * latitude and longitude are swapped, warns about that site instead.
  */
 function tooFar(scenario: Scenario): ScenarioWarning[] {
   const warnings = tooFast(scenario);
@@ -148,7 +151,7 @@ function tooFast(scenario: Scenario): ScenarioWarning[] {
     const parameters = { a, b, km: Math.round(km), given, least, ...perhaps(given, least) };
     return [{ kind: 'too-fast', path: at, parameters }];
   };
-  // Skip links whose latency is overridden by an entry in the scenario's `paths`.
+  // Skip fibres whose latency is overridden by an entry in the scenario's `paths`.
   const own = new Set(paths.flatMap(({ from, to }) => [`${from}+${to}`, `${to}+${from}`]));
   return [
     ...fibres.flatMap(({ a, b, latency, reverse, classes }, i) =>

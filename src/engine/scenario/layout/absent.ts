@@ -8,8 +8,8 @@ import type { Intervention, Run, Scenario } from '../types.ts';
 import { LAYOUT_MAPS, possibleMachinesIn, rackLinkOf } from './maps.ts';
 
 /**
- * Returns the ids of the machines that exist only in other layouts of the run's map. The ids of
- * those machines' rack links are included.
+ * Returns the ids of the machines that the run's map can have, but that the run's layout leaves
+ * out. The ids of the fibres that connect those machines' racks are included.
  */
 export function idsAbsentFromLayout(scenario: Scenario, run: Pick<Run, 'scenario'>): string[] {
   const map = LAYOUT_MAPS.get(run.scenario);
@@ -20,8 +20,8 @@ export function idsAbsentFromLayout(scenario: Scenario, run: Pick<Run, 'scenario
 }
 
 /**
- * Returns the intervention without the `absent` machines and links, or null if none of its targets
- * remains.
+ * Returns the intervention without the machines and fibres listed in `absent`, or null if none of
+ * its targets remains.
  */
 export function withoutAbsentTargets(
   intervention: Intervention,

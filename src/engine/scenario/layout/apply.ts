@@ -31,8 +31,9 @@ export function applyLayout(draft: Scenario, { map, counts }: ReplicaLayout): vo
     delete service.dynamo?.perRegion;
   }
   /**
-   * Assigns a client to a host of the new layout. `turn` spreads the clients of a place over hosts
-   * that are equally near.
+   * Assigns a client to a host in its place, or to one of the nearest hosts if that place has none
+   * in the new layout. `turn` is an offset into those candidates, which spreads clients evenly over
+   * them.
    */
   const withNewHost = <C extends ClientPlace>(client: C, turn = 0): C => {
     const { all, used } = placeOf(client.host);
@@ -61,8 +62,9 @@ function nearestHosts({ sites, fibres, hosts }: Scenario, from: string): string[
 }
 
 /**
- * Redefines each side of a named cut by its sites instead of its hosts. The side then keeps its
- * name in every layout, even in a layout that gives it no machines.
+ * A named cut is a predefined partition that lists the hosts on each side. This function identifies
+ * each side by its sites instead, so that the side keeps its name even in a layout that gives it no
+ * machines.
  */
 function withSidesBySite(
   scenario: Scenario,

@@ -8,6 +8,7 @@ import type { Run, Setting } from '../types.ts';
 import { LAYOUT_LIMITS, LAYOUT_MAPS, REPLICAS_SETTING_PATH, replicasSettingOf } from './maps.ts';
 import type { LayoutMap, ReplicasPerPlace } from './maps.ts';
 
+/** A built-in map, and the number of replicas in each of its places. */
 export interface ReplicaLayout {
   readonly map: LayoutMap;
   readonly counts: ReplicasPerPlace;
@@ -56,8 +57,8 @@ export function replicaLayoutOf(run: Pick<Run, 'scenario' | 'settings'>): Parsed
 
 /**
  * Returns the layout as a value for the `replicas` setting. The value normally lists the count in
- * each place, as in "2+2+1". It is shortened to a total, such as 4, if the map has no racks and
- * this is the map's standard layout for that total.
+ * each place, as in "2+2+1". It is just the total, such as 4, if the layout is listed in
+ * `map.byTotal` and the map has no racks.
  */
 export function layoutSettingValue({ map, counts }: ReplicaLayout): number | string {
   const isByTotal = !map.hasRacks && map.byTotal.includes(counts.join(''));

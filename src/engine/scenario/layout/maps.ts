@@ -7,16 +7,18 @@ import type { Run } from '../types.ts';
 
 export const REPLICAS_SETTING_PATH = 'replicas';
 export const FIRST_LEADER_SETTING_PATH = 'leader';
+/** The maximum number of replicas in one place, and on the whole map. */
 export const LAYOUT_LIMITS = { inPlace: 3, inAll: 9 } as const;
 
 /** The number of replicas in each place of a map. */
 export type ReplicasPerPlace = readonly number[];
 
+/** The places of a built-in map that can hold replicas, and the map's standard layouts. */
 export interface LayoutMap {
   readonly places: readonly string[];
   /** The number of replicas in each place if the run has no `replicas` setting. */
   readonly usual: number;
-  /** True if each machine is a separate site (a rack), with its own link to its place. */
+  /** True if each machine is a separate site (a rack), connected to its place by its own fibre. */
   readonly hasRacks: boolean;
   /**
    * The layouts that `replicas=1`, `replicas=2` and so on stand for. Each is a string with one
@@ -34,8 +36,9 @@ const MUMBAI: LayoutMap = {
   places: ['nariman-point', 'worli', 'bkc', 'andheri', 'vashi'],
   usual: 1,
   hasRacks: false,
-  // These layouts suit the predefined cut along the city's creek. That cut splits an even number of
-  // replicas in half. With an odd number, it leaves the majority in the north.
+  // The map has a predefined partition along the creek that divides the city. With these layouts,
+  // that partition splits an even number of replicas in half, and leaves the majority of an odd
+  // number in the north.
   byTotal: ['00100', '10010', '10011', '11110', '11111', '21111', '21121', '22121', '22221'],
   growth: ['bkc', 'worli', 'andheri', 'nariman-point', 'vashi'],
 };
@@ -55,6 +58,7 @@ const FIVE_CITIES: LayoutMap = {
   growth: ['hyderabad', 'bengaluru', 'delhi', 'chennai', 'mumbai'],
 };
 
+/** The `LayoutMap` of each built-in scenario whose layout can be changed, by scenario name. */
 export const LAYOUT_MAPS: ReadonlyMap<Run['scenario'], LayoutMap> = new Map([
   ['mumbai', MUMBAI],
   ['mumbai-island-cut', MUMBAI],
@@ -76,5 +80,5 @@ export const possibleMachinesIn = ({ hasRacks }: LayoutMap, place: string): stri
   `${place}-3`,
 ];
 
-/** Returns the id of the network link that connects a machine's rack. */
+/** Returns the id of the fibre (network connection) that connects a machine's rack. */
 export const rackLinkOf = (machine: string): string => `${machine}-link`;

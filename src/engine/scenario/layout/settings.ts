@@ -17,11 +17,11 @@ const NAMED_COUNTS = new Map<unknown, number>([
 ]);
 
 /**
- * Returns the value that each of the run's settings takes on the machines of `scenario`. A read or
- * write quorum that exceeds the number of machines is lowered to that number.
+ * Returns the value of each of the run's settings, adjusted to the machines that `scenario` has. A
+ * read or write quorum that exceeds the number of machines is lowered to that number.
  *
  * Null means that the setting is ignored. This happens to a setting for a machine that the layout
- * lacks, and to a replication factor that was set before the layout was chosen.
+ * lacks, and to a replication factor that comes before the `replicas` setting in the list.
  */
 export function settingValuesForLayout(scenario: Scenario, run: Run): (Setting['value'] | null)[] {
   const chosenAt = run.settings.findLastIndex(({ path }) => path === REPLICAS_SETTING_PATH);

@@ -71,7 +71,7 @@ export const INDIA_CUTS: NamedCut[] = [
     ],
   },
   {
-    // This cut partitions nothing: traffic is rerouted through Bengaluru.
+    // Cutting this fibre causes no partition, because traffic is rerouted through Bengaluru.
     id: 'mumbai-delhi-line',
     fibres: ['mumbai-delhi'],
     groups: [{ name: 'all-cities', hosts: INDIA_HOSTS }],
@@ -112,7 +112,8 @@ export const india: Scenario = {
       switchable: true,
       hosts: INDIA_HOSTS,
       initial: { wallet: 600 },
-      // Rerouting around a cut link delays a heartbeat by about 320 ms, so the election timeout must be longer.
+      // Rerouting around a cut fibre delays a heartbeat by about 320 ms, so the election timeout
+      // must be longer.
       raft: { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800) },
       dynamo: { perRegion: 3 },
     },

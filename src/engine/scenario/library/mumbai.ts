@@ -1,7 +1,7 @@
 /**
- * The `mumbai` scenario: five data centres, seven links, one shared wallet and two user-driven clients. The
- * shortest route between any two sites takes an assumed 15-40 ms. Links follow real roads and railways; they are
- * not real cable maps.
+ * The `mumbai` scenario: five data centres, seven fibres (network connections), one shared wallet
+ * and two user-driven clients. The shortest route between any two sites takes an assumed 15-40 ms.
+ * The fibres follow real roads and railways, and not real cable maps.
  */
 import type { Fibre, NamedCut, Scenario, Site } from '../types.ts';
 import {
@@ -38,7 +38,8 @@ export const MUMBAI_CUTS: NamedCut[] = [
   {
     id: 'island-city',
     fibres: ['mahim-causeway', 'dadar-sion-rail', 'harbour'],
-    // Where along each link the cut is drawn, in thousandths. These points lie on the creek that divides the city.
+    // Where along each fibre the cut is drawn, in thousandths of its length. These points lie on
+    // the creek that divides the city.
     where: [400, 500, 500],
     groups: [
       { name: 'south', hosts: ['nariman-point', 'worli'] },

@@ -56,6 +56,10 @@ export function checkReferences(scenario: Scenario): ValidationFailure | null {
   return checkReach(scenario) ?? checkTraffic(scenario);
 }
 
+/**
+ * Like `checkReferences`, but returns the first problem of every check instead of stopping at the
+ * first problem.
+ */
 export function allReferenceProblems(scenario: Scenario): readonly Problem[] {
   const names = scenarioIdsOf(scenario);
   const found = CHECKS.flatMap((check) => check(scenario, names)?.problem ?? []);
@@ -188,7 +192,10 @@ function checkCuts(scenario: Scenario, names: ScenarioIds): ValidationFailure | 
   return null;
 }
 
-/** Checks that, with no links cut, each service's hosts are connected and each client can reach its host. */
+/**
+ * Checks that, with no fibres cut, each service's hosts are connected and each client can reach its
+ * host.
+ */
 function checkReach(scenario: Scenario): ValidationFailure | null {
   const siteOf = new Map(scenario.hosts.map((host) => [host.id, host.site]));
   const reachedFrom = reachOf(scenario);

@@ -36,8 +36,8 @@ export function checkClients(scenario: Scenario, names: ScenarioIds): Validation
 const triesAt = ({ retry }: ServiceSettings): number => 1 + (retry?.backoff.length ?? 0);
 
 /**
- * Returns the workload that drives a client: the client's own, or the workload of the client that
- * it follows.
+ * Returns the workload that determines when a client sends requests. A client that `follows`
+ * another reads back that client's writes, so it is driven by that client's workload.
  */
 export function drivingWorkloadOf(
   { clients }: Scenario,
@@ -127,6 +127,7 @@ function arrivals(
   return (Math.max(0, end - schedule.start) + more) / schedule.gapMin;
 }
 
+/** Validates the scenario's `crowd`, its generated background clients. */
 export function checkCrowd(scenario: Scenario, names: ScenarioIds): ValidationFailure | null {
   const { crowd, clients, services } = scenario;
   if (crowd === undefined) return null;
@@ -143,8 +144,8 @@ export function checkCrowd(scenario: Scenario, names: ScenarioIds): ValidationFa
   return (
     checkLatency(crowd.access, 'crowd.access') ??
     checkSchedule(crowd, 'crowd') ??
-    // Require `turns.gap` to be at least `gapMin`, because the limits on operations and messages
-    // assume that no client sends faster than that.
+    // Clients that take turns pay once every `turns.gap`. That gap must be at least `gapMin`,
+    // because the limits on operations and messages assume that no client sends faster.
     checkMinNotAboveMax(crowd.gapMin, crowd.turns?.gap, 'crowd', ['gapMin', 'turns.gap']) ??
     checkCrowdKey(crowd, service) ??
     checkCrowdSize(scenario, crowd, service, clients)

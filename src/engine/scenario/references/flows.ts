@@ -84,6 +84,10 @@ function checkLoops({ stages, limit }: FlowTable, path: string): ValidationFailu
   );
 }
 
+/**
+ * Validates a flow: the state machine of a payment that is handled in stages which call other
+ * services.
+ */
 export function checkFlow(table: FlowTable, path: string): ValidationFailure | null {
   const { calls, stages, start, limit, onCancel } = table;
   const checkTarget = (id: string | undefined, at: string) => checkName(stages, 'stage', id, at);
@@ -102,8 +106,8 @@ export function checkFlow(table: FlowTable, path: string): ValidationFailure | n
   if (problem) return problem;
   const clash = (field: string, other: string): ValidationFailure =>
     validationFailure('contradicts', `${path}.${field}`, { with: `${path}.stages.${other}` });
-  // Reject a cancellation stage that calls other services. A cancellation can arrive before its
-  // payment, and the amount for such a call would then be unknown.
+  // Reject an `onCancel` stage that calls another service. The call would need the payment's
+  // amount, which is unknown if the cancellation arrives before the payment.
   if (onCancel && stages[onCancel]!.call) return clash('onCancel', `${onCancel}.call`);
   if (limit && stages[limit.onExceeded]!.atRisk)
     return clash('limit.onExceeded', `${limit.onExceeded}.atRisk`);

@@ -4,8 +4,9 @@ import { validationFailure } from '../../validation/problem.ts';
 import type { Intervention, Scenario } from '../types.ts';
 
 /**
- * Validates the symbolic targets (`meant`) of a run's interventions. `absent` lists the machines
- * that exist only in other layouts of the run's map. A target may name such a machine too.
+ * Validates the `meant` field of a run's interventions, which names a target by role, such as "the
+ * leader". The field may also name a machine in `absent`, which exists only if the user adds
+ * replicas to the map.
  */
 export function checkSymbolicTargets(
   interventions: readonly Intervention[],

@@ -13,8 +13,9 @@ type KindAt = (service: string, key: string) => DataKind | undefined;
 
 function checkCallees(id: string, { initial, keys = {} }: ServiceSettings, kindAt: KindAt) {
   const payers = Object.keys(initial).filter((key) => kindAt(id, key)!.flow);
-  // Find a payer whose account cannot take part in payments. The account's data type must record the outcome of each
-  // operation (`storedResult`) and support every action that a payment calls.
+  // Find a payer whose account at its bank (`home`) cannot take part in multi-step payments. The
+  // account's data type must store each operation's result, and must serve every action that the
+  // payer's flow calls.
   const invalid = payers.find((payer) => {
     const { name, flow } = kindAt(id, payer)!;
     const home = kindAt(bankOf(payer), payer);
@@ -52,8 +53,9 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Validat
     const remembers = Object.keys(service.initial).filter((key) => kindAt(id, key)?.storedResult);
     if (remembers.length === 0) continue;
     const path = `services.${id}`;
-    // These keys must apply each change exactly once, which requires a replicated log. So reject a
-    // mode that has no log, and reject a service whose mode can be switched.
+    // The keys in `remembers` store each operation's result, so that a change is applied exactly
+    // once. That requires a replicated log. So reject a mode that has no log, and a service whose
+    // mode can be switched.
     if (modePreset(service.mode).agreesBy !== 'log' || service.switchable) {
       return fieldConflictFailure(
         `${path}.${service.switchable ? 'switchable' : 'mode'}`,

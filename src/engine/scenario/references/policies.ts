@@ -32,8 +32,8 @@ function conflictOf(rule: PolicyRule, service: ServiceSettings, mode: Mode) {
 }
 
 /**
- * Returns true if a run can switch between two modes while it plays. A replica keeps its protocol
- * settings for the whole run, so both modes must have the same preset settings.
+ * Returns true if a service can switch between two modes in the middle of a run. A replica keeps
+ * its protocol settings for the whole run, so both modes must have the same preset settings.
  */
 export const canSwitchMidRun = (from: Mode, to: Mode): boolean =>
   modePreset(from).settings === modePreset(to).settings;

@@ -80,8 +80,9 @@ function checkKind(
   const wrong = flow && checkFlow(flow, `${path}.flow`);
   if (wrong) return wrong;
   const { join: merges, siblings, greatest }: DataKind = DATA_KINDS[kind];
-  // List the ways of resolving conflicts that this data type allows. Stock that is split into
-  // per-replica `shares` cannot use last-write-wins, which would lose sales and so oversell.
+  // List the conflict resolution methods (`joins`) that this data type allows. The `shares` type
+  // splits a stock of items among the replicas. It cannot use last-write-wins, which would lose
+  // sales and so oversell.
   const joins = [
     ...(kind === 'shares' ? [] : ['last-writer']),
     ...(merges ? ['merge'] : []),
