@@ -6,14 +6,14 @@ import type { Slot } from '../kernel/ports.ts';
 import type { Key, Micros, ReplicaLog, Value } from '../model.ts';
 import { createSimulation } from '../run/create.ts';
 import type { Run } from '../scenario/types.ts';
-import type { Simulation } from '../simulation/simulation.ts';
+import type { CloneOptions, Simulation } from '../simulation/simulation.ts';
 import { RunLog } from './run-log.ts';
 import type { ReplicaRole } from './types.ts';
 
 /** Gives access to earlier points in time of a run. */
 export interface Replay {
   /** Returns a separate simulation that has been run up to `time`. */
-  simulationAt(time: Micros): Simulation;
+  simulationAt(time: Micros, options?: CloneOptions): Simulation;
   advance(simulation: Simulation, time: Micros): void;
 }
 

@@ -74,7 +74,8 @@ export function recordTraceOfSubject(
       : undefined;
   });
   const recordings = stretches.map(([from, until]) => {
-    const begin = () => new SpanRecording(replay.simulationAt(from), keys);
+    // The verdicts come from `simulation`, so the replay does not need its checkers and metrics.
+    const begin = () => new SpanRecording(replay.simulationAt(from, { measured: false }), keys);
     const entry = cached(`recording ${from} ${JSON.stringify(keys)}`, () => ({ kept: begin() }));
     if (entry.kept.simulation.now > until) entry.kept = begin();
     replay.advance(entry.kept.simulation, until);

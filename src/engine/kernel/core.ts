@@ -1,6 +1,6 @@
 import type { Input, Micros, OperationId, ProtocolTypes, Reply, Request } from '../model.ts';
 import { kernelAssertions } from './assertions.ts';
-import { observersByHook } from './observers.ts';
+import { cloneObservers, observersByHook } from './observers.ts';
 import type { ObserversByHook } from './observers.ts';
 import type { KeyedRandom } from './random.ts';
 import { EventQueue } from './event-queue.ts';
@@ -124,11 +124,7 @@ export class KernelCore {
     this.subscribers = observersByHook(this.observers);
   }
 
-  clone(
-    observers: readonly RunObserver[] = this.observers.flatMap(
-      (observer) => observer.clone?.() ?? (observer.isShared ? observer : []),
-    ),
-  ): KernelCore {
+  clone(observers: readonly RunObserver[] = cloneObservers(this.observers)): KernelCore {
     return new KernelCore(this.draws, observers, this.trace.clone(), this);
   }
 }

@@ -9,6 +9,13 @@ type ObserverWith<H extends Hook> = RunObserver & Required<Pick<RunObserver, H>>
 /** For each observer callback (hook), the observers that implement it. */
 export type ObserversByHook = { readonly [H in Hook]: readonly ObserverWith<H>[] };
 
+/**
+ * Returns the observers for a clone of the run. An observer that can be cloned is cloned, a shared
+ * one is reused, and any other is left out.
+ */
+export const cloneObservers = (observers: readonly RunObserver[]): RunObserver[] =>
+  observers.flatMap((observer) => observer.clone?.() ?? (observer.isShared ? observer : []));
+
 export function observersByHook(observers: readonly RunObserver[]): ObserversByHook {
   const withHook = <H extends Hook>(hook: H): readonly ObserverWith<H>[] =>
     observers.filter((observer): observer is ObserverWith<H> => observer[hook] !== undefined);

@@ -38,13 +38,20 @@ import { blocksByHost } from './blocks-by-host.ts';
 import { activeFaultsOf } from './faults.ts';
 import type { ServiceCallQueries } from './flows.ts';
 import type { ReplicaReadStatus } from './read-availability.ts';
+import { cloneObservers } from '../kernel/observers.ts';
 import { NoteRecorder } from './notes.ts';
 import { hasFullEngine, getProtocolRecord } from './plain-parts.ts';
 import type { EngineParts } from './plain-parts.ts';
 import { modeAt } from '../scenario/presets.ts';
 import { resolveInterventionOrThrow } from './resolve-intervention.ts';
 import type { ModeSwitchResolver } from './resolve-intervention.ts';
-import type { Faults, NoteRecord, InterventionRefusal, Simulation } from './simulation.ts';
+import type {
+  CloneOptions,
+  Faults,
+  NoteRecord,
+  InterventionRefusal,
+  Simulation,
+} from './simulation.ts';
 import { createModeSwitchResolver } from './switching.ts';
 import type { Intervention, Mode, Run, Scenario } from '../scenario/types.ts';
 import { idsAbsentFromLayout, withoutAbsentTargets } from '../scenario/layout/absent.ts';
@@ -55,6 +62,9 @@ import type { IntentResolverPort } from './meaning-resolver.ts';
 import { PaymentTracker } from './payment-watch.ts';
 import { activeProtocolOf, voterHostGroupsOf } from './active-protocol.ts';
 import { refusalOf } from './intervention-refusal.ts';
+
+const isMeasuring = (observer: RunObserver): boolean =>
+  observer instanceof Measurer || observer instanceof EventLog || observer instanceof WriteRecorder;
 
 export class ComposedSimulation implements Simulation {
   readonly scenario: Scenario;
@@ -351,8 +361,12 @@ export class ComposedSimulation implements Simulation {
     this.kernel.watch(observer);
   }
 
-  clone(): Simulation {
-    const copy = new ComposedSimulation(this.run, this.scenario, this.kernel.clone(), this.parts);
+  clone({ measured = true }: CloneOptions = {}): Simulation {
+    const observers = this.kernel.observers.filter(
+      (observer) => measured || !isMeasuring(observer),
+    );
+    const kernel = this.kernel.clone(cloneObservers(observers));
+    const copy = new ComposedSimulation(this.run, this.scenario, kernel, this.parts);
     copy.resolver = this.resolver?.clone();
     copy.knownPlayed = this.knownPlayed;
     return copy;

@@ -124,6 +124,14 @@ interface Congestion {
   readonly skipped: number;
 }
 
+export interface CloneOptions {
+  /**
+   * If false, the clone has no metrics, checkers, event log or record of writes, and must not be
+   * asked for them. It simulates the same events, and is much faster to copy and to run.
+   */
+  readonly measured?: boolean;
+}
+
 export interface Simulation {
   readonly run: Run;
   /**
@@ -155,7 +163,8 @@ export interface Simulation {
   replay(intervention: Intervention): void;
   /** Adds an observer, which is notified of everything that happens from now on. */
   watch(observer: RunObserver): void;
-  clone(): Simulation;
+  /** Returns an independent copy, which continues exactly as this simulation would. */
+  clone(options?: CloneOptions): Simulation;
   /**
    * Returns this simulation's observer of the given class. On a clone, this is the clone's own copy
    * of the observer.

@@ -21,7 +21,14 @@ import {
   repairsForActiveFaults,
   lastTimeSimulationsMatch,
 } from '../../engine/internal.ts';
-import type { Intervention, Micros, Run, Scenario, Simulation } from '../../engine/internal.ts';
+import type {
+  CloneOptions,
+  Intervention,
+  Micros,
+  Run,
+  Scenario,
+  Simulation,
+} from '../../engine/internal.ts';
 import { LOOKAHEAD_TIME } from '../shared/messages.ts';
 import { branchRestoredByUndo, saveBranch } from '../shared/branches.ts';
 import { encodeFrame } from '../shared/frame.ts';
@@ -140,8 +147,8 @@ export class RunHost {
   }
 
   /** Returns a separate simulation at `time`, without affecting the displayed simulation. */
-  simulationAt(time: Micros): Simulation {
-    return this.simulations.cloneAt(time);
+  simulationAt(time: Micros, options?: CloneOptions): Simulation {
+    return this.simulations.cloneAt(time, options);
   }
 
   advance(simulation: Simulation, target: Micros): void {

@@ -3,7 +3,7 @@
  * it, and the keyframes (saved clones). It reaches a requested time by starting from whichever of
  * them is cheapest.
  */
-import type { Micros, Simulation } from '../../engine/internal.ts';
+import type { CloneOptions, Micros, Simulation } from '../../engine/internal.ts';
 import { Keyframes } from './keyframes.ts';
 
 /** For a seek shorter than this, simulating forward is faster than cloning a keyframe. */
@@ -48,10 +48,11 @@ export class RunSimulations {
   }
 
   /** Returns a separate simulation at `time`, without affecting the displayed simulation. */
-  cloneAt(time: Micros): Simulation {
+  cloneAt(time: Micros, options?: CloneOptions): Simulation {
     const keyframe = this.keyframes.latestAtOrBefore(time);
     const shown = this.displayed;
-    const simulation = (keyframe.now < shown.now && shown.now <= time ? shown : keyframe).clone();
+    const nearest = keyframe.now < shown.now && shown.now <= time ? shown : keyframe;
+    const simulation = nearest.clone(options);
     this.advance(simulation, time);
     return simulation;
   }

@@ -34,6 +34,16 @@ describe.each(MODES)('determinism of the simulation in mode %s', (mode) => {
     );
   });
 
+  test('a clone without measures simulates the same events, and leaves the metrics of the original alone', () => {
+    const original = simulated(crowd(mode, 5), 3 * SECOND);
+    const before = original.measures();
+    const clone = original.clone({ measured: false });
+    const hash = ended(clone);
+    expect(() => clone.measures()).toThrow('without measures');
+    expect(original.measures()).toEqual(before);
+    expect(ended(original)).toBe(hash);
+  });
+
   test('a clone taken at any time ends with the same trace hash, history and metrics as the original', async () => {
     const straight = createSimulation(crowd(mode, 5), { notes: true });
     const forks: Simulation[] = [];
