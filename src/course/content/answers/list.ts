@@ -23,7 +23,7 @@ import type { QuestionId } from './questions.ts';
 import { QUORUM_SCENES } from './quorums.ts';
 import { READ_SCENES } from './reads.ts';
 import { SAFEGUARD_SCENES } from './safeguards.ts';
-import { lessonOfScript } from './script.ts';
+import { lessonOfScript, stepTimingsOf } from './script.ts';
 import type { SceneScript } from './script.ts';
 
 const SCENES = {
@@ -115,7 +115,9 @@ export function lessonOfAnswer(source: Answer): Lesson {
 
 /** Returns how long the subject's answer takes to play, in real seconds. */
 export function answerDurationSeconds(subject: AnswerSubject): number {
-  const { steps } = lessonOfAnswer(findAnswerById(answerIdOf(subject))!);
+  const source = findAnswerById(answerIdOf(subject))!;
+  const scene = sceneOfAnswer(source);
+  const steps = 'picks' in scene ? lessonOfAnswer(source).steps : stepTimingsOf(scene);
   return Math.round(
     steps.reduce((sum, { duration = 0, speed = 1 }) => sum + duration / speed / SECOND, 0),
   );

@@ -144,20 +144,38 @@ function runOf(script: SceneScript, change: SceneSetup = {}): Lesson['run'] {
   };
 }
 
+/** Returns the steps that play the scene's first run, which are those that do not restart it. */
+const firstRunOf = ({ steps }: SceneScript): StepScript[] =>
+  steps.filter(({ restart }) => !restart);
+
+const firstInterventionsOf = (script: SceneScript): Intervention[] =>
+  firstRunOf(script).flatMap(({ interventions = [] }) => interventions.flat());
+
+const startOf = (script: SceneScript): Micros =>
+  Math.min(...firstInterventionsOf(script).map(({ at }) => at)) - LEAD_IN;
+
+/** Returns the span of simulated time that the step at `index` plays. */
+function spanOfStep(script: SceneScript, index: number): { from: Micros; duration: Micros } {
+  const { restart, until = firstRunOf(script).at(-1)!.until! } = script.steps[index]!;
+  const from =
+    restart || index === 0 ? startOf(script) : secondsToMicros(script.steps[index - 1]!.until!);
+  return { from, duration: secondsToMicros(until) - from };
+}
+
+/** Returns the timing of each step of the scene. This is much cheaper than building its lesson. */
+export const stepTimingsOf = (script: SceneScript) =>
+  script.steps.map((_, index) => stepTiming(spanOfStep(script, index).duration));
+
 /**
  * Converts a scene's script to a lesson. The captions get the text keys `step1`, `step2` and so on,
  * and the names of the runs get `run1`, `run2` and so on.
  */
 export function lessonOfScript(id: string, script: SceneScript): Lesson {
-  const firstRun = script.steps.filter((stepScript) => !stepScript.restart);
-  const firstInterventions = firstRun.flatMap(({ interventions = [] }) => interventions.flat());
-  const startsAt = Math.min(...firstInterventions.map(({ at }) => at)) - LEAD_IN;
+  const firstInterventions = firstInterventionsOf(script);
+  const startsAt = startOf(script);
   const steps = script.steps.map((stepScript, index): LessonStep => {
-    const { assertions, mechanism, until = firstRun.at(-1)!.until! } = stepScript;
-    const from =
-      stepScript.restart || index === 0
-        ? startsAt
-        : secondsToMicros(script.steps[index - 1]!.until!);
+    const { assertions, mechanism } = stepScript;
+    const { from, duration } = spanOfStep(script, index);
     const runCount =
       1 + script.steps.slice(0, index + 1).filter((earlier) => earlier.restart).length;
     const runs = Array.from({ length: runCount }, (_, run) => `run${run + 1}`);
@@ -176,7 +194,7 @@ export function lessonOfScript(id: string, script: SceneScript): Lesson {
           after: Math.max(0, at - from - 1),
         }),
       ),
-      ...stepTiming(secondsToMicros(until) - from),
+      ...stepTiming(duration),
       assertions,
       mechanism: mechanism ?? null,
       ...(mechanism === undefined && { figure: { ...figure, ...(runCount > 1 && { runs }) } }),
