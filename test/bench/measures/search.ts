@@ -16,12 +16,24 @@ const TIME_NEXT_KEY = `void (window.painted = new Promise((resolve) => {
   addEventListener('input', () => requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - start))), { once: true });
 }))`;
 
+/**
+ * Times the first result's paint from the start of the navigation. This runs in the page, because
+ * Playwright's own waiting looks only every 100 to 500 ms.
+ */
+const TIME_FIRST_RESULTS = `window.firstResults = new Promise((resolve) => {
+  const look = () => {
+    if (document.querySelector('.ask-result')) setTimeout(() => resolve(performance.now()));
+    else requestAnimationFrame(look);
+  };
+  requestAnimationFrame(look);
+})`;
+
 export async function measurePage({ browser, url }: BuiltPage): Promise<Figures> {
   const page = await browser.newPage({ serviceWorkers: 'block' });
-  const start = performance.now();
+  await page.addInitScript(TIME_FIRST_RESULTS);
   await page.goto(`${url}?ask=quorum`);
   await page.locator('.ask-result').first().waitFor();
-  const firstResultsMs = Math.round(performance.now() - start);
+  const firstResultsMs = Math.round(await page.evaluate<number>('window.firstResults'));
   await page.locator('.ask-field[data-languages="3"]').waitFor();
   const times: number[] = [];
   for (const question of QUESTIONS) {
