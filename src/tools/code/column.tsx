@@ -41,8 +41,8 @@ export function CodeColumn() {
 }
 
 /**
- * Returns the diagnostics for the editor: the code's error if it has one, and otherwise its
- * warnings.
+ * Returns the remarks (diagnostics) that the editor shows: the code's error if it has one, and
+ * otherwise its warnings.
  */
 function useRemarks(): readonly CodeDiagnostic[] {
   const state = useWorkbench();

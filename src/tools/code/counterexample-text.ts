@@ -66,8 +66,8 @@ export const describeRequests = (
   });
 
 /**
- * Describes the faults that happened up to the failure. Without the `faultText` catalogue, only
- * partitions and their repairs are described.
+ * Describes the faults that happened up to the failure. If `faultText`, the catalogue of fault
+ * descriptions, is not given, only the start (`cut`) and end (`heal`) of partitions are described.
  */
 export function describeFaults(
   { events }: CodeMessages,

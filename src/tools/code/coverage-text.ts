@@ -28,6 +28,10 @@ export function injectedFaultsText(
   return faults.all({ faultText: kinds.filter(Boolean).join('; ') });
 }
 
+/**
+ * Returns the sentences that tell the user what a passed test covered: how many runs it played, and
+ * which properties it checked.
+ */
 export function coverageSentences(
   { test }: CodeMessages,
   total: number,

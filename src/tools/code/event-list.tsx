@@ -2,7 +2,10 @@ import type { OperationRecord } from '../../engine/internal.ts';
 import { simTimeToMillis } from '../../ui/text/format.ts';
 import type { DescribedRunEvent } from './counterexample-text.ts';
 
-/** Lists a failing run's events in time order, and highlights the request `wrong`. */
+/**
+ * Lists a failing run's events in time order. `wrong` is the request that failed the test, and it
+ * is highlighted.
+ */
 export function EventList(props: {
   readonly events: readonly DescribedRunEvent[];
   readonly wrong?: OperationRecord | undefined;

@@ -50,6 +50,7 @@ export const PROTOCOL_API = {
   list: { length: null, get: 'index', slice: 'from, to', push: '...entries', truncate: 'length' },
 } as const;
 
+/** The name of a group of members in `PROTOCOL_API`, such as `node` or `handlers`. */
 export type ProtocolApiObject = keyof typeof PROTOCOL_API;
 
 type Descriptions = {

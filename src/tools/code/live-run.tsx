@@ -39,8 +39,8 @@ export function LiveRunStatus({ text }: TextProps) {
     return () => screen.setState({ isElectionOnly: false, hasOwnLogs: false });
   }, [screen, isElectionOnly, hasOwnLogs]);
   if (hasOwnLogs) return null;
-  // Show only a notice until the user's code runs. The results of a built-in protocol could be
-  // mistaken for results of the code in the editor.
+  // Until the user's code has run, show only a notice. The meters would otherwise show a built-in
+  // protocol's results, which could be mistaken for results of the code in the editor.
   if (isWaiting || running.length === 0) return <p className="code-idle">{text.live.idle}</p>;
   const isCustom = runsUserCode(mode);
   const isCurrent = isCustom && running.includes(source);

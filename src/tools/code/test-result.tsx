@@ -20,10 +20,9 @@ import { ANNOUNCED_PROPS, NOT_ANNOUNCED_PROPS } from '../../ui/kit/announced.ts'
 type Props = TextProps & { readonly onShow: () => void };
 
 /**
- * A test has two phases: the fixed runs, and then a search for failures. Returns true if the code
- * passed the first phase of a basic challenge, and failed only in the second. Such code is good
- * enough for homework, unless the homework's link also requires the search. The result is always
- * false for the Raft stages, because they are always graded with the search.
+ * Returns true if the code passed a basic challenge's fixed runs, and failed only in the search for
+ * bugs that follows them. By default, such code is good enough for homework. A homework link can
+ * also require the search, and the Raft stages always require it, so for them the result is false.
  */
 const hasPassedFixedRuns = (challenge: ChallengeId, failedRun: number): boolean =>
   BASIC_CHALLENGES.some(
@@ -127,6 +126,10 @@ function Next({ text, challenge }: TextProps & { readonly challenge: ChallengeId
   );
 }
 
+/**
+ * The buttons below a failed test. They open the debugger, replay the failing run or, after a
+ * liveness failure, test again for safety only.
+ */
 export function FailureButtons({ text, onShow }: Props) {
   const { workbench, test } = useWorkbench();
   const failing = failingRunOf(test);
@@ -171,9 +174,9 @@ function Proof(props: Props & { readonly counterexample: Counterexample }) {
     workbench.playFailure(counterexample, which);
     scrollMapIntoView();
   };
-  // Work out whether the twin run is the one with the payment. The CAP proof compares two runs, one
-  // with a payment and one without. Either of them can be the failing run, and the twin is the
-  // other one. The run with the payment has more interventions.
+  // The CAP proof compares two runs, one with a payment and one without. One of them is the failing
+  // `run`, and the other is its `twin`. The twin is the run with the payment if it has more
+  // interventions.
   const other =
     twin.run.interventions.length > run.interventions.length ? 'withPayment' : 'withoutPayment';
   const events = [

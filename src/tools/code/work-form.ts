@@ -2,6 +2,7 @@ import type { WorkItemOpener } from '../../ui/kit/feature.ts';
 import { findChallenge, draftToWorkContent, parseProtocolDraft } from './protocol-draft.ts';
 import { getProtocolWorkbench } from './workbench.ts';
 
+/** Opens a saved draft, a JavaScript file or a challenge's URL in the protocol editor. */
 export const protocolWorkItemOpener: WorkItemOpener = {
   kinds: ['protocol'],
   open(app, item) {

@@ -62,8 +62,8 @@ interface WorkbenchState extends ProtocolDraft {
   /** True from when a draft is opened until it is first run. */
   readonly isWaiting: boolean;
   /**
-   * Set while the editor shows code from a link and that code has not run yet. The Run button then
-   * opens the link.
+   * Code from a link that is held back until the user agrees to run it, or null. While this is set,
+   * the Run button opens the link.
    */
   readonly held: HeldCode | null;
   /**
@@ -128,8 +128,8 @@ class Workbench {
    */
   private startedSource = '';
   /**
-   * True if the most recent run used this draft. Reloading the page reopens the draft only if this
-   * is true.
+   * True if the draft in the editor is the one that ran most recently. Only then is the draft
+   * reopened after a reload.
    */
   private ownsLastRun = false;
   private isFromLink = false;
@@ -183,8 +183,8 @@ class Workbench {
   }
 
   /**
-   * Shows code in the editor without running it. The code comes from a link, from a file, or from
-   * the run that was restored after a reload.
+   * Shows held code in the editor without running it. Held code waits for the user to press Run. It
+   * comes from a link, a file, or the run that was restored after a reload.
    */
   openHeld(held: HeldCode): void {
     const { store, actions, storage } = this.app;
@@ -257,8 +257,8 @@ class Workbench {
       const hasOwnColumn =
         store.getState().guided !== null || (typeof scenario !== 'string' && scenario.system);
       if (!hasOwnColumn) store.setState({ codeEditor: { challenge } });
-      // Start playing only if the link has no actions. A link with actions points to a particular
-      // time, and opens paused there.
+      // Start playing only if the link's run has no interventions. A link with interventions points
+      // to a particular time, and opens paused there.
       if (!hasOwnColumn && held.link.run.interventions.length === 0)
         store.setState({ playing: true });
     }
@@ -313,13 +313,14 @@ class Workbench {
   }
 
   /**
-   * Plays a failing run on the map, and pauses at the failure. A failure that demonstrates the CAP
-   * proof has two runs, one with a payment and one without. Pass the twin run as `run` to play that
-   * one instead.
+   * Plays a failing run on the map, and pauses at the failure.
+   *
+   * A failure that demonstrates the CAP proof has two runs, one with a payment and one without. The
+   * second run is `failure.twin`. To play it instead, pass it as `run`.
    */
   playFailure(failure: FailingRun & Pick<Counterexample, 'twin'>, run = failure.run): void {
-    // A run of the CAP proof has a read after the payment. Play until the read has finished, even
-    // if it was the payment that failed.
+    // In the CAP proof (a failure with a `twin`), a read follows the payment. Play until that read
+    // has finished, even if the payment is the request that failed.
     const answers = failure.twin ? [...failure.requests, failure.twin.read] : [];
     const end = this.state.test?.kind === 'error' ? failure.at - BEFORE_ERROR : failure.at;
     const until = Math.max(end, ...answers.map(({ finishedAt }) => finishedAt));
@@ -492,4 +493,7 @@ export function isTestProblem(state: WorkbenchState): boolean {
   return !!tested && shown?.cause === tested.cause && shown.line === tested.line;
 }
 
+/**
+ * Returns the app's workbench (the controller of the protocol editor), and creates it on first use.
+ */
 export const getProtocolWorkbench = perApp((app) => new Workbench(app));

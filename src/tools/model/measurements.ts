@@ -36,9 +36,11 @@ const subjectsOf = ({ decision }: GridPlan) =>
   decision.levels.map((level) => survivalInputForLevel(decision, level));
 
 /**
- * Returns the summarized results for each consistency level and failure, or null while runs are
- * pending. The loss of a site gets separate tasks, because only the cost estimate needs it. If the
- * user asks for costs later, the other tasks need not be repeated.
+ * Returns the grid's cells: the summarized results for each consistency level and failure. Returns
+ * null while runs are pending.
+ *
+ * Only the cost estimate needs the loss of a site, so that failure is simulated in separate tasks.
+ * If the user asks for costs later, the other tasks need not be repeated.
  */
 function cellsOf(need: TaskResultRequester, plan: GridPlan, runs: number): GridCells | null {
   const usual = plan.columns.filter(({ kind }) => kind !== 'siteLost').length;
@@ -108,8 +110,8 @@ function findLayoutChange(need: TaskResultRequester, today: Today, runs: number)
 
 /**
  * Compares the consistency levels in the plan `whole`, and returns the advice so far. If
- * `hasFirstLooks` is set, quick preliminary advice is computed from a few seeds. The first such
- * advice uses only runs without failures, and the second uses every failure.
+ * `hasFirstLooks` is set, preliminary advice is given while the full runs are pending. It is
+ * computed from a few seeds, first without failures and then with every failure.
  */
 export function measureDecision(
   need: TaskResultRequester,
@@ -145,8 +147,9 @@ export function measureDecision(
         )
       : null;
   const early = hasFirstLooks ? adviceOf(whole, PRELIMINARY_RUN_COUNT) : null;
-  // Return `results` only once the proposed change and the remedies have been measured too. Results
-  // are printed and saved, so they must be as complete as those of the command line.
+  // Set `results` only once the proposed change of layout and the remedies have been measured too.
+  // Unlike the preliminary `advice`, results are printed and saved, so they must be as complete as
+  // those of the command line.
   const results =
     [adviceOf(whole, seeds), early].find((attempt) => attempt?.isComplete)?.advice ?? null;
   return { firstTable: tables[0]!, advice: results ?? (early ?? calm)?.advice ?? null, results };
@@ -156,8 +159,8 @@ export function measureDecision(
  * Like `measureDecision`, but measures two plans. `plan` omits the permanent loss of a site.
  * `whole` includes it, as the cost estimate and the exports require.
  *
- * The main results come from `plan` until `whole` has completed at least as many runs. The returned
- * `priced` always comes from `whole`, however few runs it has completed.
+ * The main results are those of `plan` until `whole` has completed at least as many runs. The
+ * results for the cost estimate (`priced`) are always those of `whole`.
  */
 export function measureDecisionWithCosts(
   need: TaskResultRequester,

@@ -1,11 +1,13 @@
 /**
  * Lets a measurement that consists of many background tasks be written as one synchronous function.
  *
- * The function asks for its tasks' results through `need`, which returns those that are cached and
- * undefined for the rest. The cache then reports the first batch of tasks that is still missing.
- * The caller runs that batch, records the results, and calls the function again, until nothing is
- * missing. Tasks are identified by their name and input, so a measurement with changed input reuses
- * the tasks that did not change.
+ * The function requests its tasks through the callback `need`, which returns the cached results,
+ * and undefined for the rest. The cache then reports the first batch of tasks that is still
+ * missing. The caller runs that batch, records the results, and calls the function again, until
+ * nothing is missing.
+ *
+ * Tasks are identified by their name and input, so a measurement with changed input reuses the
+ * tasks that did not change.
  */
 import type { GridTask } from './decision/measure.ts';
 import type { TaskInput, TaskResult } from '../../engine/task-runner.ts';
@@ -49,7 +51,8 @@ export function createTaskCache(remembered = 600) {
   const byObject = new WeakMap<object, number>();
   const byText = new Map<string, number>();
   const shortened = (field: string, value: unknown): unknown => {
-    // Leave the survival table out of the key, because the run determines it.
+    // Leave the input's `table` (a survival table) out of the key, because it is derived from the
+    // input's run.
     if (field === 'table') return undefined;
     if (field !== 'scenario' || !(value instanceof Object)) return value;
     if (!byObject.has(value)) {

@@ -35,9 +35,9 @@ export const replicaStatesAtStep = (failing: FailingRun, step: CauseStep) =>
   });
 
 /**
- * Builds the space-time diagram around `step`, with one lane for each replica. The messages that
- * the step receives or sends should stand out. The diagram highlights messages of the kind `write`,
- * so they are all given that kind, whatever they contain.
+ * Builds the space-time diagram around `step`, with one lane for each replica. To highlight the
+ * messages that the step receives or sends, it gives them the kind `write`, whatever they contain.
+ * That is the kind which the diagram highlights.
  */
 export function diagramAroundStep(failing: FailingRun, step: CauseStep): Diagram {
   const { trace } = failing;

@@ -68,6 +68,7 @@ function stateText({ cause }: CodeMessages, { declared, timers }: CauseStep): st
   return [role, `${cause.term} ${term}`, ...committed, pending].join('; ');
 }
 
+/** Returns a step's heading: the replica's name and the event that triggered its handler. */
 export function stepTitle(
   telling: FailureTextContext,
   { replica, trigger, handlerLine }: CauseStep,
@@ -84,6 +85,10 @@ export function stepTitle(
   return { text: `${replicaName(telling, replica)} ${event}`, line: handlerLine };
 }
 
+/**
+ * Returns the sentences below a step's heading. They say whether its message was late or a
+ * duplicate, and what the step changed, sent and answered.
+ */
 export function stepDetails(telling: FailureTextContext, step: CauseStep): StepSentence[] {
   const { text, failing } = telling;
   const { cause } = text;

@@ -6,8 +6,8 @@ import type { ProtocolApiObject } from '../interface.ts';
 import type { CodeMessages } from '../text/en.ts';
 
 /**
- * The variable names for which members are suggested. The editor has no type information, so it
- * recognises an object by its conventional name.
+ * The owners: the variable names after which the editor suggests members, as in `node.send`. The
+ * editor has no type information, so it recognises an API object by its conventional name.
  */
 const OWNERS: readonly ProtocolApiObject[] = ['node', 'request', 'version', 'list'];
 

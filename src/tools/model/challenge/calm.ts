@@ -1,11 +1,11 @@
 /**
- * Tests the liveness of a user's protocol. The run is extended by a "calm": a period without new
- * faults, in which a chosen group of replicas (the members) is fully connected and all other
- * replicas are isolated. The members must complete a client's request before the calm ends or, if
- * the challenge has no clients, elect a leader.
+ * Tests the liveness of a user's protocol. The run is extended by a fault-free period, called a
+ * "calm". During the calm, a chosen group of replicas (the members) is fully connected, and all
+ * other replicas are isolated. The members must complete a client's request before the calm ends
+ * or, if the challenge has no clients, elect a leader.
  *
- * The repairs and requests of a calm are recorded as ordinary interventions, so a failing run can
- * be replayed.
+ * A calm's network changes and requests are recorded as ordinary interventions, so a failing run
+ * can be replayed.
  */
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros, ReplicaId } from '../../../engine/model.ts';
@@ -17,7 +17,10 @@ import type { FaultModel } from './explore/moves.ts';
 import { CHALLENGE_KEY } from './schedules.ts';
 import { isMajority } from '../../../engine/quorum.ts';
 
-/** A fault-free period at the end of a run, in which the member replicas must make progress. */
+/**
+ * A "calm": a fault-free period at the end of a run, in which the member replicas must make
+ * progress.
+ */
 export interface FaultFreePeriod {
   /** The start of the period. Every crash and pause has ended by this time. */
   readonly from: Micros;
@@ -34,19 +37,19 @@ export interface FaultFreePeriod {
   readonly change: FaultModel['change'];
 }
 
-/** The usual length of a calm, as a multiple of the protocol's longest timeout. */
+/** The usual length of a fault-free period, as a multiple of the protocol's longest timeout. */
 export const TIMEOUTS_PER_FAULT_FREE_PERIOD = 20;
 /**
- * The maximum value of a calm's `timeout`. A calm lasts a multiple of its `timeout`, and the page
- * can play at most ten minutes of a run. With this cap, a calm fits even after
+ * The maximum `timeout` of a fault-free period. The period lasts a multiple of its `timeout`, and
+ * the app can play at most ten minutes of a run. With this cap, the period fits even after
  * `extendFaultFreePeriod` has lengthened it.
  */
 export const MAX_FAULT_FREE_TIMEOUT = 4 * SECOND;
 
 /**
- * Returns a calm that is at least five times as long. It is used to confirm a stall. Even a correct
+ * Returns a fault-free period that is at least five times as long as `calm`. Even a correct
  * protocol can stall for a while, because split votes can repeat by chance. So a stall counts as a
- * failure only if it also lasts through the longer calm.
+ * failure only if it also lasts through the longer period.
  */
 export const extendFaultFreePeriod = (calm: FaultFreePeriod): FaultFreePeriod => ({
   ...calm,
@@ -57,9 +60,9 @@ export const extendFaultFreePeriod = (calm: FaultFreePeriod): FaultFreePeriod =>
 });
 
 /**
- * Returns the interventions that start the calm: they connect the members, isolate the other
- * replicas and release all held messages. They are computed from the simulation's current faults,
- * so they stay correct after shrinking has removed some faults.
+ * Returns the repairs: the interventions that start a fault-free period. They connect the members,
+ * isolate the other replicas and release all held messages. They are computed from the simulation's
+ * current faults, so they stay correct when faults are removed to minimise a failing run.
  */
 function repairsOf(simulation: Simulation, { members }: FaultFreePeriod): Intervention[] {
   const { faults, scenario } = simulation;
@@ -98,9 +101,9 @@ function repairsOf(simulation: Simulation, { members }: FaultFreePeriod): Interv
 }
 
 /**
- * Sends a write to each member. A member has two clients: one with a long deadline, and an ordinary
- * one. The write comes from the first of them that is idle. The scenario lists the client with the
- * long deadline first, so the ordinary client is used only while the other is waiting for a reply.
+ * Sends a write to each member, from the first of the member's two clients that is idle. The first
+ * client has a long deadline. The second has an ordinary deadline, and is used only while the first
+ * is waiting for a reply.
  */
 function askMembers(simulation: Simulation, { members, change }: FaultFreePeriod): void {
   const { scenario, history, now } = simulation;
@@ -137,7 +140,7 @@ function hasProgress(
   );
 }
 
-/** The number of times per timeout that the calm checks for progress. */
+/** How often progress is checked within each `timeout` of a fault-free period. */
 const CHECKS_PER_TIMEOUT = 4;
 
 /**

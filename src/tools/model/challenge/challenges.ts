@@ -30,7 +30,7 @@ export const CHALLENGES = [
   { id: 'converge', starter: GOSSIP_STARTER, solution: GOSSIP, runs: 30 },
   { id: 'never-wrong', starter: PRIMARY_STARTER, solution: PRIMARY_BACKUP, runs: 60 },
   { id: 'survive-a-crash', starter: QUORUM_STARTER, solution: ABD, runs: 60 },
-  // By the CAP theorem, there is no solution.
+  // This challenge has no solution, because the CAP theorem rules one out.
   { id: 'beat-cap', starter: PRIMARY_BACKUP, solution: null, runs: 2 },
   stage('raft-election', 1, '5.1, 5.2'),
   stage('raft-replication', 2, '5.3'),

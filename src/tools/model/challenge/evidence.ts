@@ -10,8 +10,8 @@ import type {
 } from '../../../engine/measure/raft-safety.ts';
 
 /**
- * What the runs must contain for each property to be tested. For example, election safety holds
- * trivially if no leader is ever elected.
+ * The subjects of each property: what a run must contain to put the property to the test. For
+ * example, election safety needs a `leader`, because it holds trivially if none is ever elected.
  */
 const SUBJECTS_OF: Record<RaftProperty, readonly RaftSubject[]> = {
   'election-safety': ['leader'],
@@ -24,7 +24,8 @@ const SUBJECTS_OF: Record<RaftProperty, readonly RaftSubject[]> = {
 /** Tracks which Raft safety properties the runs of a search have exercised. */
 export class PropertyCoverage {
   /**
-   * The number of runs that ended at a violation which the challenge does not count as a failure.
+   * The number of runs that ended early because they violated a Raft property that this challenge
+   * does not require.
    */
   excusedRuns = 0;
   private readonly seen = new Set<RaftSubject>();

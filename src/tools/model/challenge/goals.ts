@@ -38,6 +38,7 @@ export interface GoalFailure {
   readonly calm?: FaultFreePeriod;
 }
 
+/** Checks a finished run, and returns its first failure, or undefined if the run passes. */
 export type ChallengeGoal = (
   simulation: Simulation,
   safety: RaftSafetyChecker,
@@ -67,8 +68,8 @@ export const checkAnswersLinearizable: ChallengeGoal = violationWhere(() => true
 const REPAIRS = { cut: 'heal', crash: 'restart', block: 'unblock' } as const;
 
 /**
- * Returns the faults that may have affected a request. A fault still counts for a while after its
- * repair. `limit` names the time limit of the scenario that gives this duration.
+ * Returns the faults that may have affected a request. A fault still counts for a while after it
+ * ends: for the scenario's grace period or its request deadline, as `limit` selects.
  */
 function faultsAround(
   { run, scenario }: Simulation,
@@ -119,8 +120,8 @@ export const checkAnswersDespiteCrash: ChallengeGoal = (simulation) =>
   );
 
 /**
- * Fails if a client sees a version that its own earlier payment replaced. Without this goal, a
- * replica could pass without storing anything.
+ * Fails if a client that made a payment later sees the version from before that payment. Without
+ * this goal, a replica could pass without storing anything.
  */
 export const checkReadsOwnWrites: ChallengeGoal = ({ history }) => {
   const replacedBy = new Map<string, OperationRecord>();

@@ -1,7 +1,7 @@
 /**
- * Simulates one test run of a user's protocol, checks it against a challenge's goals, and shrinks
- * it if it fails. Every verdict comes from this replay of plain interventions, so anybody who opens
- * the run sees the same failure.
+ * Simulates one test run of a user's protocol (a trial), checks it against a challenge's goals, and
+ * shrinks it if it fails. A trial consists only of ordinary interventions, so anybody who opens the
+ * run sees the same failure.
  */
 import type { CloneableObserver, ReplicaView } from '../../../engine/kernel/ports.ts';
 import type { Micros } from '../../../engine/model.ts';
@@ -113,8 +113,8 @@ export function playTrial({
       simulation.runUntil(Math.min(to, simulation.nextAt()));
     return safety.violations.length === 0;
   };
-  // Take the interventions from the simulation, because the fault-free period adds its own repairs
-  // and requests.
+  // Use the simulation's list of interventions instead of the trial's, because a fault-free period
+  // adds interventions of its own.
   const played = () => ({
     run: { ...run, interventions: simulation.run.interventions },
     simulation,
@@ -141,6 +141,7 @@ export function failureTimeOf({ simulation, failure }: Omit<TrialResult, 'safety
   return Math.max(...[failure.operation, ...failure.others].map(({ finishedAt }) => finishedAt));
 }
 
+/** The most runs and events that may be simulated while a failing run is minimised. */
 export interface ShrinkLimits {
   readonly runs: number;
   readonly events: number;
@@ -193,8 +194,8 @@ export function shrinkTrial(
     smallest = played;
     return true;
   };
-  // If the trial ends with a liveness test (`calm`), first try removing all steps. That test
-  // isolates some replicas itself, and many stalls need no other fault.
+  // If the trial ends with a liveness test (`calm`), first try removing all steps. The liveness
+  // test itself isolates some replicas, which is often enough to cause the stall.
   if (trial.calm && stillFails([])) return smallest;
   const earlier = trial.steps.filter(([start]) => start!.at <= failureTimeOf(first));
   const fewer = shrinkList(stillFails(earlier) ? earlier : trial.steps, stillFails, limits.runs);

@@ -7,9 +7,9 @@
 export type RaftCourseStage = 1 | 2 | 3 | 4;
 
 /**
- * Returns the source text for a gap that the learner fills in `stage`. Until that stage is solved,
- * the text is the placeholder `before`; afterwards it is `code`. The starter code of `stage` itself
- * also gets the `toDo` comments.
+ * Returns the source text of a gap: a piece of code that the learner writes in `stage`. The text is
+ * the placeholder `before` until that stage is solved, and `code` afterwards. In the starter code
+ * of `stage`, the `toDo` comments are added to it.
  */
 type Gap = (
   stage: RaftCourseStage,

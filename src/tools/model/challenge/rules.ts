@@ -40,9 +40,8 @@ export interface ChallengeRules {
   /** The goal that only the fixed runs check, or null if the search checks every goal. */
   readonly fixedOnly: 'availability' | 'convergence' | 'election' | null;
   /**
-   * The liveness test checks that the replicas make progress after the faults end. This field says
-   * which replicas stay connected during that test: all of them, or as few as a majority. If it is
-   * absent, liveness is not tested.
+   * Which replicas stay connected in a "calm", the fault-free period that tests liveness: all of
+   * them, or as few as a majority. If the field is absent, liveness is not tested.
    */
   readonly calm?: 'all' | 'majority';
   readonly faults: FaultModel;
@@ -51,7 +50,7 @@ export interface ChallengeRules {
    * an unlisted property first, the rest of that run is not judged.
    */
   readonly properties: readonly RaftProperty[];
-  /** Set if the code must export `raftState`. */
+  /** Set if the code must declare its Raft state, by exporting `raftState`. */
   readonly needsDeclaration?: true;
   /** The work that the search may do, in the weighted event count of `SafetySearch.spent`. */
   readonly budget: number;
@@ -93,8 +92,8 @@ export const ANY_PROTOCOL_RULES: ChallengeRules = {
 };
 /**
  * The rules that the first three stages of the Raft course share. They omit the properties about
- * committed entries, because the code that gives a new leader every committed entry is written only
- * in the last stage.
+ * committed entries. Those hold only if a new leader has every committed entry, which the user
+ * implements in the last stage.
  */
 const EARLY_STAGE = {
   ...CP,

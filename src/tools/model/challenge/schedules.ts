@@ -45,6 +45,7 @@ export function timeLimitsOf({ clients }: Scenario) {
  */
 const ROUND = ms(1500);
 const ROUNDS = 5;
+/** The key that all requests in a challenge read and write. */
 export const CHALLENGE_KEY = 'wallet';
 
 const hostIds = (): string[] => MUMBAI_SITES.map(({ id }) => id);
@@ -75,7 +76,7 @@ export function challengeScenario(duration: Micros): Scenario {
   };
 }
 
-/** The sites of the three-replica scenario. Each has a direct cable to the other two. */
+/** The sites of the three-replica scenario. Each has a direct connection to the other two. */
 const THREE_SITES = new Set(['nariman-point', 'bkc', 'vashi']);
 /** A deadline that is long enough for a request to be answered after a change of leader. */
 const LONG_DEADLINE = 8 * SECOND;
@@ -175,8 +176,8 @@ export const partitionSchedule = (dice: SeededRandom): ScheduleStep[] => [
 ];
 
 /**
- * Returns the host to crash, so that the hosts take turns. Only every second seed has a crash, so
- * the seed is halved first.
+ * Returns the host to crash, so that the hosts take turns as the seed increases. Only every second
+ * seed has a crash, so the seed is halved first.
  */
 const crashingHost = (seed: number): string => hostIds()[(seed >> 1) % MUMBAI_SITES.length]!;
 
@@ -246,6 +247,10 @@ function drawPartialWrite(dice: SeededRandom, round: number): ScheduleStep[] {
   ];
 }
 
+/**
+ * Draws a fixed run for the challenge in which clients only read and overwrite a value (a
+ * register).
+ */
 export function scheduleForRegister(dice: SeededRandom, seed: number): ScheduleStep[] {
   if (seed % 2 === 1) return [...drawRounds(dice, 'set'), drawCrash(dice, crashingHost(seed))];
   // Include partitions, which expose quorums that do not overlap.

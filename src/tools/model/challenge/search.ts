@@ -64,8 +64,8 @@ export interface SearchOptions {
 export interface ChallengeInput {
   readonly challenge: ChallengeId;
   /**
-   * The user's code. A worker loads the code sandbox only if its input has a field named `custom`,
-   * as a service's settings do. That is why the source is wrapped in such a field.
+   * The user's code. It is wrapped in a field named `custom`, because a worker loads the code
+   * sandbox only for an input that has a field of this name.
    */
   readonly custom: { readonly source: string };
   /**
@@ -78,7 +78,10 @@ export interface ChallengeInput {
 /** A shrunk run, and what went wrong in it. */
 export interface FailingRun extends FailureExplanation {
   readonly run: Run;
-  /** True if the run comes from one of the checks that `safetyOnly` skips. */
+  /**
+   * True if the run comes from a check that `SearchOptions.safetyOnly` would skip, such as the
+   * liveness test.
+   */
   readonly isOfLiveness?: boolean;
   /** Every request of `run`, with its answer. */
   readonly requests: readonly OperationRecord[];
@@ -90,9 +93,8 @@ export interface FailingRun extends FailureExplanation {
 
 export interface Counterexample extends GoalFailure, FailingRun {
   /**
-   * Present only for the challenge "Beat CAP". The CAP proof uses two executions, which look
-   * identical to the replica that serves the read. `run` is one of them, and this is the other,
-   * together with its read.
+   * The other of the two runs in the CAP proof, with its read. It is present only for the challenge
+   * "Beat CAP". To the replica that serves the read, this run and the failing `run` look identical.
    */
   readonly twin?: { readonly run: Run; readonly read: OperationRecord };
 }
@@ -109,13 +111,14 @@ export interface ChallengeCoverage {
    */
   readonly properties: readonly RaftProperty[];
   /**
-   * The number of runs, fixed or searched, that stopped at a violation which this stage of the Raft
-   * course tolerates. Their replies were not checked.
+   * The number of runs, fixed or searched, that stopped at an excused violation: one of a Raft
+   * property that this stage of the course does not require. Their replies were not checked.
    */
   readonly excusedRuns: number;
   /**
-   * Statistics on the liveness tests. `runs` is the number of searched runs that got such a test.
-   * `among` says whether all replicas stayed connected in the tests, or as few as a majority.
+   * Statistics on the "calms", the fault-free periods that test liveness. `runs` is the number of
+   * searched runs that ended with one. `among` says whether all replicas stayed connected in them,
+   * or as few as a majority.
    */
   readonly calms?: { readonly runs: number; readonly among: NonNullable<ChallengeRules['calm']> };
   /** The goal that only the fixed runs checked, if any. */
@@ -141,8 +144,8 @@ const FIXED_SHRINK: ShrinkLimits = { runs: 80, events: 40_000 };
 const SEARCH_SHRINK: ShrinkLimits = { runs: 400, events: 80_000 };
 const CALM_SHRINK: ShrinkLimits = { runs: 80, events: 30_000 };
 /**
- * The work that the liveness tests may do, as a fraction of the work that the safety search has
- * done.
+ * The work that the liveness tests ("calms") may do, as a fraction of the work that the safety
+ * search has done.
  */
 const CALM_SHARE = 0.25;
 /**
@@ -187,9 +190,9 @@ function missingFields(source: string): DeclaredRaftState['missing'] {
 }
 
 /**
- * Returns true if `raftState` must report the log and the commit index. That is the case in the
- * Raft stages that have clients. Those stages may tolerate a lost entry, and the test needs the log
- * and the commit index to decide whether to do so.
+ * Returns true if `raftState` must report the log and the commit index, as it must in the Raft
+ * stages that have clients. Those stages excuse some losses of a committed entry, and the test
+ * needs both fields to tell which.
  */
 const needsCommits = ({ needsDeclaration, faults }: ChallengeRules): boolean =>
   needsDeclaration === true && faults.change !== null;
@@ -245,9 +248,9 @@ function playFixed(fixed: ChallengeTrial, mayBeSlow: boolean) {
 }
 
 /**
- * Returns the rules of the Raft stages before the current stage, `rules`. A stage is left out if it
- * has the same fixed runs as the current one. Correct code for the current stage also passes the
- * earlier stages' runs, because those use only a subset of its faults and properties.
+ * Returns the rules of the Raft stages that come before the stage with `rules`, except stages with
+ * the same fixed runs. Correct code must pass these stages too, because they use a subset of the
+ * current stage's faults and properties.
  */
 function earlierStages(rules: ChallengeRules): ChallengeRules[] {
   const stages = Object.values(RULES_BY_CHALLENGE).filter(
@@ -262,8 +265,8 @@ const fails = ({ failure, problem }: TrialResult): boolean =>
   failure !== undefined || problem !== undefined;
 
 /**
- * Returns true if the failure is real. A stall is not real if the replicas do make progress when
- * the fault-free period is made longer. Every other kind of failure is real.
+ * Returns true if the failure is confirmed. Only a stall needs confirming: the replicas must still
+ * make no progress when the fault-free period is made longer.
  */
 function isConfirmed(trial: ChallengeTrial, { run, failure }: TrialResult): boolean {
   const { calm } = failure ?? {};

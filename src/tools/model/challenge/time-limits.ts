@@ -13,9 +13,9 @@ import type { TrialResult, ChallengeTrial } from './play.ts';
 const COURSE_TIMEOUT = { min: ms(600), max: ms(1200) };
 
 /**
- * Returns the factor by which to stretch the run's times. It compares the timers that the replicas
- * set at startup with the timeouts in the course's starter code. The factor is 1 if the replicas'
- * timers are no longer.
+ * Returns the factor by which to stretch the run's times for a protocol with long timeouts. The
+ * factor is 1 unless the replicas' first timers are longer than the timeouts in the course's
+ * starter code.
  */
 export function slowdownFactorOf(run: Run): number {
   const started = playTrial({ run, steps: [], until: 1, goals: [], properties: [] });

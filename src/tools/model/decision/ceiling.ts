@@ -11,7 +11,10 @@ export interface ThroughputLimit {
    * rate.
    */
   readonly top: LoadTestPoint | null;
-  /** False if the simulator hit its own limits first, so the true maximum throughput is unknown. */
+  /**
+   * True if the test reached the system's maximum throughput. False if the simulator hit its own
+   * limits first, so that the maximum is unknown.
+   */
   readonly isReached: boolean;
 }
 

@@ -2,8 +2,8 @@ import { findCityByName } from '../../../engine/scenario/cities.ts';
 import type { DecisionSite } from './decision.ts';
 
 /**
- * Words that show that a data centre is in India if they occur in its name. The names of the cities
- * on the app's map are recognised too.
+ * A data centre counts as being in India if its name contains one of these words, or the name of a
+ * city on the app's map.
  */
 const INDIAN_WORDS = new Set(
   `india bharat भारत gurugram gurgaon manesar faridabad ghaziabad thane nashik surat vadodara gandhinagar chandigarh

@@ -24,16 +24,16 @@ import { yearlyHoursByColumn, hoursLeftFor } from './year.ts';
 import type { BreakEvenPoint } from './year.ts';
 
 /**
- * The minimum design effect for the `storm` failure, in which links keep going down and up. The
- * design effect is the number of requests that count as one independent sample. It is normally
- * measured from the simulated runs, but a few runs may show no correlation by chance. In a storm
- * the correlation is certain, because a link that goes down fails several requests at once.
+ * The minimum design effect for the `storm` failure, in which connections keep going down and up.
+ * The design effect is the number of correlated requests that count as one independent sample. It
+ * is normally measured, but a few runs may show no correlation by chance. A storm always has some,
+ * because each broken connection fails several requests at once.
  */
 const STORM_DESIGN_EFFECT = 4;
 
 /**
- * Costs in rupees, split by cause: unanswered requests, lost writes, and late refunds of timed-out
- * payments.
+ * Costs in rupees, split by cause: requests that were `refused` or otherwise unanswered, `lost`
+ * writes, and `late` refunds of timed-out payments.
  */
 export interface OutcomeCosts {
   readonly refused: Estimate;
@@ -44,10 +44,10 @@ export interface OutcomeCosts {
 /**
  * Returns the money lost during one hour of a failure.
  *
- * Two requests for the same key can conflict. That causes a lost write at some consistency levels,
- * and a missed deadline at others. To compare the levels fairly, both effects are charged for the
- * same share of the traffic: the share that goes to busy keys. The rest of the traffic is priced
- * like the simulated requests that had no conflict.
+ * Two requests for the same key can conflict. Depending on the consistency level, a conflict causes
+ * a lost write or a missed deadline. To compare the levels fairly, conflicts are assumed to affect
+ * the same share of the traffic at every level (`busyKeysPercent`). The rest of the traffic is
+ * priced like the simulated requests that had no conflict.
  */
 export function hourlyFailureCost(
   { decision, keyRateRatio }: GridPlan,
@@ -131,8 +131,8 @@ export interface YearlyLevelCost extends OutcomeCosts {
   readonly ranking: 'cheaper' | 'dearer' | null;
   /**
    * How many hours a year a data centre must be cut off for this level to cost the same as the
-   * baseline level. It is null if there is no clear break-even point. For a clear one, each level
-   * must be cheaper at one end of the range of hours, by more than the sampling error.
+   * baseline level. It is null unless the two levels swap places over the hours searched, by more
+   * than the sampling error.
    */
   readonly breakEven: (BreakEvenPoint & { readonly range: readonly [number, number] }) | null;
 }

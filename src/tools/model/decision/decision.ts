@@ -54,7 +54,10 @@ export const DEFAULT_PRICES = {
   writeAmount: 500,
   handlingMinutes: 15,
   handlingHour: 300,
-  /** The percentage of traffic assumed to hit contended keys. Only that traffic has conflicts. */
+  /**
+   * The percentage of traffic assumed to go to busy (contended) keys. Only that traffic has
+   * conflicts.
+   */
   busyKeysPercent: 0.1,
   /** Percentage of timed-out payments whose debit is refunded a day late. */
   latePercent: 1,
@@ -106,6 +109,10 @@ export interface LayoutSize {
   readonly sitesWithReplicas: number;
 }
 
+/**
+ * The system for which a consistency level is to be chosen: its data centres, traffic, kind of
+ * data, failures and prices.
+ */
 export interface DecisionInput {
   readonly data: (typeof DECISION_DATA_KINDS)[number];
   readonly deadline: Micros;
@@ -133,9 +140,10 @@ export interface DecisionInput {
   readonly hours: Readonly<Record<ActualFailureKind, number>>;
   /**
    * The size of the layout for which the user entered `hours`. It is present only if the layout has
-   * changed since then. A larger layout fails more often, so the hours must be scaled. A saved file
-   * keeps the hours as the user entered them. In a `DecisionInput`, they are already scaled to the
-   * current layout.
+   * changed since then. It is needed to scale the hours, because a larger layout fails more often.
+   *
+   * A saved file has the hours as entered. A `DecisionInput` has them already scaled to the current
+   * layout.
    */
   readonly hoursFor?: LayoutSize;
   readonly prices: Prices;
@@ -185,6 +193,7 @@ export const MEASUREMENT_START = 8 * SECOND;
 export const SITE_DESTROYED_AT = 8 * SECOND;
 /** A city counts as served if at least this share of its reads, and of its writes, is answered. */
 export const MIN_SERVED_SHARE = 0.5;
+/** The latest time at which a simulated run of one consistency level under one failure ends. */
 export const GRID_RUN_END = 25 * SECOND;
 /** Number of seeds for a quick preliminary result. The final result uses `FINAL_RUN_COUNT` seeds. */
 export const PRELIMINARY_RUN_COUNT = 4;
@@ -193,10 +202,9 @@ export const FINAL_RUN_COUNT = 20;
 export const totalRateOf = ({ sites }: DecisionInput): number => sum(sites, ({ rate }) => rate);
 
 /**
- * Returns true if the user supplied this part of the input. A saved file lists every part,
- * including the defaults, so a part's presence proves nothing. Instead, a part counts as supplied
- * if it differs from its default. The part `machine` also counts as supplied if `ownMachine` is
- * set.
+ * Returns true if the user supplied this part of the input, which is assumed if it differs from its
+ * default. Checking for its presence would not work, because a saved file includes the defaults
+ * too. `machine` also counts as supplied if `ownMachine` is set.
  */
 export const isUserSupplied = (
   decision: Omit<DecisionInput, 'roundTripsMs'>,
@@ -208,8 +216,8 @@ export const isUserSupplied = (
   );
 
 /**
- * Returns true if the user supplied prices or hours of failure. Otherwise costs are reported only
- * on request.
+ * Returns true if the user supplied prices or hours of failure. Costs are reported by default only
+ * in that case.
  */
 export const hasUserCostInputs = (decision: DecisionInput): boolean =>
   isUserSupplied(decision, 'prices') || isUserSupplied(decision, 'hours');

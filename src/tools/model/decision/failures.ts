@@ -15,6 +15,7 @@ import type { DecisionInput, FailureKind } from './decision.ts';
 /** The delay that a slow replica adds to each message, in each direction. */
 const SLOW_BY: Micros = 50_000;
 
+/** One simulated failure, which is a column in the grid of results. */
 export interface GridColumn {
   /** `none`, `off:SITE` (cut off), `apart:SITE:SITE` (pair cut apart), `slow`, `storm` or `lost:SITE` (destroyed). */
   readonly id: string;

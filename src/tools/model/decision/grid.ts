@@ -16,12 +16,17 @@ import { leaderSiteOf, servingSitesOf } from './placement.ts';
 import { buildLevelRun } from './scenario.ts';
 import { totalRequestRate, scaleTrafficForSimulation } from './traffic.ts';
 
+/** One consistency level's run, and the interventions that cause each failure in it. */
 export interface GridRow {
   readonly level: DecisionLevel;
   readonly run: Run;
   readonly interventionsByColumn: readonly (readonly Intervention[])[];
 }
 
+/**
+ * The simulations that compare consistency levels: a row for each level, and a column for each
+ * failure.
+ */
 export interface GridPlan {
   readonly decision: DecisionInput;
   readonly rows: readonly GridRow[];
@@ -113,10 +118,10 @@ export interface SiteSummary extends Counts {
   readonly readAvailability: number | null;
   readonly writeAvailability: number | null;
   /**
-   * The availability figure by which the data centre is judged. It normally equals `availability`,
-   * which covers reads and writes together. But working reads should not hide failing writes, or
-   * the reverse. So if most reads or most writes fail, this is the lower of the read availability
-   * and the write availability.
+   * The availability by which the data centre is judged. It normally equals `availability`, which
+   * covers reads and writes together. If most reads or most writes fail, it is the lower of
+   * `readAvailability` and `writeAvailability`, so that working reads do not hide failing writes,
+   * or the reverse.
    */
   readonly uptime: number | null;
   readonly designEffect: number;
@@ -126,12 +131,13 @@ export interface SiteSummary extends Counts {
   readonly outageMs: number;
 }
 
+/** The results of one consistency level under one failure, combined over all seeds. */
 export interface CellSummary extends Counts {
   readonly runs: number;
   readonly sites: readonly SiteSummary[];
   /**
-   * The index of the least available data centre. The next two fields are that data centre's
-   * `uptime`, and the range of its `uptime` across the runs.
+   * The index of the data centre with the lowest `uptime`. Below, `availability` is that uptime,
+   * and `availabilityRange` is its range across the runs.
    */
   readonly worstSite: number;
   readonly availability: number;

@@ -43,9 +43,9 @@ import { hoursLeftFor, scaleHoursToLayout, layoutSizeOf } from './year.ts';
 export const LAYOUT_CHANGE_RUNS = 4;
 
 /**
- * Appends a new site without replicas or clients. The new site is hypothetical, so its distance
- * from each existing site has to be estimated. For a site A, the estimate is the median distance
- * from A to the other sites that have replicas.
+ * Appends a witness: a new, hypothetical site that has no replicas or clients yet. Its distance
+ * from each existing site A is estimated as the median distance from A to the other sites that have
+ * replicas.
  */
 function withWitness(decision: DecisionInput): DecisionInput {
   const { sites, roundTripsMs } = decision;
@@ -54,9 +54,9 @@ function withWitness(decision: DecisionInput): DecisionInput {
     (name) => !sites.some((site) => normalizeName(site.id) === normalizeName(name)),
   )!;
   const trips = roundTripsMs.map((row, i) => {
-    // Estimate the new site's distance from this site's round trips to the sites with replicas.
-    // Those sites show where replicas can be hosted. Use the round trips to client-only sites only
-    // if no other site has replicas.
+    // Estimate the distance between site `i` and the new site. Base it on the round trips between
+    // `i` and the other sites with replicas, since those show where replicas can be hosted. If
+    // there are none, use its round trips to the client-only sites.
     const toReplicas = row.filter((_, j) => j !== i && sites[j]!.replicas > 0);
     return distanceToNewSite(toReplicas.length > 0 ? toReplicas : row.toSpliced(i, 1));
   });
@@ -95,9 +95,9 @@ const isWithinLimits = ({ sites, hours }: DecisionInput): boolean =>
   sum(Object.values(hours), Number) <= HOURS_A_YEAR;
 
 /**
- * Plans the runs that measure `level` on a changed layout. The change uses the sites in `spares`,
- * in order, before it adds a new site. Returns null if the level needs no change, or if no change
- * would help.
+ * Plans the runs that measure `level` on a changed layout. `spares` are the user's sites without
+ * replicas, which the change uses, in order, before it adds a new site. Returns null if the level
+ * needs no change, or if no change would help.
  */
 export function planLayoutChange(
   decision: DecisionInput,
@@ -142,8 +142,9 @@ export function candidateLayoutChanges(
 ): GridPlan[] {
   const isMet = chosen && goalStatusOf(chosen.survival, decision.survive) === 'met';
   const spares = spareSitesOf(decision);
-  // Each choice is a list of the user's spare sites, nearest first. Try the nearest spare site,
-  // then the second nearest. The empty list comes last, and makes the plan invent a new site.
+  // Each choice lists the spare sites (sites without replicas) that a plan may use. The first
+  // starts at the nearest spare site, and the second at the next nearest. The last is empty, so the
+  // plan adds a hypothetical new site.
   const choices = [spares, spares.slice(1), []];
   return [
     ...new Set([chosen ?? [], isMet ? [] : sortByClosestFit(standings, decision.survive)].flat()),
@@ -232,9 +233,9 @@ export function evaluateLayoutChange(
     yearlyMachineCostOf(today.plan.decision) +
     prices.changeYear;
   const known = today.recommendation.standings[levels.indexOf(level)]!.survival;
-  // Compute the saving per hour of site loss, as the slope between two points. Put the first point
-  // at 1 hour instead of 0. With 0, `hours` could equal the defaults. Default hours are not scaled
-  // with the layout as other hours are, which would distort the slope.
+  // Compute the saving per hour of site loss, as the slope between two points. The first point is
+  // at 1 hour, because at 0 the hours could equal the defaults. Unlike the user's own hours, the
+  // defaults are not scaled with the layout, which would distort the slope.
   const perHour = (savingAt(1 + SLOPE_HOURS).value - savingAt(1).value) / SLOPE_HOURS;
   const lostHours = Math.max(0, 1 + (yearlyCost - savingAt(1).value) / perHour);
   return {

@@ -30,7 +30,10 @@ export interface LoadTestPoint {
   /** Writes sent per second. `answered` is the number per second answered within the deadline. */
   readonly offered: number;
   readonly answered: number;
-  /** True if at least 99% of the writes were answered within the deadline. */
+  /**
+   * True if the level sustains this rate: at least 99% of the writes were answered within the
+   * deadline.
+   */
   readonly holds: boolean;
   /** The p99 latency of the answered writes, in ms. */
   readonly p99: number | null;

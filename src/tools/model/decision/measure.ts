@@ -27,7 +27,10 @@ import { replicaSitesOf } from './scenario.ts';
 import { MessageTally, isDuringFailure } from './tally.ts';
 
 export interface SiteMeasurements {
-  /** The latency in ms of each read between `settledAtOf` and the end of the failure; Infinity if unanswered. */
+  /**
+   * The latency in ms of each read that was sent during the failure, once failover has had time to
+   * finish (see `settledAtOf`). It is Infinity for an unanswered read.
+   */
   readonly readMs: readonly number[];
   readonly writeMs: readonly number[];
   /** The number of those reads and writes that were not answered. */
@@ -68,6 +71,7 @@ export interface RunMeasurements {
   readonly lostMerges: number;
 }
 
+/** The input for simulating one consistency level with one seed under each failure. */
 export interface GridTask {
   readonly run: Run;
   /** Number of data centres. They come first in the scenario's list of sites. */
@@ -82,10 +86,9 @@ export interface GridTask {
 function lostWritesIn(simulation: Simulation, { parentVersions }: MessageTally): OperationRecord[] {
   const surviving = new Set<VersionId>([INITIAL_VERSION_ID]);
   /**
-   * A write is lost if it is not an ancestor of its key's final version. But the chain of ancestors
-   * cannot always be followed back to the start. For each key, this is the earliest time that the
-   * chain reaches. A write before that time may or may not be an ancestor, so it does not count as
-   * lost.
+   * A write is lost if it is not an ancestor of its key's final version, but the chain of ancestors
+   * may be incomplete. This map holds, for each key, the earliest time that its chain reaches. A
+   * write before that time cannot be judged, so it does not count as lost.
    */
   const unknownBefore = new Map<string, Micros>();
   for (const key of Object.keys(simulation.scenario.services['main']!.initial)) {
@@ -142,8 +145,8 @@ const hasMergingKeys = ({ services }: Scenario): boolean =>
   Object.values(services['main']!.keys ?? {}).some(({ join }) => join);
 
 /**
- * Returns true if two writes can be based on the same version, so that one of them is lost. Raft
- * and `SERIAL` put all writes in one order, so they never fork.
+ * Returns true if the history can fork: two writes can be based on the same version, so that one of
+ * them is lost. Raft and `SERIAL` put all writes in one order, so they never fork.
  *
  * Forks make stale reads harder to count. A read that misses a confirmed write is normally stale,
  * but not if that write was lost. Only the `Measurer` can tell these two cases apart.
@@ -181,8 +184,8 @@ const isTimedOutWrite = (request: OperationRecord): boolean =>
   !isRead(request) && request.outcome === 'unknown';
 
 /**
- * Returns, for each replica, the number of messages that it processes for an average request. Reads
- * and writes get half the weight each, whatever their actual mix in this run.
+ * Returns each replica's work: the number of messages that it processes for an average request.
+ * Reads and writes get half the weight each, whatever their actual mix in this run.
  */
 function workOf(
   requests: readonly OperationRecord[],
@@ -222,7 +225,8 @@ function figuresOf(simulation: Simulation, sites: number, isCalm: boolean): RunM
     !tally.replicatedOffSite.has(request.id);
   const settledAt = settledAtOf(scenario);
   const stale = staleIn(simulation);
-  // Skip the register checks for a CRDT: its updates have no total order and do not overwrite each other.
+  // Do not look for double spends or overwritten writes in a CRDT, because its updates have no
+  // total order and do not overwrite each other.
   const doubled = doubledIn(merges ? [] : history);
   const lost = new Set(merges ? [] : lostWritesIn(simulation, tally));
   const ofSite = (site: number): SiteMeasurements => {

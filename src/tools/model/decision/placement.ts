@@ -26,8 +26,8 @@ export function canonicalSiteOrder({ sites, roundTripsMs: trips }: DecisionInput
 }
 
 /**
- * Returns, for each data centre, the index of the data centre that serves its clients. That is the
- * same data centre if it has replicas, and otherwise the nearest data centre with replicas.
+ * Returns the index of each data centre's home site, the data centre that serves its clients. A
+ * data centre with replicas is its own home site. Any other uses the nearest one with replicas.
  */
 export function homeSitesOf(decision: DecisionInput): number[] {
   const { sites, roundTripsMs: trips } = decision;
@@ -38,8 +38,8 @@ export function homeSitesOf(decision: DecisionInput): number[] {
 }
 
 /**
- * Returns the data centres whose replicas receive clients' requests, busiest first. Any other data
- * centre with replicas is only a witness.
+ * Returns the data centres whose replicas receive clients' requests, busiest first. This leaves out
+ * the witnesses, which have replicas but serve no clients.
  */
 export function servingSitesOf(decision: DecisionInput): number[] {
   const homes = homeSitesOf(decision);

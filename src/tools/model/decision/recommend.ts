@@ -34,9 +34,9 @@ export interface Recommendation {
   /** The other levels that did equally well on every preference, and lost only on latency. */
   readonly tied: readonly LevelAssessment[];
   /**
-   * Shows how sensitive the recommendation is to the assumed hours of failure. Changing the hours
-   * of one kind of failure may make another level win. This field holds the smallest such change,
-   * and the level that would then win. It is null if no such change exists.
+   * The level that would win after the smallest change to the assumed hours of one kind of failure,
+   * together with that change. It shows how sensitive the recommendation is to those hours. It is
+   * null if no such change makes another level win.
    */
   readonly closestRival: (BreakEvenPoint & { readonly level: DecisionLevel }) | null;
   /**
@@ -66,8 +66,8 @@ const byHours = (a: LevelAssessment, b: LevelAssessment): number =>
   a.downHours.value - b.downHours.value;
 
 /**
- * Narrows down the eligible levels by one preference after another. Returns the remaining levels,
- * fastest first.
+ * Narrows down the eligible levels (`fitting`) by one preference after another. Returns the
+ * remaining levels, fastest first.
  */
 function bestOf(decision: DecisionInput, fitting: readonly LevelAssessment[]): LevelAssessment[] {
   let left = fitting;
@@ -143,9 +143,9 @@ function firstChange(
 }
 
 /**
- * Finds the smallest change to the hours of one kind of failure that makes another level win. A
- * level's downtime is that of its worst city, and which city is worst depends on the hours. So this
- * searches numerically instead of solving an equation.
+ * Finds the closest rival: the level that would win after the smallest change to the hours of one
+ * kind of failure. This takes a numerical search, because a level's downtime is that of its worst
+ * city, and which city is worst depends on the hours.
  */
 function rivalOf(
   plan: GridPlan,

@@ -24,9 +24,8 @@ export interface Remedy {
 }
 
 /**
- * The remedy "more keys" spreads the traffic over more keys, which lowers each key's request rate
- * by this factor. The factor applies to whichever rate is lower: that of the user's keys, or that
- * of a key in the default runs.
+ * The remedy "more keys" divides each key's request rate by this factor. It starts from the rate of
+ * the user's keys, or from the default rate per key if that is lower.
  */
 const MORE_KEYS_FACTOR = 20;
 

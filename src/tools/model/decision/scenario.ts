@@ -22,9 +22,9 @@ import type { SiteTraffic } from './traffic.ts';
 
 const KEY_PREFIX = { money: 'wallet-', stock: 'item-', merges: 'count-' };
 /**
- * Returns map coordinates for the `nth` site, on an arc outside the land area. Sites are normally
- * drawn at their real cities. That works only if each site's name identifies a different city that
- * the map knows. Otherwise the sites are placed on this arc.
+ * Returns map coordinates for the `nth` site in a schematic diagram: an arc outside the land area.
+ * The diagram is used when the sites cannot be drawn at real cities, because their names do not all
+ * identify different cities on the map.
  */
 function inDiagram(nth: number, of: number) {
   const x = (2 * nth) / (of - 1) - 1;
@@ -39,7 +39,11 @@ const constant = (ms: number): LatencySpec => ({
   micros: Math.max(1, Math.round(ms * 1000)),
 });
 
-/** Converts the user's data centres to sites. Site ids are kept short, because each link id joins two site ids. */
+/**
+ * Returns a hub for each of the user's data centres: the site that connects its replicas and
+ * clients. Site ids are kept short, because the id of a fibre (a connection between two sites)
+ * joins two of them.
+ */
 function hubsOf({ sites }: DecisionInput): Site[] {
   const hubs: Site[] = [];
   const isOnMap =
@@ -64,10 +68,9 @@ function networkOf(decision: DecisionInput, order: readonly number[]) {
   const hostsAt = hubs.map(({ id }, i) =>
     Array.from({ length: sites[i]!.replicas }, (_, n) => `${id}-${n + 1}`),
   );
-  // Compute the one-way latency between a replica and its hub. The hub is the site that connects
-  // all replicas of a data centre. A round trip between two local replicas has four such hops, so
-  // take a quarter of the data centre's shortest round trip. A local round trip of 0 counts as 0.1
-  // ms.
+  // Compute the one-way latency between a replica and its hub, the site that connects all replicas
+  // of a data centre. A round trip between two local replicas has four such hops, so take a quarter
+  // of the data centre's shortest round trip. A local round trip of 0 counts as 0.1 ms.
   const rackMs = trips.map((row, i) =>
     sites[i]!.replicas <= 1 ? 0 : Math.min(...row.with(i, row[i]! || 0.1)) / 4,
   );
@@ -85,9 +88,9 @@ function networkOf(decision: DecisionInput, order: readonly number[]) {
     const b = hubs[j]!.id;
     const latency = constant(oneWay(i, j));
     if (!hasShortcut) return { id: `${a}-${b}`, a, b, latency };
-    // Some detour through a third data centre is as fast as a direct link, but messages must stay
-    // on the direct links. Routing picks the path with the least total `latency`, so give all links
-    // the same `latency`. Set the real delay per message class, in `classes`.
+    // Messages must use the direct fibres, even though a detour through a third data centre is as
+    // fast here. Routing picks the path with the least total `latency`, so give all fibres the same
+    // `latency`. The real delay goes in `classes`, which sets it for each class of message.
     const classes = Object.fromEntries(
       CLASSES.split(' ').map((messageClass) => [messageClass as LatencyClass, latency]),
     );

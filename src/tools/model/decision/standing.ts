@@ -28,9 +28,9 @@ export interface LevelAssessment {
    */
   readonly exceedsAssumedCeiling: boolean;
   /**
-   * The requirements and their status. The level is eligible only if it misses none. Most data
-   * needs `durability`, which means a copy in a second data centre. Mergeable data is meant to be
-   * written locally, so it needs only `replication`, a copy on a second replica.
+   * The requirements and their status. The level is eligible only if it misses none. `durability`
+   * requires a copy of each write in a second data centre. Mergeable data is meant to be written
+   * locally, so it has `replication` instead, which requires only a copy on a second replica.
    */
   readonly requirements: readonly Requirement<
     'conflicts' | 'deadline' | 'capacity' | 'durability' | 'replication'
@@ -57,8 +57,8 @@ export interface LevelAssessment {
   /** The data centres whose loss can lose confirmed writes. */
   readonly sitesWithUnreplicatedWrites: readonly number[];
   /**
-   * True if a single failed disk can lose a confirmed write. No run tests this, so it is derived
-   * from the quorum's size.
+   * True if a write can be confirmed by one replica, so that a single failed disk can lose it. No
+   * run tests this, so it is derived from the quorum's size.
    */
   readonly isConfirmedByOne: boolean;
   /**

@@ -7,8 +7,8 @@ import { buildLevelRun } from './scenario.ts';
 import { raftTimersOf } from './timers.ts';
 
 /**
- * Returns the input for testing which failures one consistency level survives. The input makes use
- * of the protocol's known timers to keep each simulated failure short.
+ * Returns the input for testing which failures one consistency level survives. The duration of each
+ * simulated failure is derived from the protocol's timers, to keep it short.
  */
 export function survivalInputForLevel(
   decision: DecisionInput,

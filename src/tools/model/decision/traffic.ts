@@ -12,15 +12,19 @@ import { homeSitesOf } from './placement.ts';
  * map.
  */
 export const MANUAL_CLIENT_IDS = ['meera', 'kabir', 'divya'];
+/**
+ * The most clients that can generate traffic. The rest of a scenario's limit is reserved for the
+ * clients that the user operates.
+ */
 export const WORKLOAD_CLIENTS_MAX = LIMITS.clients - MANUAL_CLIENT_IDS.length;
 /** Simulated traffic is scaled down to this many requests per second per active data centre, on average. */
 const MEAN_RATE_MAX = 10;
 /** Minimum simulated requests per second per data centre, so that a quiet one yields enough samples. */
 const RATE_MIN = 3;
 /**
- * To simulate busy keys, the traffic is concentrated on fewer keys. But the real keys may be so
- * busy that even one key with all the simulated traffic is too quiet. The simulated traffic is then
- * increased, by at most this factor.
+ * The largest factor by which the simulated traffic may be increased. Busy keys are normally
+ * simulated by using fewer keys. More traffic is needed if even a single simulated key would be
+ * quieter than a real key.
  */
 const GROWTH_MAX = 4;
 const KEYS_MAX = 1000;

@@ -42,15 +42,14 @@ export const layoutSizeOf = (sites: DecisionInput['sites']): LayoutSize => ({
 });
 
 /**
- * Adjusts the user's hours of failure after a change of layout. `hoursFor` is the size of the
- * layout for which the user entered them.
+ * Scales the user's hours of failure from the layout for which they were entered (`hoursFor`) to
+ * the current layout.
  *
- * The hours per site, and per pair of sites, stay the same, so the total grows with the layout. If
- * the total stayed the same, adding a site would wrongly look like a saving.
+ * The hours per site, and per pair of sites, stay the same, so the total grows with the layout.
+ * Otherwise adding a site would wrongly look like a saving.
  *
- * Default hours are not scaled. Scaling would make them differ from the defaults, so they would be
- * mistaken for the user's own hours. The user's own hours affect the ranking of the levels, whereas
- * the defaults do not.
+ * Default hours are not scaled, because any hours that differ from the defaults are taken for the
+ * user's own, and then affect the ranking of the levels.
  */
 export function scaleHoursToLayout(
   decision: Omit<DecisionInput, 'roundTripsMs'>,

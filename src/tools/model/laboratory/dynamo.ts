@@ -107,8 +107,8 @@ const LEVELS: Experiment = {
 
 const SERVERS = ['sx', 'sy', 'sz'];
 /**
- * The versions in figure 3 of the Dynamo paper, each with its server, write time (ms) and vector
- * clock. d3 and d4 are concurrent.
+ * The versions in figure 3 of the Dynamo paper, each with its server, write time (`at`, in ms) and
+ * vector clock (`past`). d3 and d4 are concurrent.
  */
 const VERSIONS = [
   { id: 'd1', server: 'sx', at: 1000, past: [1, 0, 0] },

@@ -7,6 +7,7 @@ import type { ExperimentQuantity } from './subject.ts';
 /** Values observed in one run, keyed by `scenario/series`. Times are in ms. */
 export type ExperimentSample = Readonly<Record<string, readonly number[]>>;
 
+/** One quantity that an experiment reports, and how to compute it from the samples. */
 export interface ExperimentRow {
   readonly row: string;
   readonly subject: ExperimentQuantity;
@@ -39,6 +40,9 @@ export interface Experiment {
   readonly scenarios: Readonly<Record<string, Scenario>>;
 }
 
+/**
+ * Simulates each of the experiment's scenarios once with `seed`, and returns the observed values.
+ */
 export function runExperiment(
   { scenarios }: Pick<Experiment, 'scenarios'>,
   seed: number,

@@ -154,7 +154,10 @@ export const PBS_EXACT_EXPERIMENT: Experiment = {
   },
 };
 
-/** Published results for k-staleness with random quorums: the share of reads within `k` versions of the newest. */
+/**
+ * Builds the published results for k-staleness with random quorums. `shares` maps each `k` to the
+ * share of reads that return one of the `k` newest versions.
+ */
 const within = (pair: Pair, shares: Readonly<Record<number, number>>): PublishedResult[] =>
   Object.entries(shares).map(([k, value]) => ({
     row: `${nameOf(pair)}-within-${k}`,

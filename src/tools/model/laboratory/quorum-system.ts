@@ -1,6 +1,7 @@
 /**
- * An idealized quorum system, as research papers model it: each replica is one link from the coordinator, with no
- * processing time, disk, repair or failures. One client writes and others read back.
+ * An idealized quorum system, as research papers model it: each replica is one hop from the
+ * coordinator, with no processing time, disk, repair or failures. One client writes and others read
+ * back.
  */
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';

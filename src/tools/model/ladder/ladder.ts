@@ -54,8 +54,9 @@ function shrunk(
 }
 
 /**
- * Checks one model. `suspects` are the operations that violated a stronger model. They are checked
- * first, because they often violate this model too.
+ * Returns the verdict on one consistency model (a rung of the ladder). `suspects` are the
+ * operations that violated a stronger model. They are checked first, because they often violate
+ * this model too.
  */
 function rungOf(
   model: LadderModel,

@@ -43,10 +43,10 @@ function transactionsOf(
 }
 
 /**
- * Checks the model on a subset of the operations, `members`. A violation in the subset must also be
- * a violation in the whole history. But a read could look wrong merely because the write that it
- * read is outside the subset. So a read is left out unless the subset has every write that it may
- * have read.
+ * Checks the model on a subset of the operations, `members`. A read is left out unless the subset
+ * has every write that the read may have returned. Otherwise the read could look wrong merely
+ * because its write is missing, and the subset would show a violation that the whole history does
+ * not have.
  */
 export function findOrdersForSubset(
   model: LadderModel,

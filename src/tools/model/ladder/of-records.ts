@@ -5,14 +5,13 @@ import { checkConsistencyModels } from './ladder.ts';
 import type { ConsistencyModelVerdicts, LadderOperation } from './types.ts';
 
 /**
- * Checks a simulated history against every consistency model, with each client as a session. In
- * such a history, every reply identifies the version that it read.
+ * Checks a simulated history against every consistency model, with each client as a session.
  *
  * Requests that had no effect, or got no reply, are left out. The indices in the result therefore
  * refer to the returned `records`, and not to `all`.
  *
- * `hasImpossibleValue` must return true for a reply whose value does not match its version. Such a
- * reply violates every model.
+ * Every simulated reply identifies the version that it read. `hasImpossibleValue` must return true
+ * if the reply's value does not match that version. Such a reply violates every model.
  */
 export function checkSimulatedHistoryModels(
   all: readonly OperationRecord[],

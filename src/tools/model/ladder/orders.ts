@@ -37,8 +37,8 @@ function interleavingOf(
 }
 
 /**
- * Searches for an order of all writes together with the reads of `session`. Causal consistency and
- * PRAM require such an order for each session.
+ * Searches for a session's view: an order of all writes together with the reads of `session`.
+ * Causal consistency and PRAM require such an order for each session.
  */
 function viewOf(
   model: 'causal' | 'pram',
@@ -50,9 +50,9 @@ function viewOf(
     const { accesses, certain } = transaction;
     return {
       accesses: accesses.filter(({ f }) => f === 'write' || transaction.session === session),
-      // Treat an unanswered write as having happened if another session read it. Give each
-      // unanswered write a session of its own, so that its client's later operations need not be
-      // ordered after it. The write may have taken effect later than those operations.
+      // An unanswered write (not `certain`) may take effect after its client's later operations.
+      // Give it a session of its own, so that it need not be ordered before them. Treat it as
+      // certain if another session read it.
       session: certain ? transaction.session : -1 - index,
       certain: dependencies.sessionOf[index] !== -1,
     };
@@ -69,6 +69,10 @@ function viewOf(
   return order.filter((index) => visible[index]!.accesses.length > 0);
 }
 
+/**
+ * Searches for the orders of operations which prove that the history satisfies a consistency model:
+ * one order in all, or one for each session.
+ */
 export function findOrdersForModel(
   model: LadderModel,
   transactions: readonly WeakModelTransaction[],

@@ -12,6 +12,7 @@ export const LADDER_MODELS = [
   'monotonic-writes',
   'writes-follow-reads',
 ] as const;
+/** The name of a consistency model, such as `linearizable` or `causal`. */
 export type LadderModel = (typeof LADDER_MODELS)[number];
 
 /**
@@ -29,12 +30,13 @@ export interface LadderOperation {
    */
   readonly sources: readonly number[] | null;
   /**
-   * True for a write that got no reply. Such a write may take effect at any later time, or never.
+   * True for a write that got no reply, so that its outcome is still open. Such a write may take
+   * effect at any later time, or never.
    */
   readonly isOpen: boolean;
   /**
-   * The operation's start time. An operation precedes another in real time if its `end` is less
-   * than the other's `call`.
+   * The time at which the operation was called. An operation precedes another in real time if its
+   * `end` is less than the other's `call`.
    */
   readonly call: number;
   readonly end: number;

@@ -44,8 +44,9 @@ export function alternativeRunsFor(run: Run, scenario: Scenario) {
     run.settings.filter(({ path }) => !isDropped(path));
   const isBug = (path: string): boolean => path.endsWith('.bug');
   const switchable = Object.keys(services).filter((id) => services[id]!.switchable);
-  // Normally only the mode of the services that are marked as switchable is varied. If the scenario
-  // has no such service, and no strategies either, vary the mode of all its services.
+  // Choose the services whose consistency mode is varied. Normally these are the services marked
+  // `switchable`. If the scenario has none, and no strategies to vary either, vary all its
+  // services.
   const isFixed = switchable.length === 0 && Object.keys(strategies).length === 0;
   const varied = isFixed ? Object.keys(services) : switchable;
   const modes = varied.length > 0 ? MODES : [];
@@ -99,8 +100,8 @@ const PER_HARM = 2;
 
 /**
  * Returns the alternatives that had fewer unanswered or inconsistent requests and violated no
- * guarantee, best first. There is one exception to that order. Some alternatives need no trade-off,
- * such as fixing a setting or a bug, and the best of those is moved to the front.
+ * guarantee. The best alternative that needs no trade-off, such as fixing a setting or a bug, comes
+ * first. The rest follow, best first.
  *
  * `results` holds each alternative's incident report, or null if that alternative is invalid.
  */
@@ -145,7 +146,10 @@ export function adviceFromReruns(
   );
 }
 
-/** The kinds of change that need no trade-off between consistency and availability. */
+/**
+ * The kinds of change that are free, in that they need no trade-off between consistency and
+ * availability.
+ */
 const FREE: readonly AlternativeRun['kind'][] = ['setting', 'no-bug', 'no-takeover'];
 
 function bestFreeFirst(advice: Advice, at: number, all: readonly Advice[]): Advice[] {

@@ -26,8 +26,8 @@ type Span = readonly [since: Micros, until: Micros | null];
 interface Signal {
   readonly valueAt: (tick: number) => number;
   /**
-   * Returns true if there has been no sign of recovery up to this tick. While that is so, a raised
-   * alert stays raised, even if the signal has fallen below its threshold.
+   * Returns true if a raised alert must stay raised at this tick, even though the signal may be
+   * below its threshold, because there has been no sign of recovery yet.
    */
   readonly isHeldAt?: (tick: number) => boolean;
 }
@@ -75,9 +75,9 @@ function failingSpans(
 }
 
 /**
- * Returns one alert for each period in which `signal` was at or above `threshold`.
- * `correctSuspicionsAt` is used to identify false alarms. Of the replicas that are suspected at a
- * tick, it counts those that really had a fault.
+ * Returns one alert for each period in which `signal` was at or above `threshold`. To identify
+ * false alarms, `correctSuspicionsAt` must count the replicas that are suspected at a tick and
+ * really had a fault.
  */
 function alertsOfSignal(
   name: AlertName,

@@ -39,9 +39,8 @@ function declares({ scenario, run }: Simulation, id: string, property: string): 
 }
 
 /**
- * Makes the anomalies agree with the run's statistics, which classify each request too. Each
- * anomaly takes the label that the statistics give its request. If the statistics do not count the
- * request as an anomaly, it is dropped.
+ * Relabels the anomalies in `wrong` to agree with the run's outcome statistics, which classify each
+ * request independently. An anomaly is dropped if the statistics do not count its request as one.
  *
  * Overdrafts and money errors are always kept. They come from audits, which also cover replies that
  * no consistency checker sees.

@@ -38,9 +38,9 @@ export class LatencyBaseline {
    * fault-free p99 latency at the request's site if that is longer.
    */
   stallThreshold(request: AnyRequest, least: Micros): Micros {
-    // If all deadlines are short, return `least` without simulating the fault-free run. That run's
-    // p99 counts only answers that met their deadline, so it cannot exceed the longest deadline. It
-    // therefore could not raise the threshold above `least`.
+    // Skip simulating the fault-free run if its p99 could not raise the threshold above `least`.
+    // That p99 is at most the longest deadline, because it counts only answers that met their
+    // deadline.
     if (P99_TIMES * this.longestDeadline <= least) return least;
     const { now, run } = this.observedRun;
     if (this.p99Cache.at !== now || this.run !== run)

@@ -109,9 +109,9 @@ function underLoad({ run, scenario }: RunWithScenario, times: number): RunWithSc
       ? { ...client, workload: { ...load, gapMin: gap(load.gapMin), gapMax: gap(load.gapMax) } }
       : client;
   });
-  // Prefer adding clients (`twins`) to speeding up the existing ones (`faster`). A client sends one
-  // request at a time, so the gap between its requests must stay longer than its timeout. `fits`
-  // says whether that holds for the faster clients.
+  // Prefer adding copies of the clients (`twins`) to making them send more often (`faster`). Faster
+  // clients are valid only if the gap between their requests stays longer than their deadline,
+  // because a client sends one request at a time.
   const fits = faster.every(
     (client) => !('workload' in client) || client.workload.gapMin > client.deadline,
   );
@@ -218,9 +218,9 @@ export function planBattery(given: Run): BatteryPlan {
   const callee = places.find((place) => !ofPeers.includes(place));
   if (callee)
     add('one-way', ids([callee, home]), dataCentreBlockInterventions(callee, home, span, true));
-  // If no writing client uses a surviving replica, move the clients to a survivor. Requests to
-  // crashed replicas do not count towards availability, so the test would otherwise measure
-  // nothing.
+  // The cascade test crashes a majority of the replicas. If no writing client uses one of the
+  // survivors, move the clients to a survivor. Otherwise the test would measure nothing, because
+  // requests to crashed replicas do not count towards availability.
   const survivors = peers.filter((host) => !majority.includes(host));
   const own = scenario.clients.filter(({ service }) => service === leader.service);
   const isAsked = own.some(

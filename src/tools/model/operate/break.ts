@@ -38,7 +38,10 @@ import { MonitoredSimulation } from './watch.ts';
 
 interface FaultTrial {
   readonly seed: number;
-  /** The faults to inject. Each affects one link or host, so their count measures a counterexample's size. */
+  /**
+   * The faults to inject. Each affects one fibre (network connection) or host, so their count
+   * measures a counterexample's size.
+   */
   readonly faults: readonly BreakFault[];
   readonly requests: readonly Intervention[];
 }
@@ -84,8 +87,8 @@ const between = (dice: SeededRandom, min: Micros, max: Micros): Micros =>
   GRAIN * dice.between(min / GRAIN, max / GRAIN);
 
 /**
- * Generates random faults. If the goal is an outage, only links fail, because stopping a client's own host would be a
- * trivial way to reach that goal.
+ * Generates random faults. If the goal is an outage, only the network fails, because stopping a
+ * client's own host would be a trivial way to reach that goal.
  */
 function drawFaults(
   dice: SeededRandom,
@@ -238,9 +241,9 @@ function shrunk(
     (goal === 'outage' ? dropPhones : dropRequests)();
   }
   if (goal === 'outage') {
-    // Before shortening the faults, remove the requests that were never sent. Otherwise the
-    // shortened outage could depend on such a request. The argument allows only removals that leave
-    // the number of sent requests unchanged.
+    // A client skips a request while it waits for an earlier one. Remove such unsent requests
+    // before shortening the faults, so that the shortened outage cannot depend on one. Passing the
+    // number of sent requests rejects any removal that would change that number.
     dropRequests(sentIn(reached(trial)!));
     shorten(() => true, ['to']);
     // Remove the unsent requests again, now that the faults are shorter.
@@ -291,8 +294,8 @@ export function* searchForHarmfulFaults({
   table = [],
 }: BreakSearchInput): Generator<BreakProgress> {
   const withTraffic = faultFreeRunOf(given);
-  // If two user-controlled clients share a key, they are enough to cause a conflict. In that case, turn off the
-  // background clients to get a smaller counterexample.
+  // Two user-controlled clients (`phones`) that share a key are enough to cause a conflict. In that
+  // case, turn off the background clients (`crowd`) to get a smaller counterexample.
   const phones = manualClientsOf(withTraffic.scenario);
   const meet = new Set(phones.map(({ service, key }) => `${service}/${key}`)).size < phones.length;
   const quiet =

@@ -51,7 +51,10 @@ export type AnswerAnomaly = 'violation' | 'lost-write' | 'stale-read' | 'overdra
 const FAULTS = ['cut', 'crash', 'block', 'hold', 'pause', 'storm', 'skew'];
 const REPAIRS = ['heal', 'restart', 'unblock', 'release', 'resume'];
 
-/** Returns true if the intervention sets a link's loss or delay, or a disk's delay. */
+/**
+ * Returns true if the intervention sets an operating condition: the loss or delay of a fibre
+ * (network connection), or a disk's delay.
+ */
 const isCondition = (
   intervention: Intervention,
 ): intervention is Extract<Intervention, { kind: 'set' }> =>

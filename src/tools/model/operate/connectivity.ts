@@ -89,8 +89,8 @@ export class ConnectivityObserver implements RunObserver {
   }
 
   /**
-   * Returns the start of the latest continuous period in which `holds` was true. Returns null if
-   * there is no such period, or if it had ended by the time `after`.
+   * Finds the latest unbroken stretch of time in which `holds` was true, and returns its start.
+   * Returns null if there is none, or if it had ended by the time `after`.
    */
   startOfLatestPeriod(holds: (epoch: ConnectivityPeriod) => boolean, after: Micros): Micros | null {
     const last = this.epochs.findLastIndex(holds);

@@ -20,8 +20,8 @@ export interface DueRequest {
    */
   readonly settledAt: Micros;
   /**
-   * The time until which the client waited. It equals `settledAt`, plus the backoff if the client
-   * retries the request under a new id.
+   * The time until which the client waited. It equals `settledAt`, unless the client retries the
+   * request under a new id. It then includes the backoff before the retry.
    */
   readonly waitedUntil: Micros;
   /**

@@ -73,10 +73,11 @@ function explains(
   // Skip `suspicion` alerts, which `detectionTimeOf` handles. Also skip clock skew: it drops no messages, so it cannot
   // explain lag or failed requests.
   if (name === 'suspicion' || fault.kind === 'skew') return false;
-  // Do not attribute a split brain to the fault, because it is caused by the takeover that followed
-  // the fault.
+  // A split-brain alert does not count as detecting the fault. Its cause is not the fault itself,
+  // but a forced takeover that followed it.
   if (name === 'splitBrain') return false;
-  // Blame the fault for a lag alert if the lag began after it. Allow 1 s of slack, as lag is sampled once a second.
+  // The fault explains a lag alert if the lag began after the fault. Allow 1 s of slack, because
+  // lag is sampled once a second.
   if (name === 'lag')
     return raisedAt - watch.ticks[raisedAt / ALERT_TICK_MICROS]!.replicationLag > fault.at - SECOND;
   const isOfHost = 'host' in fault || (fault.kind === 'set' && fault.path.startsWith('hosts.'));

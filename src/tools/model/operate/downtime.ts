@@ -28,9 +28,9 @@ export const NO_QUORUM_REASONS: Reasons = [
 ];
 
 /**
- * Returns the time from which a request's wait counts as downtime. The wait does not count while it
- * is due to one of the `excluded` reasons. So the result is the time at which the last such reason
- * stopped applying. Returns null if an excluded reason applied until the end of the wait.
+ * Returns the time from which a request's wait counts as downtime, which is when the last of the
+ * `excluded` reasons stopped applying to it. Returns null if an excluded reason applied until the
+ * end of the wait.
  */
 function countedSince(
   watch: MonitoredSimulation,
@@ -67,8 +67,8 @@ export function longestDowntime(
   const hasFailed = (dueRequest: DueRequest): boolean => {
     const { request, state, settledAt } = dueRequest;
     if (state === 'unanswered' || isInStall(dueRequest)) return true;
-    // A request that is still queued in a waiting room, outside any stall, counts as latency and
-    // not as a failure.
+    // A request that has not been sent is still queued in a waiting room. Outside a stall, that
+    // wait counts as latency and not as a failure.
     if (!isSent(request)) return false;
     const waited = settledAt - request.invokedAt;
     const least = DEFAULT_ALERT_THRESHOLDS.outage;

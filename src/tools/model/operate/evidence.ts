@@ -7,8 +7,8 @@ import type { ConnectivityObserver } from './connectivity.ts';
 
 /**
  * What went wrong with a message.
- * - `lost`: a lossy link or the user dropped it.
- * - `rerouted`: it was sent over a cut link before routing had noticed the cut.
+ * - `lost`: a lossy connection or the user dropped it.
+ * - `rerouted`: it was sent over a cut connection before routing had noticed the cut.
  * - `misdirected`: its receiver was down or cut off.
  * - `full`: the receiver's queue was full.
  * - `contended`: another Paxos proposer came first.
@@ -26,6 +26,7 @@ export interface RequestEvidence {
   readonly calls: (readonly [from: Slot, to: Slot])[];
 }
 
+/** Records what happened to the messages of each request, as evidence of why it went unanswered. */
 export class EvidenceObserver implements RunObserver {
   private readonly connectivity: ConnectivityObserver;
   private readonly requests = new Map<OperationId, RequestEvidence>();

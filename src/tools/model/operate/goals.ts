@@ -11,8 +11,10 @@ export type BreakGoal = (typeof BREAK_GOALS)[number];
 
 /** Minimum duration of an outage, long enough that an ordinary failover does not count. */
 export const MIN_OUTAGE_MICROS: Micros = 3_000_000;
+/** The number of random runs that a search for harmful faults tries. */
 export const BREAK_SEARCH_RUN_COUNT = 200;
 
+/** The input of the search for the fewest faults that break a system. */
 export interface BreakSearchInput {
   readonly run: Run;
   readonly goal: BreakGoal;
@@ -27,7 +29,10 @@ export interface BreakSearchInput {
   readonly table?: SurvivalTable;
 }
 
-/** A cut link, or a host that is crashed, paused, or blocked from receiving the other hosts' messages. */
+/**
+ * A cut network connection, or a host that is crashed, paused, or blocked from receiving the other
+ * hosts' messages.
+ */
 export interface BreakFault {
   readonly kind: 'cut' | 'crash' | 'pause' | 'block';
   readonly target: string;

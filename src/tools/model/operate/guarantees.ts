@@ -11,10 +11,10 @@ import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import { SWARM_PROPERTIES } from '../swarm/properties.ts';
 
 /**
- * The names of the guarantees that hold, keyed by scope. Each service has three scopes: the start
- * of the run, its end, and the whole run. The scenario's invariants form one more scope. A run has
- * the same scopes when it is repeated with other settings, so two runs can be compared scope by
- * scope.
+ * The names of the guarantees that hold, keyed by what they apply to. Each service has three keys:
+ * for the start of the run, for its end, and for the whole run. The scenario's invariants have one
+ * more. The keys do not depend on the settings, so runs with different settings can be compared key
+ * by key.
  */
 export type Guarantees = Readonly<Record<string, readonly string[]>>;
 

@@ -275,9 +275,9 @@ export function buildIncidentReport(
   const { wrong, breached: violatedInvariants } = anomaliesOf(watch, measures);
   const impact = impactOf(watch, due, stalls, relabelByOutcome(simulation, wrong));
   const { availability, anomalies, unchecked, lostWrite, notSent } = outcomes.wholeRun;
-  // Count the answers whose consistency was checked. This normally excludes the `unchecked`
-  // answers, which no consistency checker covers. But include them if the audit of balances found
-  // errors among them, which is the case if `impact.inconsistent` exceeds `anomalies`.
+  // Count the answers whose consistency was checked. No consistency checker covers the `unchecked`
+  // answers, so they are normally subtracted. They do count if the audit of balances found errors
+  // among them, which shows as `impact.inconsistent` exceeding `anomalies`.
   const checked = availability.answered - (impact.inconsistent > anomalies ? 0 : unchecked);
   const alerts = alertsOf(watch, measures, due, thresholds);
   const events = eventsOf(watch, measures, due, alerts, thresholds.window);

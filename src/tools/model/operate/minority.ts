@@ -19,10 +19,10 @@ export interface MinorityPartition {
 }
 
 /**
- * Returns the faults that cut off `leader`, which is a host of `service`. Other places (data
- * centres) are cut off together with it, as long as the remaining hosts still form a quorum.
- * `places` must start with the leader's place. In the result, `failureTargets` names the places or
- * hosts that are cut off.
+ * Returns the faults that cut off `leader`, which is a host of `service`. `places` are the data
+ * centres, starting with the leader's. Other data centres are cut off together with the leader's,
+ * as long as the remaining hosts still form a quorum. In the result, `failureTargets` names the
+ * data centres or hosts that are cut off.
  */
 export function planSplitBrain(
   simulation: Simulation,
@@ -52,8 +52,8 @@ export function planSplitBrain(
       parts.length === 2 && parts.some(({ hosts }) => !hosts.includes(leader) && isQuorum(hosts));
     return { failureTargets: side.map(({ id }) => id), faults, minorityHosts, othersKeepQuorum };
   };
-  // Prefer to cut off places with clients, because a deposed leader can give a wrong answer only if
-  // it gets requests.
+  // Prefer to cut off data centres (`places`) that have clients, because a deposed leader can give
+  // a wrong answer only if it gets requests.
   const hasClients = ({ hosts }: FailureDomain): number =>
     Number(scenario.clients.some(({ host }) => hosts.includes(host)));
   const side = places.slice(0, 1);
@@ -65,7 +65,7 @@ export function planSplitBrain(
   const cut = cutAround(side);
   const others = peers.filter((id) => id !== leader);
   if (cut.othersKeepQuorum || !isQuorum(others)) return cut;
-  // The leader's whole place cannot be cut off, because it is a network hub or holds too many
+  // The leader's whole data centre cannot be cut off, because it is a network hub or holds too many
   // replicas. Block only the leader's host, so that the other hosts keep their routes.
   const group = (hosts: string[]): FailureDomain => ({ id: '', sites: [], hosts });
   const faults = dataCentreBlockInterventions(group([leader]), group(others), span);

@@ -51,8 +51,8 @@ function targetOf(running: readonly ReplicaView[]): CatchUpTarget['isReached'] {
 
 export class LagSampler implements RunObserver {
   /**
-   * For each service and replica, the sampled states of the service that the replica has not caught
-   * up with yet, oldest first.
+   * For each service and replica, the targets that the replica has not reached yet, oldest first. A
+   * target is a sample of the service's newest data.
    */
   private readonly targets: Map<Slot, CatchUpTarget[]>[] = [];
   private hintedSince = new Map<Slot, Micros>();

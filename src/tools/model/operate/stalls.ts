@@ -34,9 +34,9 @@ function stallsAtSite(requests: readonly DueRequest[], limits: Limits, least: Mi
   let previous = 0;
   let outstanding: DueRequest | null = null;
   for (const end of [...answers, Infinity]) {
-    // Collect the requests that wait in the gap between the previous answer and the one at `end`.
-    // Some requests may have been waiting since before the gap. Of those, include only the one that
-    // waits longest (`outstanding`).
+    // Collect the requests that were waiting between the previous answer and the answer at `end`.
+    // Of those that were already waiting at the previous answer, include only the one that waits
+    // longest (`outstanding`).
     const due: DueRequest[] =
       outstanding && outstanding.waitedUntil > previous ? [outstanding] : [];
     for (; next < requests.length && requests[next]!.dueAt <= end; next++) {
@@ -53,9 +53,9 @@ function stallsAtSite(requests: readonly DueRequest[], limits: Limits, least: Mi
     let detectableAt = Infinity;
     let until = since;
     for (const dueRequest of due) {
-      // `showsAt` is the time at which this request reveals a stall. Normally that is when the gap
-      // reaches the threshold (`limit`). A request that becomes due after that time must first
-      // fail, or itself wait too long. Otherwise a single refusal followed by idle time would look
+      // Compute when this request shows that there is a stall. Normally that is when the site has
+      // gone without an answer for `limit`. A request that becomes due even later must first fail,
+      // or itself wait for `limit`. Otherwise a single refusal followed by idle time would look
       // like an outage.
       const showsAt =
         dueRequest.dueAt <= since + limit

@@ -72,7 +72,8 @@ export class SuspicionObserver implements RunObserver {
 
   delivered({ from, to, kind, sentAt }: Flight): void {
     if (to < 0 || from < 0) return;
-    // Under Raft, only replication traffic counts as hearing from a peer. A vote does not show an active leader.
+    // Decide whether the message is a sign that its sender is alive. Under Raft only replication
+    // traffic counts, because a vote does not show an active leader.
     const isSign =
       FROM_LEADER.has(kind) ||
       kind === 'append-entries-reply' ||

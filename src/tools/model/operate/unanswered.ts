@@ -37,7 +37,10 @@ type Attempt = Pick<
   'id' | 'service' | 'replica' | 'op' | 'place' | 'invokedAt' | 'finishedAt' | 'why' | 'reply'
 >;
 
-/** Failure reasons that mean the system was unavailable, as opposed to enforcing a limit such as a spending cap. */
+/**
+ * The failure reasons which mean that the system was unavailable. Any other reason means that it
+ * enforced a limit, such as a spending cap.
+ */
 const NOT_LIMITS = ['timed-out', 'no-leader', 'stepped-down', 'no-quorum', 'overload', 'switched'];
 const isLimit = ({ why }: Attempt): boolean => !NOT_LIMITS.includes(why ?? 'timed-out');
 
@@ -230,9 +233,9 @@ export function reasonDespiteReachability(
   const isWhole = epochs.every((epoch) =>
     epoch.isLiveByReplica.every((_, peer) => connectivity.reaches(epoch, slot, peer)),
   );
-  // Returns true if this kind of message fault can explain the failure. The fault must have dropped
-  // messages during the request or just before it. It is not blamed if a service had no leader
-  // while a replica was unreachable. The missing leader is then the better explanation.
+  // Returns true if this kind of message fault dropped messages during the request or just before
+  // it, and so explains the failure. Returns false if a service had no leader while a replica was
+  // unreachable, because the missing leader is then the better explanation.
   const dropped = (messageFault: MessageFault): boolean =>
     hadFault(messageFault, from - AFTER_LOSS) && (isWhole || leaderless.length === 0);
   if (dropped('full')) return 'queue-full';

@@ -24,7 +24,10 @@ type BatteryTest = (typeof BATTERY_TESTS)[number];
 export interface BatteryCase extends TimedRun {
   /** The failure that this test run injects, such as a one-way partition or a leader crash. */
   readonly test: BatteryTest | 'one-way' | 'leader-crash' | 'restart' | 'load' | 'site-loss';
-  /** The places or hosts that the failure affects. For a `load` test, it holds the traffic multiplier instead. */
+  /**
+   * The data centres or hosts that the failure affects. For a `load` test, it holds the traffic
+   * multiplier instead.
+   */
   readonly failureTargets: readonly string[];
   readonly split?: MinorityPartition;
 }
@@ -192,9 +195,9 @@ export const lowestAvailabilitySite = ({ sites }: IncidentReport) =>
     .sort((a, b) => a.share - b.share)[0];
 
 /**
- * Answers the checklist question about losing a site. The answer comes from the table of survived
- * failures. The `run` in the result is only an illustration: it shows the loss of the worst site
- * under the scenario's own traffic.
+ * Answers the checklist question about losing a site. The answer is based on `table`, which says
+ * what failures the system survives. The `run` in the result is only an illustration: it shows the
+ * loss of the worst site under the scenario's own traffic.
  */
 function siteLossAnswerOf(
   table: SurvivalTable,

@@ -33,6 +33,7 @@ export interface TickSample {
   readonly isSlowed: boolean;
 }
 
+/** A simulation together with the observers that collect the facts for an incident report. */
 export class MonitoredSimulation {
   readonly simulation: Simulation;
   readonly ticks: TickSample[] = [{ replicationLag: 0, queueDelayByService: [], isSlowed: false }];

@@ -12,9 +12,9 @@ export interface SiteWriteOutage {
 }
 
 /**
- * Returns the failures under which `site` cannot write in time. A failure that leaves the site in
- * an isolated minority is included, although the table counts it as survived. A failure of the
- * whole of `site` itself is not included.
+ * Returns the failures under which clients at `site` cannot write in time, other than a failure of
+ * that whole site. This includes a failure that leaves the site in an isolated minority, even
+ * though the system as a whole survives it.
  */
 export const failuresThatStopSite = (table: SurvivalTable, site: string): SiteWriteOutage[] =>
   table.flatMap(({ family, outcomes }) =>

@@ -48,8 +48,8 @@ export function withScenarioFields(run: Run, fields: Partial<Scenario>): RunWith
 }
 
 /**
- * Up to this many timeline entries are removed by adding a setting that disables each of them. To
- * remove more, the scenario itself is rewritten.
+ * The most timeline entries that are turned off with one setting each. To remove more, the scenario
+ * itself is rewritten.
  */
 const OFF_MAX = 32;
 

@@ -44,8 +44,8 @@ export interface SurvivalFix extends Candidate {
 }
 
 /**
- * The safeguards that keep writes available or safe, and that an operator of etcd or Cassandra can
- * really switch on.
+ * The safeguards that a fix may switch on. They keep writes available or safe, and exist in real
+ * etcd or Cassandra.
  */
 const FOR_WRITES = ['preVote', 'checkQuorum', 'syncBeforeAck', 'hintedHandoff'] as const;
 
@@ -122,10 +122,10 @@ export function findSurvivalFix({
     const table = FAILURE_FAMILIES.map((family) =>
       family === missed.family ? cured : measure(family),
     );
-    // `spoils` means that the change makes the system vulnerable to a kind of failure that it
-    // survived before. Accept such a change only if it is needed to meet the user's goal. Changes
-    // of voters (`promoted`) are exempt, because spreading voters over sites always makes writes
-    // depend on the links between sites.
+    // A change `spoils` the system if the system no longer survives a kind of failure that it
+    // survived before. Accept such a change only if it is needed to meet the user's goal. A change
+    // of voters (`promoted`) never counts as spoiling, because spreading voters over sites always
+    // makes writes depend on the network between them.
     const spoils = !candidate.promoted && extraSurvivedFamilies(before, table).length > 0;
     const isNeeded = goalStatusOf(before, subject.goal) === 'missed';
     if ((isNeeded || !spoils) && isSurvivalImproved(before, table, subject.goal))

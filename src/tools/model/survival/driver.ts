@@ -34,6 +34,10 @@ export const isKeyExhausted = ({ why }: OperationRecord): boolean =>
 export const isWriteProcessed = (write: OperationRecord): boolean =>
   write.outcome === 'ok' || isKeyExhausted(write);
 
+/**
+ * Drives the probes: test clients that write continuously, and fail over to another machine when a
+ * write goes unanswered.
+ */
 export class ProbeDriver {
   readonly simulation: Simulation;
   readonly script: Intervention[];
@@ -41,9 +45,9 @@ export class ProbeDriver {
   probes: readonly WriteProbe[];
   reach: MachineReachability;
   /**
-   * Returns true if a partial partition separates the probe from the host. The driver must drop
-   * such requests itself, because the simulator's `block` intervention affects only messages
-   * between machines.
+   * Returns true if a partial partition separates the probe from the host. The driver then drops
+   * the probe's requests to that host itself, because the simulator's `block` intervention does not
+   * affect clients.
    */
   isApart?: ((probe: WriteProbe, host: string) => boolean) | undefined;
   readonly interval: Micros;
@@ -128,8 +132,8 @@ export class ProbeDriver {
   }
 
   /**
-   * Sends a write and advances to the instant at which the probe gets the reply. That is the worst
-   * moment to lose its replicas, because the write is confirmed but least replicated.
+   * Sends a write, and stops the simulation at the instant when the probe gets the answer. That is
+   * the worst time to lose replicas, because the write is confirmed but has the fewest copies.
    */
   stopAtAnswer(probe: WriteProbe): void {
     const { simulation } = this;

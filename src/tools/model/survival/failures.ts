@@ -14,10 +14,9 @@ import type { Intervention, Scenario } from '../../../engine/scenario/types.ts';
 import type { LayoutFailure, FailureFamily } from './table.ts';
 
 /**
- * Returns a failure for each cable between sites. Returns none for a full mesh, in which every site
- * has machines and a direct cable to every other site. In a mesh, a cut cable affects only the two
- * sites at its ends. A worse failure, in which those two sites lose contact altogether, is tested
- * anyway.
+ * Returns a failure for each cable between sites, unless the sites form a full mesh: every site has
+ * machines and a direct cable to every other site. In a mesh, a cut cable affects only the two
+ * sites at its ends, and the worse case that they lose all contact is tested anyway.
  */
 function cablesOf(scenario: Scenario): LayoutFailure[] {
   const domains = failureDomainsOf(scenario);
@@ -56,8 +55,8 @@ export function failuresInFamily(scenario: Scenario, family: FailureFamily): Lay
     if (family === 'link')
       return places.slice(nth + 1).flatMap((other): LayoutFailure[] => {
         const both = { kind: 'apart', sites: [id, other.id] } as const;
-        // Skip the one-way failures if an end has only clients, because a client gets no answer
-        // whichever direction is broken.
+        // Skip the one-way failures if one of the two sites has only clients, because a client gets
+        // no answer whichever direction is broken.
         if (!hosts[0] || !other.hosts[0]) return hosts[0] || other.hosts[0] ? [both] : [];
         return [both, { ...both, kind: 'one-way' }, { kind: 'one-way', sites: [other.id, id] }];
       });
@@ -71,8 +70,9 @@ export function failuresInFamily(scenario: Scenario, family: FailureFamily): Lay
 }
 
 /**
- * Every failure of a family is simulated if the number of failures times the number of replicas is
- * at most this value. The replicas are a factor because each run costs more with more replicas.
+ * A family of failures is simulated in full, instead of sampled, if its number of failures times
+ * the number of replicas is at most this value. The replicas count because they make each run more
+ * expensive.
  */
 const WORK_MAX = 2000;
 const SAMPLE_MAX = 40;
@@ -129,8 +129,8 @@ export function interventionsForFailure(
   const cut = isolationInterventions(scenario, [place], span).slice(0, 1);
   if (kind === 'cut-off') return cut;
   // Besides cutting the site's cables, block messages between its hosts and all others. A cut alone
-  // still delivers the messages that have already passed it. The test should cover the worst case,
-  // in which none of them arrives.
+  // would still deliver the messages that are already past the cut cable, and the test needs the
+  // worst case, in which none arrives.
   const rest = { id: '', sites: [], hosts: machines.filter((id) => !place.hosts.includes(id)) };
   const dropped =
     rest.hosts.length * place.hosts.length > 0

@@ -38,8 +38,8 @@ export function replicasNeededBy(level: Level, all: number): number {
 }
 
 /**
- * Returns true if a quorum remains after every failure of `family`. A broken link counts as losing
- * one of its two sites.
+ * Returns true if a quorum remains after every failure of `family`. A broken connection between two
+ * sites counts as losing one of them.
  */
 function keepsQuorum(sizes: Sizes, serving: Sizes, level: Level, family: FailureFamily): boolean {
   const hasQuorum = (lost: number, crashed: number): boolean => {

@@ -21,7 +21,7 @@ const logsOf = ({ services }: Scenario) =>
 const among = (voters: readonly string[], place?: FailureDomain): string[] =>
   voters.filter((host) => place?.hosts.includes(host));
 
-/** Returns true if `place` has a majority of the voters of some Raft service. */
+/** Returns true if the site `place` has a majority of the voters of some Raft service. */
 export const holdsMajority = (scenario: Scenario, place?: FailureDomain): boolean =>
   logsOf(scenario).some(({ voters }) => 2 * among(voters, place).length > voters.length);
 
@@ -58,8 +58,8 @@ export function dependsOnLeader(
 }
 
 /**
- * Transfers the leadership of every Raft service that has a voter in `place` to that site. It waits
- * for the transfers to complete, but no longer than `longest`.
+ * Moves the leader of every Raft service to the site `place`, if the service has a voter there. It
+ * waits for the transfers to complete, but no longer than `longest`.
  */
 export function moveLeaders(driver: ProbeDriver, place: FailureDomain, longest: Micros): void {
   const { simulation } = driver;

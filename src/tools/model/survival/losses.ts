@@ -33,6 +33,7 @@ export class ArrivalLog implements CloneableObserver {
   }
 }
 
+/** Returns the services that the probes' writes have exercised. */
 export const probedServicesOf = ({ scenario, replicas }: Simulation, { responders }: ArrivalLog) =>
   Object.values(scenario.services).filter((_, index) =>
     replicas.some(({ service, slot }) => service === index && responders.has(slot)),
@@ -83,9 +84,9 @@ export function writesHeldOnlyBy(simulation: Simulation, doomed: readonly string
 }
 
 /**
- * Returns how long a confirmed write can exist only on the machines in `doomed`. The worst moment
- * to lose those machines is just before their writes are replicated elsewhere. To find that moment,
- * a clone of the simulation is run without any failure until the replication happens.
+ * Returns the loss window: how long a confirmed write can exist only on the machines in `doomed`,
+ * which the failure will destroy. To measure it, a clone of the simulation runs without the failure
+ * until the writes are replicated elsewhere.
  */
 export function lossWindowOf(simulation: Simulation, doomed: readonly string[]): Micros {
   const shipping = Object.values(simulation.scenario.services).map(
@@ -104,9 +105,9 @@ export function lossWindowOf(simulation: Simulation, doomed: readonly string[]):
 }
 
 /**
- * Returns the confirmed writes that disappeared from a replicated log. Each write of a probe is
- * normally based on the probe's previous write. If it is based on an older version instead, the
- * writes in between must have been lost.
+ * Returns the confirmed writes that a replicated log lost. Each write of a probe is normally based
+ * on the probe's previous write. If it is based on an older version instead, the writes that it
+ * skipped must have been lost.
  */
 function skippedIn(simulation: Simulation): OperationRecord[] {
   const { services, clients } = simulation.scenario;

@@ -85,9 +85,9 @@ function intervalOf(probes: readonly WriteProbe[], { longest }: Timing): Micros 
   const pilesUp = probes.some(
     ({ write }) => write.kind === 'change' && write.change.kind === 'act',
   );
-  // `toFit` is the shortest interval at which all writes fit in a scenario's timeline. They must
-  // fit because the worst case is replayed from a timeline. That timeline holds every write of the
-  // warm-up, the failure and the recovery.
+  // `toFit` is the shortest interval at which all writes of the warm-up, the failure and the
+  // recovery fit in a scenario's timeline. They must fit, because the worst case is saved as a
+  // timeline so that it can be replayed.
   const toFit = (3.5 * longest * probes.length) / LIMITS.timeline;
   const toBeQuick = Math.min(longest / 12, (probes.length * SECOND) / WRITES_A_SECOND);
   return Math.ceil(Math.max(pilesUp ? 2 * SECOND : INTERVAL, toFit, toBeQuick));
@@ -110,11 +110,11 @@ function mostExposedIn(calm: ProbeDriver, site?: FailureDomain): WriteProbe {
 }
 
 /**
- * Chooses stand-ins for the failed site `away`. Some kind of data may have all its clients in that
- * site. To test that data during the failure, a probe in another site must write it instead.
+ * Chooses the stand-ins for the failed site `away`. If all clients of some kind of data are in that
+ * site, a probe in another site must write the data during the failure. That probe is the stand-in.
  *
- * The stand-in is the probe that reaches the most machines. A tie normally goes to the more central
- * site. If the consistency level is a local quorum, it goes to the site with fewer machines.
+ * The probe that reaches the most machines is chosen. A tie normally goes to the more central site.
+ * If the consistency level is a local quorum, it goes to the site with fewer machines.
  */
 function standInsFor(
   { probes, reach }: ProbeDriver,
@@ -138,8 +138,8 @@ function standInsFor(
 }
 
 /**
- * A warmed-up run without any failure yet, and the site to which its leadership was transferred, if
- * any.
+ * The starting point for injecting a failure: a warmed-up, fault-free run (`calm`), and the site to
+ * which its leader was moved, if any.
  */
 interface Start {
   readonly calm: ProbeDriver;
@@ -147,9 +147,9 @@ interface Start {
 }
 
 /**
- * Keeps the probes writing until just before the next batch of writes is shipped to a standby, and
- * returns that run. The standby's lag is greatest at that moment. The wait is capped, so that the
- * timeline for replaying the run does not exceed its length limit.
+ * Keeps the probes writing until just before the next batch of writes is shipped to a standby,
+ * which is when the standby's lag is greatest. Returns the run at that time. The wait is capped, so
+ * that the writes still fit in the timeline that replays the run.
  */
 function beforeBatch(calm: ProbeDriver, { hosts }: FailureDomain, { longest }: Timing) {
   const { simulation, interval } = calm;
@@ -214,8 +214,8 @@ function tryFailure(
 
   const since = kind === 'restart' ? simulation.now : at;
   if (kind === 'restart' && leader) moveLeaders(driver, leader, timing.longest);
-  // Require a period without failed writes, so that a system that fails repeatedly cannot pass at a
-  // lucky moment.
+  // Require a `quiet` period without failed writes, so that a system that keeps failing does not
+  // pass because of a few lucky writes.
   const quiet = timing.shortest / 3;
   driver.write(
     Math.max(since + timing.shortest, simulation.now + quiet),
@@ -233,8 +233,8 @@ function tryFailure(
   let recovers: boolean | null = null;
   if (!isFinal) {
     driver.probes = calm.probes;
-    // Stop sending writes around the end of a pause. When the machine resumes, it still serves the
-    // write that it received earlier. A new write could race with that one, and the resulting
+    // Stop sending writes just before and after a paused machine resumes. The machine then serves
+    // the write that it received earlier, and a new write could conflict with that one. The
     // conflict would be mistaken for an effect of the failure.
     if (kind === 'paused') driver.rest();
     if (kind !== 'restart') repair();
@@ -315,9 +315,9 @@ const leads = ({ calm: { simulation } }: Start, { hosts }: FailureDomain): boole
   hosts.includes(leadersOf(simulation)[0]!);
 
 /**
- * Returns the runs, each with a different leader, in which to test a broken link. Which end of the
- * link stops writing depends on where the leader is. So there is one run with the leader at each
- * end, and one with the leader at a third site, which represents all other sites.
+ * Returns the runs in which to test a broken connection between two sites. Which of the two stops
+ * writing depends on where the leader is. So there is one run with the leader at each end, and one
+ * with the leader at a third site, which represents all other sites.
  */
 function startsAround(failure: LayoutFailure, working: Start, led: readonly Start[]): Start[] {
   const all = led.map(({ leader }, nth) => ({
@@ -347,9 +347,9 @@ function levelsIn(scenario: Scenario): string[] {
 /**
  * Measures one row of the table.
  *
- * `late` is given only for a second measurement. It lists the failures under which writes missed
- * their deadline in the first. Only those failures are then tried, under every leader, and with
- * deadlines that are long enough for any protocol's round trips.
+ * If writes missed their deadline, the caller measures the row again and passes the failures
+ * concerned as `late`. Only those failures are then tried, under every leader, and with deadlines
+ * that are long enough for any protocol's round trips.
  */
 function measureRow(task: FamilyTask, late?: readonly LayoutFailure[]): SurvivalRow {
   const { run, probes, coversAllData } = runWithWriteProbes(task.run);
@@ -388,9 +388,9 @@ function measureRow(task: FamilyTask, late?: readonly LayoutFailure[]): Survival
   warmUp(first, timing.warmUp);
   const failures = task.family === task.goal ? all : sampleFailures(scenario, task.family, all);
   const dependent = late ?? failures.filter((failure) => dependsOnLeader(first, failure));
-  // For a broken link, try the leader at both ends if each site's traffic (`rates`) is known. The
-  // leader's position decides which end stops writing, and the two ends may have different amounts
-  // of traffic.
+  // When the connection between two sites breaks, the leader's position decides which of them stops
+  // writing. If each site's traffic (`rates`) is known, try the leader at both ends, because one
+  // end may have more traffic to lose.
   const weighsEnds = task.family === 'link' && task.rates !== undefined;
   const led = (dependent.length > 0 || weighsEnds ? possibleLeaderSites(scenario) : []).map(
     (leader): Start => {

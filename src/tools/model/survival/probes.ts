@@ -23,6 +23,10 @@ import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import { LIMITS } from '../../../engine/validation/limits.ts';
 import { reachabilityUnder } from './reach.ts';
 
+/**
+ * A test client that writes continuously, to show whether writes from its site succeed during a
+ * failure.
+ */
 export interface WriteProbe {
   readonly client: ClientSettings;
   readonly place: string;
@@ -39,8 +43,8 @@ export interface WriteProbe {
   readonly isRemote: boolean;
   readonly callsServices: boolean;
   /**
-   * True if no real client writes this data from this site. Such a probe is a substitute, and is
-   * normally idle. It starts to write only if a site fails that holds all the real clients.
+   * True for a substitute probe, in a site where no real client writes this data. It stays idle
+   * unless the site that has all the real clients fails.
    */
   readonly isStandIn: boolean;
 }
@@ -53,7 +57,7 @@ const NO_DELAY = { kind: 'constant', micros: 1 } as const;
 
 /**
  * Returns the deadline for a probe that replaces this client. A real client spends part of its
- * deadline on the round trip over its access link. A probe has no access link, so its deadline is
+ * deadline on the round trip to its site (`access`). A probe has no such delay, so its deadline is
  * shorter by that round trip.
  */
 const timeLeftOf = ({ deadline, access }: ClientSettings): number =>
@@ -95,8 +99,8 @@ function keyGroupsOf(
 function addOwnKey(calm: Simulation, draft: Scenario, service: string, model: Key): Key {
   const settings = draft.services[service]!;
   const { initial } = settings;
-  // A key that calls other services cannot be copied, because its name identifies an account in
-  // those services.
+  // Do not copy a key whose operations call other services, because those services use the key's
+  // name to identify an account.
   if (dataKindLookupFor(settings)(model).calls || Object.keys(initial).length >= LIMITS.keys)
     return model;
   const owners = ownersOf(calm, service, model);
@@ -111,8 +115,8 @@ function addOwnKey(calm: Simulation, draft: Scenario, service: string, model: Ke
 }
 
 /**
- * Returns the places from which a service is probed: each data centre that has one of its machines
- * or one of its clients.
+ * Returns the origins of a service's probes: each data centre that has one of its machines or one
+ * of its clients.
  */
 function originsOf(scenario: Scenario, service: string, clients: readonly ClientSettings[]) {
   const settings = scenario.services[service]!;
@@ -125,10 +129,9 @@ function originsOf(scenario: Scenario, service: string, clients: readonly Client
   const { distance } = reachabilityUnder(scenario, []);
   const placeOf = (site: string) => places.find(({ sites }) => sites.includes(site))!.id;
   const regionOf = (site: string) => scenario.sites.find(({ id }) => id === site)!.region;
-  // Choose the machines that a probe may fail over to. With `coordinator: 'outside'`, use only the
-  // hosts that clients already use. Under that setting, any host that receives clients' requests
-  // stores no data. So sending a probe to another machine would make that machine stop storing
-  // data.
+  // Choose the machines that a probe may fail over to. With `coordinator: 'outside'`, a host that
+  // receives clients' requests stores no data, so sending a probe to a new host would change where
+  // data is stored. In that case, use only the hosts that clients already use.
   const asked =
     settings.dynamo?.coordinator === 'outside' ? clients.map(({ host }) => host) : settings.hosts;
   const machines = scenario.hosts.filter(({ id }) => asked.includes(id));

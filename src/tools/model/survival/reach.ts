@@ -56,9 +56,9 @@ export function longestRoundTripOf(scenario: Scenario, faults: readonly Interven
 }
 
 /**
- * Returns the pairs of sites between which no message arrives, because their route includes a link
- * that loses every packet. Routing avoids cut links, but does not notice packet loss. Each pair is
- * encoded as `from * world.sites + to`.
+ * Returns the pairs of sites between which no message arrives, because their route includes one of
+ * the `deadLinks`: fibres that lose every packet. Routing avoids the `cutLinks`, but does not
+ * notice packet loss. Each pair is encoded as `from * world.sites + to`.
  */
 export function blackholedRoutes(
   world: Pick<World, 'sites' | 'fibres'>,

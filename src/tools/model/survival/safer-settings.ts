@@ -31,9 +31,9 @@ export function withoutTakeovers(
 }
 
 /**
- * For each protocol, further settings to try that give up no guarantee. The safeguards (see
- * `safeguardSettingsOf`) are not listed here. Every value here is the setting's default. So it
- * makes a difference, and is tried, only if the scenario has changed that setting.
+ * For each protocol, the settings to try besides the safeguards (see `safeguardSettingsOf`). None
+ * gives up a guarantee. Each value is the setting's default, so it is tried only if the scenario
+ * has changed that setting.
  */
 const SAFER: Readonly<Record<string, readonly Readonly<Record<string, Setting['value']>>[]>> = {
   raft: [{ reads: 'read-index' }, { diskStallsLeader: false }, raftTiming({})],
@@ -42,8 +42,7 @@ const SAFER: Readonly<Record<string, readonly Readonly<Record<string, Setting['v
 
 /**
  * Returns, for each safeguard (such as Raft's pre-vote), the settings that switch it on wherever it
- * is off. These settings do not remove injected bugs, because removing those is tried in a separate
- * run.
+ * is off. Injected bugs stay on, because a separate run tries turning them off.
  */
 function safeguardSettingsOf(
   { services }: Pick<Scenario, 'services'>,

@@ -12,6 +12,7 @@ import type { RequirementStatus } from '../requirement.ts';
 import type { Run } from '../../../engine/scenario/types.ts';
 
 export const FAILURE_FAMILIES = ['machine', 'site', 'link', 'site-and-machine', 'restart'] as const;
+/** A kind of failure that a system may have to survive, such as the loss of any one machine. */
 export type FailureFamily = (typeof FAILURE_FAMILIES)[number];
 
 export const DEFAULT_SURVIVAL_GOAL = 'machine' as FailureFamily;
@@ -44,8 +45,8 @@ export interface FailureOutcome {
    * stops, while a quorum elsewhere keeps writing. `stalls` means that a quorum is reachable, but
    * writes are not confirmed in time.
    *
-   * In two cases the value describes the time after the repair instead: if the failure is a restart
-   * of all machines, and if writes start to fail only after the repair.
+   * If all machines restart, or if writes start to fail only after the failure ends, the value
+   * describes the time after the failure instead.
    */
   readonly writing: 'continues' | 'minority' | 'stalls' | 'stops';
   /**
@@ -83,7 +84,10 @@ export interface FailureOutcome {
   readonly lossWindow: Micros;
   /** The quorum size that a refused write reported: it needed `need` out of `of` replicas. */
   readonly quorum: { readonly need: number; readonly of: number } | null;
-  /** The site from which a substitute probe wrote, if the failed site had all the real clients. */
+  /**
+   * The site from which a stand-in (a substitute probe) wrote, if the failed site had all the real
+   * clients.
+   */
   readonly standIn: string | null;
   /**
    * Set if writes continued only because a client failed over, to another machine of its site or to
@@ -124,9 +128,8 @@ export interface SurvivalRow {
     readonly latency: Micros;
   }[];
   /**
-   * If writes missed their deadline, the row is measured again with a longer one. This is the
-   * latency of the slowest write in that measurement. It is set only if writes continue with the
-   * longer deadline.
+   * The latency of the slowest write when the row was measured again with a longer deadline. It is
+   * set only if writes missed the original deadline but continue with the longer one.
    */
   readonly lateWrite?: Micros;
   /** Each service's write level, or its protocol if that has no levels. */
@@ -135,6 +138,7 @@ export interface SurvivalRow {
   readonly layout: readonly (readonly [site: string, machines: number])[];
 }
 
+/** Which failures a layout of replicas survives, with one row for each family of failures. */
 export type SurvivalTable = readonly SurvivalRow[];
 
 /**
@@ -154,6 +158,9 @@ export interface SurvivalInput {
   };
 }
 
+/**
+ * Splits the measurement of a survival table into one background task for each family of failures.
+ */
 export const survivalTasksByFamily = ({ goal, ...subject }: SurvivalInput) =>
   FAILURE_FAMILIES.map((family) => ({ ...subject, family, ...(family === goal && { goal }) }));
 
@@ -165,8 +172,8 @@ export const stopsWrites = ({ writing, stoppedShare }: FailureOutcome): boolean 
   writing === 'minority' ? (stoppedShare ?? 0) > 0.5 : writing !== 'continues';
 
 /**
- * Returns true if some failures in the row stop writes, and none of them does so under every
- * possible leader.
+ * Returns true if the row has failures that stop writes, but each of them does so only with the
+ * leader in certain sites.
  */
 export const isOutageLeaderDependent = (row: SurvivalRow | undefined): boolean => {
   const missed = row?.outcomes.filter(stopsWrites) ?? [];

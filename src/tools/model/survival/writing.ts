@@ -65,9 +65,8 @@ function quorumViewOf(driver: ProbeDriver, probe: WriteProbe) {
  * Returns the traffic of the `stopped` sites, as a share of all traffic outside the failed site
  * `away`.
  *
- * If the failed site had all the traffic, there is nothing to divide by. A substitute probe then
- * wrote from another site, and `isMissed` says whether that probe stopped. The share is 1 if it
- * did, and 0 otherwise.
+ * If the failed site had all the traffic, a substitute probe wrote from another site. The share is
+ * then 1 if that probe stopped (`isMissed`), and 0 otherwise.
  */
 function shareOf(
   stopped: readonly string[],
@@ -121,10 +120,9 @@ export function judgeWriteAvailability(
   };
   const missed = stopped.filter((probe) => !isMinority(probe));
   const late = missed.filter((probe) => quorumViewOf(driver, probe).hasQuorum);
-  // Find the probes that stopped for lack of a quorum. The `late` probes had a quorum, and only
-  // missed their deadline. Suppose that those had kept writing: some other stopped probes would
-  // then be a minority, which is allowed to stop. Leave those probes out too, because the real
-  // problem is the deadline.
+  // Find the probes that stopped for lack of a quorum. Leave out the `late` probes, which had a
+  // quorum and only missed their deadline. Also leave out any probe that would count as an isolated
+  // minority if the late probes had kept writing, because then the real problem is the deadline.
   const withoutQuorum = missed.filter(
     (probe) => !late.includes(probe) && !isMinority(probe, [...steady, ...late]),
   );

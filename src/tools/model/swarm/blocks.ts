@@ -54,9 +54,9 @@ export function adaptToBlockchain(
 }
 
 /**
- * Makes each link lose the fraction `share` of its messages throughout the run. A round of voting
- * is so short that an occasional fault rarely hits one. Only steady loss disrupts the rounds
- * reliably.
+ * Makes each fibre (network connection) lose the fraction `share` of its messages throughout the
+ * run. A round of voting is so short that an occasional fault rarely hits one. Only steady loss
+ * disrupts the rounds reliably.
  */
 function withLosses(scenario: Scenario, share: number): Scenario {
   const losses = scenario.fibres.map(

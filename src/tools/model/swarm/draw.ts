@@ -36,6 +36,10 @@ import { withPayments } from './raft/paying.ts';
 import type { RandomRunProfile } from '../../../engine/bugs/profile.ts';
 import { drawTendermintSettings } from './tendermint/draw.ts';
 
+/**
+ * A randomly generated run for swarm testing, which checks a protocol under many random mixes of
+ * faults.
+ */
 export interface SwarmRun extends Run {
   scenario: Scenario;
 }
@@ -73,8 +77,8 @@ function drawSites(size: number): Site[] {
 }
 
 /**
- * Picks a random link latency, low enough that a round trip across three links is shorter than any
- * election timeout.
+ * Picks a random latency for a fibre (a connection between two sites). It is low enough that a
+ * round trip across three fibres is shorter than any election timeout.
  */
 function drawLatency(dice: SeededRandom): LatencySpec {
   const min = dice.between(1, 10) * MS;
@@ -128,8 +132,8 @@ function drawHosts(
 }
 
 /**
- * Randomly chooses optional Dynamo and client behaviours for a test run. Under Raft, clients retry or delete only if
- * the `RandomRunProfile` says so.
+ * Randomly chooses optional Dynamo and client behaviours for a test run. Under Raft, clients resend
+ * requests or delete keys only if the profile sets `retryAfter` or `removes`.
  */
 function drawOptions(dice: SeededRandom, mode: Mode, { removes, retryAfter }: RandomRunProfile) {
   const dynamo = !isLogged(mode);
@@ -155,8 +159,8 @@ function drawClients(
   profile: RandomRunProfile,
   options: DrawnOptions,
 ): ClientSettings[] {
-  // Draw the minimum gap between a client's requests. The client's timeout is just under this gap,
-  // so the gap must be long enough for a reply.
+  // Draw the minimum gap between a client's requests. The gap must be long enough for a reply,
+  // because the client's timeout is set to just under it.
   const drawn = dice.between(500, 900) * MS;
   const gapMin = profile.gap ?? drawn;
   const stops = profile.stops ?? dice.chance(30);
@@ -242,7 +246,10 @@ function serviceOf(
   };
 }
 
-/** The CRDT type of each key. The clients' workloads update the counter; scripted requests edit the set and text. */
+/**
+ * The CRDT type of each key (`red`, `green` and `blue`). The clients' workloads update the counter;
+ * scripted requests edit the set and the text.
+ */
 const MERGING = { red: 'counter', green: 'set', blue: 'text' } as const;
 
 function merged(scenario: Scenario, dice: SeededRandom): Scenario {
@@ -268,8 +275,9 @@ function merged(scenario: Scenario, dice: SeededRandom): Scenario {
 }
 
 /**
- * The replica counts that a random run chooses from, by type of protocol. Blockchains (`blocks`)
- * need 3f + 1 replicas to tolerate f Byzantine replicas, so 4 tolerate one and 7 tolerate two.
+ * The numbers of sites, each with one replica, that a random run chooses from, by type of protocol.
+ * Blockchains (`blocks`) need 3f + 1 replicas to tolerate f Byzantine replicas, so 4 tolerate one
+ * and 7 tolerate two.
  */
 const PLACES = { log: [3, 3, 5, 5, 4, 7], versions: [2, 3, 4, 5, 5], blocks: [4, 4, 4, 5, 7] };
 
@@ -321,7 +329,8 @@ export function drawSwarmRun(seed: number, profile: RandomRunProfile): SwarmRun 
     name: `swarm-${seed}`,
     duration: SWARM_RUN_END,
     detectionDelay: dice.oneOf([50, 200, 200, 1000]) * MS,
-    // Half of all runs use datagrams, so that lossy links really lose messages; TCP would retransmit them.
+    // Half of all runs use datagrams, so that lossy fibres really lose messages; TCP would
+    // retransmit them.
     ...(new SeededRandom(seed, 5).chance(50) && { transport: 'datagram' }),
     sites,
     fibres,

@@ -165,9 +165,8 @@ export function drawModeSwitches(
 }
 
 /**
- * A message fault targets one operation of a client, chosen among this many of the client's first
- * operations. Even the slowest client gets through that many before the time at which all faults
- * are repaired.
+ * A message fault targets one of a client's first `OPERATIONS` operations. Even the slowest client
+ * completes that many before all faults are repaired.
  */
 const OPERATIONS = 22;
 /** The classes of message that replicas send to each other. */

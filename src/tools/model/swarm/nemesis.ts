@@ -33,7 +33,7 @@ function partition(dice: SeededRandom, hosts: readonly string[], at: Micros): In
 
 /**
  * Returns the run's timeline with random partitions added, up to the time `end`. A partition starts
- * after each election. One also starts whenever the time `patience` passes without an election.
+ * after each election, and also whenever there has been no election for `patience` microseconds.
  */
 export function withPartitionsAfterElections(
   run: Run & { readonly scenario: Scenario },

@@ -9,6 +9,7 @@ import type { Intervention, Scenario } from '../../../engine/scenario/types.ts';
 import { RECOVERED_AT } from './draw.ts';
 import type { RaftInvariants } from './raft/invariants.ts';
 
+/** A simulated random run and what its checkers observed, from which a property is judged. */
 export interface SwarmObservation {
   readonly simulation: Simulation;
   readonly invariants: RaftInvariants;
@@ -23,6 +24,10 @@ export interface SwarmConditions {
   readonly faults: ReadonlySet<Intervention['kind']>;
 }
 
+/**
+ * A correctness property of a protocol. `given` says whether it applies to a random run, and
+ * `holds` checks it.
+ */
 export interface SwarmProperty {
   readonly name: string;
   readonly protocol: string;
@@ -30,7 +35,10 @@ export interface SwarmProperty {
   readonly kind: 'safety' | 'liveness';
   readonly given: (conditions: SwarmConditions) => boolean;
   readonly holds: (seen: SwarmObservation, conditions: SwarmConditions) => boolean;
-  /** Set if the property applies to runs with CRDTs instead of registers. */
+  /**
+   * Set if the property applies to runs with CRDTs, which merge concurrent writes, instead of
+   * registers.
+   */
   readonly merging?: true;
   /** Set if the property is for payments that span several services. */
   readonly paying?: true;

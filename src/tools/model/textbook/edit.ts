@@ -27,8 +27,8 @@ const startingAt = (operation: TextbookOperation, start: number): TextbookOperat
 });
 
 /**
- * Returns one process's operations after the move. The moved operation pushes its neighbours along.
- * No operation can pass the left margin, or become narrower than its text.
+ * Returns a lane (one process's operations) after the move. The moved operation pushes its
+ * neighbours along. No operation can pass the left margin, or become narrower than its text.
  */
 function movedLane(lane: readonly TextbookOperation[], move: OperationMove, margin: number) {
   const { position, grip, columns } = move;
@@ -64,7 +64,10 @@ export function textAfterMove(history: TextbookHistory, move: OperationMove): st
   return printTextbookHistory({ ...printed, operations });
 }
 
-/** Adds or removes the line `untimed`, and leaves the rest of the text as it is. */
+/**
+ * Sets whether the history's columns represent real time, by removing or adding the line `untimed`.
+ * The rest of the text is unchanged.
+ */
 export function textWithRealTime(text: string, isTimed: boolean): string {
   const lines = text.split(/\r\n?|\n/).filter((line) => !UNTIMED_LINE_PATTERN.test(line));
   return (isTimed ? lines : [...lines, 'untimed']).join('\n');

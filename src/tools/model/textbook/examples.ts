@@ -17,6 +17,7 @@ const LIMITS: Partial<Record<TextbookProblem['kind'], number>> = {
   'too-many-processes': TEXTBOOK_LIMITS.processes,
 };
 
+/** A parse error in a textbook history, with the details that its error message needs. */
 export interface ExplainedProblem extends TextbookProblem {
   /** An example of a correctly written line. */
   readonly example: string;

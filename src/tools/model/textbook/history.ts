@@ -7,7 +7,7 @@ export interface TextbookOperation {
   readonly key: string;
   /** The value as the user typed it, or null for a read of NIL. */
   readonly value: string | null;
-  /** The operation occupies the columns from `start` up to, but not including, `end`. */
+  /** The first text column that the operation occupies. `end` is the column just after its last. */
   readonly start: number;
   readonly end: number;
   /** True for a write that was never answered. It may take effect at any later time, or never. */
@@ -31,6 +31,7 @@ export interface TextbookHistory {
   readonly comments?: readonly string[];
 }
 
+/** Returns the distinct keys that the history's operations read or write. */
 export const textbookKeysOf = ({ operations }: TextbookHistory): string[] => [
   ...new Set(operations.map(({ key }) => key)),
 ];
@@ -86,8 +87,8 @@ export function recordedHistoryOf(history: TextbookHistory, id: string): Recorde
       key,
       value: kind === 'read' && type === 'invoke' ? null : value,
     });
-    // One operation may end in the same column in which another starts, and must then be ordered
-    // first. To achieve that, double all times and add 1 to each start.
+    // If one operation ends in the column in which another starts, the end must be ordered first.
+    // To achieve that, double all times and add 1 to each start.
     return [
       { time: 2 * start + 1, event: event('invoke') },
       { time: 2 * end, event: event(isOpen ? 'info' : 'ok') },

@@ -19,7 +19,10 @@ const KEY = String.raw`(?<key>\p{L}[\p{L}\p{M}\p{N}_]*)`;
 const LONG_VERB = 'write|read|put|get|set';
 const VERB = String.raw`(?<verb>${LONG_VERB}|wr|rd|w|r)(?:_?(?<process>\d+))?`;
 const ARROW = String.raw` ?(?:->|=>|<-|:=|==|[→⇒←=:]|returns?\b) ?`;
-/** A word after a space is a value, unless it is the start of the next operation. */
+/**
+ * Matches the start of the next operation. A word after a space is taken as a value only if it does
+ * not match this.
+ */
 const NEXT_OPERATION = String.raw`(?:${LONG_VERB}|wr|rd|w|r)(?:_?\d+)? ?[([]|(?:${LONG_VERB})\b|[wr][xyz]\d`;
 const AFTER_BRACKET = String.raw`(?:${ARROW}| (?!${NEXT_OPERATION}))?`;
 const ACKNOWLEDGED = String.raw`(?:${ARROW}(?:ok|ack|done)\b)?`;
@@ -30,7 +33,7 @@ const SPELLINGS = [
   String.raw`${VERB} ?[([] *${KEY} *(?:,|${ARROW}) *${VALUE} *[)\]]${ACKNOWLEDGED}`,
   // W(x)1 and R(x) -> 1
   String.raw`${VERB} ?[([] *${KEY} *[)\]](?:${AFTER_BRACKET}${VALUE})?`,
-  // write(1) and read() -> 1, on the only register
+  // write(1) and read() -> 1, which name no key because there is only one register
   String.raw`${VERB} ?\( *${VALUE} *\)${ACKNOWLEDGED}`,
   String.raw`${VERB} ?\( *\)(?:${AFTER_BRACKET}${VALUE})?`,
   // write x=1, read x -> 1 and W X,1
@@ -51,7 +54,7 @@ export function parseOperationAt(line: string, column: number): ParsedOperation 
     if (!match) continue;
     const { verb, process, key = DEFAULT_KEY, value } = match.groups!;
     const kind = /^(?:r|get)/i.test(verb!) ? 'read' : 'write';
-    // In `write(x) -> ok`, the word is the reply, and the written value is missing.
+    // In `write(x) -> ok`, `ok` is the reply and not the written value, which is missing.
     const isReply = kind === 'write' && REPLY.test(value ?? '');
     return {
       kind,

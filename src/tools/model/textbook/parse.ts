@@ -17,6 +17,7 @@ import { parseAssignment, parseOperationAt, parseTextbookValue } from './operati
 
 export const TEXTBOOK_LIMITS = { characters: 8000, operations: 40, processes: 8 } as const;
 
+/** A parse error in a history that is written in textbook notation. */
 export interface TextbookProblem {
   readonly kind:
     | 'empty'
@@ -128,14 +129,14 @@ const skip = (pattern: RegExp, text: string, index: number): number =>
   index + (matchAt(pattern, text, index)?.[0].length ?? 0);
 
 /**
- * Returns the name of the process whose operation starts at `start`. Normally that is the label of
- * the operation's line.
+ * Returns the name of the process whose operation starts at `start`. Normally that is `label`, the
+ * name at the start of the line.
  *
- * An operation can include its process's number, as in `w1(x, a)`. If the label has a number too,
- * the two must agree. If it does not, the operation's number names the process.
+ * An operation can include its process's `number`, as in `w1(x, a)`. If the label has a number too,
+ * the two must agree. Otherwise `number` names the process.
  *
- * An operation can also be drawn as a bar, such as `|--Wx1--|`. If its line has no label, the
- * process is named after the line's number.
+ * If the line has no label and the operation is drawn as a bar, such as `|--Wx1--|`, the process is
+ * named after the line number.
  */
 function processAt(
   line: Line,

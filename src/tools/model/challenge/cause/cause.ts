@@ -32,8 +32,8 @@ import type { CauseStep, FailureExplanation } from './types.ts';
 import { isMajority } from '../../../../engine/quorum.ts';
 
 /**
- * The number of steps that the backward search selects. The two further groups of steps that the
- * top of this file describes do not count towards this number.
+ * The number of steps that the backward search selects. The steps added afterwards (the last
+ * writers of the state, and the hazards) do not count towards it.
  */
 const STEPS_SHOWN = 22;
 const HAZARDS_SHOWN = 8;
@@ -131,8 +131,8 @@ function firstSuspect({ steps, summaries }: StepRecorder, last: number): CauseSt
 }
 
 /**
- * Returns the ids of the steps that removed log entries, or committed an entry that no majority
- * held. Such a step can cause a failure much later.
+ * Returns the ids of the hazards: steps that removed log entries, or committed an entry that no
+ * majority held. Such a step can cause a failure much later.
  */
 function hazardsIn({ steps, summaries }: StepRecorder): number[] {
   const all: ReplicaSummary[] = [];
@@ -151,9 +151,9 @@ function hazardsIn({ steps, summaries }: StepRecorder): number[] {
 }
 
 /**
- * The backward search can move from a step to an earlier step of the same replica. Returns, for
- * each step, the cost of such a move to it. The cost is undefined if the step changed nothing that
- * is worth showing.
+ * Returns each step's weight: the distance that the backward search adds when it moves to this step
+ * from a later step of the same replica. The weight is undefined if the step changed nothing worth
+ * showing, and the search then skips the step.
  */
 function weightsOf({ steps, summaries }: StepRecorder): (number | undefined)[] {
   const latest: ReplicaSummary[] = [];
@@ -168,8 +168,9 @@ function weightsOf({ steps, summaries }: StepRecorder): (number | undefined)[] {
     if (!isSameLog || before.stamp[1] !== after.stamp[1]) return DISTANCE.log;
     const fields = ['role', 'term', 'votedFor', 'commitIndex'] as const;
     const isRaft = after.isDeclared || after.log.length > 0;
-    // For a Raft candidate, count any change of state, and not only a change of these fields. Such
-    // a change usually records a received vote, and each vote helps to explain the election.
+    // A change matters if it touches one of `fields`. For a Raft candidate, any change matters,
+    // because it usually records a received vote, which helps to explain the election. Any change
+    // also matters in a protocol other than Raft.
     const matters =
       fields.some((name) => before[name] !== after[name]) ||
       ((!isRaft || after.role === 'candidate') && changes.length > 0);

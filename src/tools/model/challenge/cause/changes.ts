@@ -44,8 +44,9 @@ const fieldsWithin = (field: string, json: string): Fields =>
   );
 
 /**
- * Splits the JSON of `node.state` or `node.disk` into its fields. A value that has no fields, such
- * as a number or a Set, is returned as a single field whose name is the `owner` argument.
+ * Splits the JSON of `node.state` or `node.disk` into its fields. `owner` is the name of that
+ * object. A value without fields, such as a number or a Set, is returned as a single field named
+ * `owner`.
  */
 export function topLevelFields(owner: string, json: string): Fields {
   const fields = fieldsWithin(owner, json);
@@ -65,7 +66,8 @@ function changedMembers(field: string, before: string, after: string): StateChan
   const old = fieldsWithin(field, before);
   const current = fieldsWithin(field, after);
   const isReplaced = ![...old.keys()].some((name) => current.has(name));
-  // Give up if a member's name gets too long. This also limits the depth of the recursion.
+  // Show the value as a whole if it has none of its old members, or if a member's name is too long.
+  // Names grow with nesting, so the length limit also bounds the recursion.
   if (isReplaced || changedNames(old, current).some(({ length }) => length > VALUE_MAX)) return [];
   const changes = diffFields(old, current);
   return changes.length <= MEMBERS_MAX ? changes : [];

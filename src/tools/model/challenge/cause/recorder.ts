@@ -65,8 +65,8 @@ export class StepRecorder implements RunObserver {
    */
   readonly writersBefore: number[][] = [];
   /**
-   * The kinds of the messages that interventions acted on, for example by dropping or delaying
-   * them. There is one entry for each intervention that targets a single message, in order.
+   * The kinds of the messages that were touched (dropped or delayed, for example) by an
+   * intervention. There is one entry for each intervention that targets a single message, in order.
    */
   readonly touchedKinds: (string | undefined)[] = [];
   private isTouchDue = false;
@@ -83,8 +83,8 @@ export class StepRecorder implements RunObserver {
   private calls: TracedCall[] = [];
   private lastCalls: readonly TracedCall[] = [];
   /**
-   * The recorded messages by payload object. A duplicate shares the payload of its original, so
-   * this map finds the step that first sent it.
+   * Maps a payload object to the record of its first sending. A duplicated message shares the
+   * payload of its original, so it is attributed to the step that sent the original.
    */
   private readonly firstSent = new Map<unknown, CauseMessage>();
   /** The message that the next step handles. */

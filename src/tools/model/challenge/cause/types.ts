@@ -64,7 +64,10 @@ export interface CauseStep {
   readonly answered: OperationId[];
   /** Set if the handler stopped with an error. The run ends with this step. */
   readonly hasThrown?: true;
-  /** The replica's Raft state after the step, or null if the code does not export `raftState`. */
+  /**
+   * The Raft state that the replica declared after the step, through the code's `raftState`
+   * function. Null if the code does not export that function.
+   */
   readonly declared: Omit<DeclaredRaftState, 'missing' | 'texts'> | null;
 }
 

@@ -31,8 +31,8 @@ export class LastWriterTracker {
   private timers: string[] = [];
 
   /**
-   * Returns the ids of the steps that wrote the current state. Each part of the state contributes
-   * the last step that wrote it. So whichever part the next step reads, its writer is in the list.
+   * Returns the ids of the steps that wrote the current state: for each part of the state, the last
+   * step that wrote it.
    */
   get steps(): number[] {
     const lapsed = [...this.lapsed.values()].slice(-MEMBERS_MAX);

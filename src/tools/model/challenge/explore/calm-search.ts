@@ -25,9 +25,9 @@ import { longestTimerDuration } from './moves.ts';
 import { majorityThreshold } from '../../../../engine/quorum.ts';
 
 /**
- * A calm's length is a multiple of the protocol's longest timeout. If that timeout is shorter than
- * this value, this value is used instead. Even a protocol without timers needs time for a few round
- * trips.
+ * The minimum timeout on which the length of a fault-free period is based. The period lasts a
+ * multiple of the protocol's longest timeout, but even a protocol without timers needs time for a
+ * few round trips.
  */
 const TIMEOUT_MIN = ms(300);
 
@@ -57,9 +57,9 @@ export class LivenessSearch {
   }
 
   /**
-   * Appends a calm to a copy of the execution, and returns the run if it makes no progress or the
-   * code throws. Safety is not checked during the calm, so the caller must replay the run to get a
-   * verdict.
+   * Appends a fault-free period (a calm) to a copy of the execution. Returns the resulting run if
+   * the replicas make no progress or the code throws. Safety is not checked during the calm, so the
+   * caller must replay the run to get a verdict.
    */
   follow(
     execution: SearchExecution,

@@ -12,9 +12,9 @@ import type { ReplicaSummary } from './views.ts';
 export interface ObservedStep {
   readonly replica: number;
   /**
-   * What triggered the step. For a message, this is the message's variant, and how its term
-   * compares with the replica's term. Otherwise it is a request's kind, a timer's name, or a
-   * restart.
+   * What triggered the step: a request's kind, a timer's name, a restart, or a message. A message
+   * is given as its variant (see `MessageShape`), and how its term compares with the replica's
+   * term.
    */
   readonly trigger: string;
   /**
@@ -45,8 +45,8 @@ const rankIn = (values: readonly number[], value: number): number =>
   new Set(values.filter((other) => other < value)).size;
 
 /**
- * Once the logs diverge, their remaining entries can be from several terms. If there are more terms
- * than this, the logs are not described in detail, and all such states count as the same behaviour.
+ * The most distinct terms that `logShapes` describes. If the diverging parts of the logs contain
+ * more terms, their shapes are omitted, so that all such logs count as the same behaviour.
  */
 const TERMS_MAX = 3;
 
@@ -82,7 +82,10 @@ function describeChange({ trigger, sent, before }: ObservedStep, own: ReplicaSum
   ].join();
 }
 
-/** Returns the step's behaviours: one string for each grain. */
+/**
+ * Returns the step's coverage signatures, also called behaviours: strings that describe the step,
+ * one for each level of abstraction.
+ */
 export function coverageSignaturesOf(step: ObservedStep): string[] {
   const { replica, takesOver, all, held, hasRestarted, latestAnswered } = step;
   const own = all[replica]!;

@@ -39,8 +39,7 @@ export class SearchObserver implements RunObserver {
   /** The kinds of message that the protocol has sent. */
   readonly kinds: string[] = [];
   /**
-   * True once the protocol has sent a message that belongs to no client's request, such as a
-   * heartbeat.
+   * True once the protocol has sent a message that no client's request caused, such as a heartbeat.
    */
   sendsUnasked = false;
   advancing: SearchExecution | null = null;
@@ -81,8 +80,8 @@ export class SearchExecution {
   /** The replica whose state changed last. */
   actor: number;
   /**
-   * The presumed leader and its term. This is the last replica that reacted to a message by sending
-   * to all other replicas, as a newly elected leader does.
+   * The presumed leader and its term. A newly elected leader reacts to a message by sending to all
+   * other replicas, so the last replica that did this is taken for the leader.
    */
   coordinator: { readonly replica: number; readonly term: number } | null;
   /**
@@ -99,8 +98,8 @@ export class SearchExecution {
   private readonly restartedInTerm: number[];
   private steps: Writable<ObservedStep>[] = [];
   /**
-   * The replica that ran the last step, together with the replicas that the step has sent messages
-   * to. It is null unless a message triggered that step.
+   * The replicas that the last step has sent messages to, plus the replica that ran it. The set is
+   * used to detect a broadcast. It is null unless a message triggered the step.
    */
   private recipients: Set<number> | null = null;
 
@@ -137,8 +136,8 @@ export class SearchExecution {
   }
 
   /**
-   * Returns how close the run seems to a safety failure, from 0 to 3. At 3 the version history has
-   * forked, and the run fails as soon as clients see both branches.
+   * Returns how close the run seems to a safety failure, from 0 to 3. Level 3 means that the key's
+   * versions have forked into two branches, so the run fails as soon as clients see both.
    */
   get suspicion(): number {
     return this.versions.isForked

@@ -38,6 +38,10 @@ import {
 } from './sequences.ts';
 import type { MoveSequence, SequenceContext } from './sequences.ts';
 
+/**
+ * The input of a `SafetySearch`: how to create runs, which faults to inject, and what counts as a
+ * failure.
+ */
 export interface SearchPlan {
   /** Creates a run with the given number of replicas and no interventions. */
   readonly runOf: (replicas: 3 | 5, seed: number) => Run;
@@ -82,8 +86,8 @@ const WAITS = [0, 1, 1, 2, 2, 3, 4, 6, 10];
  */
 const IDLE_EVENTS = 8;
 /**
- * For each level of suspicion, the percentage of runs that let the replicas recover and then query
- * them, instead of injecting more faults.
+ * For each level of suspicion (0 to 3), the percentage of runs that probe instead of injecting more
+ * faults. To probe is to let the replicas recover and then send requests to all of them.
  */
 const PROBE_PERCENTS = [4, 15, 50, 80];
 /**
@@ -207,9 +211,9 @@ export class SafetySearch {
     if (!this.observer.sendsUnasked) return dice.chance(30) ? interruptRequests : undefined;
     if (dice.chance(30)) return changeLeaders;
     if (!hasClients || suspicion > 0) return undefined;
-    // Use `reelectFormerLeader` only with five replicas. In that sequence, a leader is cut off with
-    // a minority and collects acknowledgements from it, which later become stale. With three
-    // replicas, the minority is the leader alone, so nobody could acknowledge.
+    // Use `reelectFormerLeader` only with five replicas. That sequence needs a follower to be cut
+    // off together with the leader, so that the leader collects acknowledgements which later become
+    // stale. With three replicas, a minority is the leader alone.
     if (simulation.replicas.length > 3) return dice.chance(20) ? reelectFormerLeader : undefined;
     return dice.chance(4) ? sendRequestToStaleLeader : undefined;
   }
@@ -243,7 +247,8 @@ export class SafetySearch {
 
   /**
    * Advances the execution until `limit`, until `isEnough` returns true, or until the replicas are
-   * idle. Offers each step's behaviours to the corpus.
+   * idle. After each step that changes state, it offers the execution to the corpus, with that
+   * step's coverage signatures.
    */
   private advance(execution: SearchExecution, limit: Micros, isEnough: () => boolean): void {
     const { simulation, faults, safety } = execution;

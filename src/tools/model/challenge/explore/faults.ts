@@ -23,6 +23,7 @@ import type { SearchObserver } from './execution.ts';
  * until they are released.
  */
 export type PairFault = 'block' | 'hold';
+/** Selects one-way connections, by the indexes of the sending and the receiving replica. */
 export type ReplicaPairPredicate = (from: number, to: number) => boolean;
 
 /**
@@ -165,7 +166,8 @@ export class FaultInjector {
   }
 
   private applyFilter(filter: MessageFilter, flight: Flight, kind: string): boolean {
-    // Skip a message on a blocked link, because it is lost anyway.
+    // Skip the message if its sender is blocked from reaching its receiver, because it is lost
+    // anyway.
     const treatment = this.pairs.block(flight.from, flight.to) ? undefined : filter(flight, kind);
     if (treatment !== undefined) this.planned.set(flight.id, treatment);
     return treatment !== undefined;
@@ -176,8 +178,8 @@ export class FaultInjector {
   }
 
   /**
-   * Describes the messages that are being held back from a replica. It gives each kind of message,
-   * and how the message's term compares with the replica's `term`.
+   * Returns a string that describes the held messages that are addressed to `replica`. It lists
+   * each kind of message, and how that message's term (`epoch`) compares with the replica's `term`.
    */
   heldFor(replica: number, term: number): string {
     if (this.held.length === 0) return this.pairs.hold((replica + 1) % 3, replica) ? 'held' : '';
@@ -188,8 +190,8 @@ export class FaultInjector {
   }
 
   /**
-   * Adds the interventions for the messages that filters have selected. Call this before the
-   * simulation advances.
+   * Carries out the `planned` treatments of single messages, by adding an intervention for each.
+   * Call this before the simulation advances.
    */
   carryOut(): void {
     if (this.planned.size === 0) return;

@@ -6,7 +6,8 @@
 const LABEL_MAX = 24;
 
 /**
- * Returns true for a short string that looks like the name of a type or role, and not like an id.
+ * Returns true for a label: a short string that looks like the name of a type or role, and not like
+ * an id.
  */
 export const isLabel = (value: unknown): value is string =>
   typeof value === 'string' && value.length <= LABEL_MAX && !/\d{3}/.test(value);

@@ -43,8 +43,10 @@ export interface MoveContext {
   readonly kinds: readonly string[];
 }
 
+/** One random action of the search, such as a partition, a restart or a client's request. */
 export type Move = (turn: MoveContext) => void;
 
+/** Matches no pair of replicas. Pass it to `setPairs` to lift a fault everywhere. */
 export const NO_PAIRS: ReplicaPairPredicate = () => false;
 /** The longest time that the search waits for a timer. */
 export const TIMER_WAIT_MAX = 3 * SECOND;
@@ -65,6 +67,10 @@ function groupAround(turn: MoveContext, replica: number, size: number): Set<numb
   return group;
 }
 
+/**
+ * Returns a random minority of the replicas that includes `replica`. Its size is random too, unless
+ * `size` asks for the largest minority.
+ */
 export function drawMinorityContaining(
   turn: MoveContext,
   replica: number,
@@ -254,8 +260,8 @@ export const isolateLeader: Move = (turn) =>
 export const sendRequestToLeader: Move = (turn) => sendRequestTo(turn, presumedLeaderOf(turn), 10);
 
 /**
- * Stops dropping and delaying individual messages. It then chooses at random whether to keep the
- * current partition, repair it, or replace it with another.
+ * Stops dropping and delaying individual messages. Then, at random, it keeps the current partition,
+ * heals it, or replaces it with another.
  */
 export const settleNetwork: Move = (turn) => {
   const { faults } = turn.execution;
@@ -267,8 +273,8 @@ export const settleNetwork: Move = (turn) => {
 
 /**
  * Sends a request to every replica, to expose any inconsistent state. If the challenge allows
- * payments, most of the requests are payments. They expose state as well as reads do, because a
- * payment's reply includes the version that the payment was applied to.
+ * payments, most of the requests are payments. A payment reveals as much as a read does, because
+ * its reply includes the version that it was applied to.
  */
 export const probeAllReplicas: Move = (turn) =>
   allReplicaIds(turn).forEach((replica) =>

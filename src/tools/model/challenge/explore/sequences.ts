@@ -30,6 +30,7 @@ export interface SequenceContext extends MoveContext {
   readonly isOver: () => boolean;
 }
 
+/** A scripted series of faults and requests, which advances the simulation between them. */
 export type MoveSequence = (turn: SequenceContext) => void;
 
 function endMessageFaults({ execution: { faults } }: MoveContext): void {
@@ -104,8 +105,8 @@ export const reelectFormerLeader: MoveSequence = (turn) => {
   if (dice.chance(80)) sendRequestTo(turn, successor, 10);
   faults.setPairs('block', (from, to) => from !== successor && to !== successor);
   runFor(ms(400));
-  // Let only the former leader reach a majority, so that no other of the five replicas can win the
-  // election.
+  // Keep only the former leader's connections, except the one to its successor. No other replica
+  // can then reach a majority and win the election.
   faults.setPairs(
     'block',
     (from, to) => (from !== former && to !== former) || from === successor || to === successor,
@@ -138,8 +139,8 @@ export const sendRequestToStaleLeader: MoveSequence = (turn) => {
 };
 
 /**
- * Cuts a replica off between two rounds of a request's messages, so that the last round reaches
- * only a minority.
+ * Cuts a replica off in the middle of a request that needs several rounds of messages, so that the
+ * last round reaches only a minority.
  */
 export const interruptRequests: MoveSequence = (turn) => {
   const { execution, dice, runFor } = turn;

@@ -28,9 +28,9 @@ export class VersionTracker {
   }
 
   /**
-   * Records a new version, and checks whether it forks the history. A fork is normally two versions
-   * with the same parent. But a blind write ignores the old value, so it may share its parent and
-   * never counts as a fork.
+   * Records a new version, and checks whether it forks the history. Two versions with the same
+   * parent (`base`) are normally a fork. A blind write is the exception, because it ignores the
+   * parent's value.
    */
   onCreated(version: HeldVersion, isBlind: boolean): void {
     const { id } = version.value;

@@ -79,8 +79,8 @@ export class ReplicaSummarizer {
   private readonly fields = memoizeByString(fieldsOf);
   private readonly entry = memoizeByString((json) => guessedEntry(JSON.parse(json)));
   /**
-   * The numeric fields that cannot be a term or an index, because they have decreased or left the
-   * plausible range.
+   * The numeric fields that cannot be counters (a term or an index), because they have decreased or
+   * left the plausible range.
    */
   private readonly noCounters = new Set<string>();
   /**

@@ -57,8 +57,8 @@ function canVoteAgain(all: Replicas, { replica, term, votedFor }: VoteRetraction
     id !== votedFor &&
     (candidate.term < term || (candidate.term === term && candidate.votedFor === id)) &&
     isAsUpToDate(candidate, voter);
-  // `isInUse` says whether `receiver`, the candidate that got the first vote, can still count that
-  // vote. A second vote is harmful only in that case.
+  // A second vote is harmful only if the first vote is still in use. That means that `receiver`,
+  // the candidate that got the first vote, can still count it.
   const receiver = all[votedFor ?? replica]!;
   const isInUse = voter.term < term || (votedFor !== replica && receiver.term === term);
   return isInUse && voter.term <= term && all.some(canStand);

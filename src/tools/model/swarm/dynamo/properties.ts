@@ -125,8 +125,8 @@ function neverWentBack({ simulation }: SwarmObservation): boolean {
       const [date = INITIAL_STAMP] = dates.get(returned!.id) ?? [];
       if (compareStamps(date, newest.get(op.key) ?? INITIAL_STAMP) > 0) newest.set(op.key, date);
     }
-    // A retried write can have several timestamps. Use the newest for the version that was read,
-    // because an older one could make the read look stale when it is not.
+    // Look up the timestamp (`date`) of the version that was read. A retried write can have
+    // several, so use the newest. An older one could make a fresh read look stale.
     const date = dates.get(seen!.id)?.at(-1) ?? INITIAL_STAMP;
     return compareStamps(date, newest.get(key) ?? INITIAL_STAMP) >= 0;
   });
@@ -152,8 +152,8 @@ function withinReportedStaleness({ simulation }: SwarmObservation): boolean {
         if (compareStamps(date, newest.get(before.key) ?? INITIAL_STAMP) > 0)
           newest.set(before.key, date);
       }
-      // A retried write can have several timestamps. Use the newest for the version that was read,
-      // because an older one could make the read look stale when it is not.
+      // Look up the timestamp (`date`) of the version that was read. A retried write can have
+      // several, so use the newest. An older one could make a fresh read look stale.
       const date = dates.get(seen!.id)?.at(-1) ?? INITIAL_STAMP;
       return compareStamps(date, newest.get(op.key) ?? INITIAL_STAMP) >= 0;
     });
@@ -263,7 +263,8 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
     holds: neverWentBack,
   }),
   safety('changes-replace-what-they-saw', {
-    // Clock skew is allowed, because the coordinator timestamps each write later than the version that it read.
+    // This property holds even with clock skew, because the coordinator gives each write a later
+    // timestamp than the version that it read.
     given: (conditions) =>
       quorumsMeet(conditions) &&
       noRetries(conditions) &&
@@ -284,8 +285,8 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
   }),
   safety('refused-had-no-effect', { given: noResends, holds: refusedHadNoEffect }),
   safety('changes-happen-once', {
-    // A write is applied at most once only if retries are deduplicated. Paxos does that. So does a
-    // fixed coordinator, as long as the run has no crashes.
+    // A write is applied at most once only if retries are deduplicated. Paxos always deduplicates
+    // them. A fixed coordinator does so only if the run has no crashes.
     given: (conditions) =>
       hasOnePaxos(conditions) ||
       (!conditions.faults.has('crash') && dynamoSettings(conditions).coordinator !== 'member'),

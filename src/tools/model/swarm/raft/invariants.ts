@@ -2,10 +2,10 @@
  * Checks the five safety properties in Figure 3 of the Raft paper, each time a replica handles an
  * input.
  *
- * The checks are incremental. The checker remembers each replica's state from the previous check,
- * and looks only at the entries that were appended, committed or applied since then. It compares
- * those entries with a record of all replicas so far. The record holds the leader of each term. For
- * each log index, it also holds the first entry that was seen, committed and applied there.
+ * The checks are incremental: they look only at the entries that the replica has appended,
+ * committed or applied since its previous check. Those entries are compared with what all replicas
+ * have done so far. For that, the checker records the leader of each term, and the first entry that
+ * was seen, committed and applied at each log index.
  */
 import type { CloneableObserver, ReplicaView } from '../../../../engine/kernel/ports.ts';
 import type { Micros, ReplicaId } from '../../../../engine/model.ts';
@@ -50,7 +50,10 @@ function same(a: RaftEntry | undefined, b: RaftEntry | undefined): boolean {
   return a.kind !== 'command' || b.kind !== 'command' || a.request.id === b.request.id;
 }
 
-/** Returns true if the log has this entry at `index`, or a snapshot that covers it. */
+/**
+ * Returns true if the log holds this entry at `index`, or if a snapshot has replaced that part of
+ * the log.
+ */
 const holds = (log: RaftLog, index: number, entry: RaftEntry): boolean =>
   index < log.first || same(entry, entryAt(log, index));
 

@@ -108,7 +108,8 @@ const disksKeepUp = ({ scenario }: SwarmConditions): boolean => {
   return scenario.hosts.every(({ disk }) => disk?.kind !== 'uniform' || 6 * disk.max < deadline);
 };
 /**
- * Returns false if lease reads are enabled and some host's clock drifts by more than `driftBound`.
+ * Returns true unless lease reads are unsafe, which they are if they are enabled and some host's
+ * clock drifts by more than `driftBound`.
  */
 const leasesHold = ({ scenario, service }: SwarmConditions): boolean => {
   const { reads, driftBound = DEFAULT_CLOCK_DRIFT_PPM } = service.settings.raft ?? {};
