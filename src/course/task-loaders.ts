@@ -1,5 +1,6 @@
 const load = async () => (await import('./tasks.ts')).createCourseTasks;
 
+/** Maps each of the course's worker tasks to the function that loads its code. */
 export const COURSE_TASK_LOADERS = {
   demoPlan: load,
   dial: load,

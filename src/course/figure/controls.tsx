@@ -41,6 +41,7 @@ function Button(props: {
   );
 }
 
+/** The Back and Next buttons, and the step counter, of a figure that shows a lesson. */
 export function FigureStepControls({ figure, text }: Props) {
   // The index of the current step, or null if the reader has left the lesson by changing the run.
   const position = useApp(({ guided }) => guided?.index ?? null);
@@ -64,6 +65,7 @@ export function FigureStepControls({ figure, text }: Props) {
   );
 }
 
+/** The buttons with which the reader plays or changes a figure's run, such as Read and Pay. */
 export function FigureRunControls(props: Props & { readonly controls: readonly FigureControl[] }) {
   const { figure, text } = props;
   const { words } = useShell();

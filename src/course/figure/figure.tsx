@@ -170,9 +170,9 @@ function Content(props: {
   );
   const isBusy = useApp(hasTraffic);
   const position = useApp(({ guided }) => guided?.index);
-  // Remember the most recent lesson step, because the step decides which kind of picture is shown.
-  // If the reader changes the run, there is no current step any more, but the figure should keep
-  // the same kind of picture.
+  // Remember the most recent lesson step, because it decides which kind of picture is shown. If the
+  // reader changes the run, the lesson stops and has no current step, but the kind of picture
+  // should stay the same.
   const [stepIndex, setStepIndex] = useState(figure.link.lesson?.step ?? 0);
   const current = figure.stepIndexes[position ?? -1];
   if (current !== undefined && current !== stepIndex) setStepIndex(current);

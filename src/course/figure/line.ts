@@ -25,9 +25,9 @@ export const isPayment = ({ op }: OperationRecord): boolean =>
 /**
  * Returns the payment that a stale read missed, or undefined if there is none.
  *
- * The only candidate is the last write that was confirmed before `read` began. That write must be a
- * payment. A payment lowers the balance, so the read missed it if the read returned more than the
- * balance after the payment.
+ * Only the last write that was confirmed before `read` began is considered, and only if it is a
+ * payment. Payments lower the balance, so the read missed the payment if it returned a higher
+ * balance than the payment left.
  */
 export function findPaymentMissedByRead(read: OperationRecord, all: readonly OperationRecord[]) {
   const write = all.findLast(
@@ -41,8 +41,8 @@ export function findPaymentMissedByRead(read: OperationRecord, all: readonly Ope
 }
 
 /**
- * Returns the requests that users made by hand. The list is empty if the scenario is not a wallet,
- * or also has background traffic.
+ * Returns the wallet requests that the user made by hand. Returns an empty list if the scenario has
+ * background traffic or is not about a wallet.
  */
 export const manualWalletRequests = (state: State): readonly OperationRecord[] =>
   hasTraffic(state) || !isWalletScenario(state.scenario)
@@ -98,8 +98,9 @@ export function figureRunCaption(
 }
 
 /**
- * Returns the caption for a figure that shows a step of a lesson. Figures never ask a step's
- * prediction question. Once such a step has finished, its caption explains the right answer.
+ * Returns the caption for a figure that shows a lesson step. A step may have a bet (a prediction
+ * question), which figures never ask. Once such a step has finished, the caption explains the bet's
+ * right answer.
  */
 export function figureStepCaption(
   context: LessonTextContext,

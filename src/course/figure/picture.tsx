@@ -54,9 +54,9 @@ export function FigurePicture(props: {
 }
 
 /**
- * Shortens the map label for one side of a partition to just the side's name. The replicas' own
- * labels already show the side's state. After a repair the label is not shortened, because it then
- * shows how many writes the side lost.
+ * Shortens the map label for one side of a partition to just the side's name, because the replicas'
+ * labels already show the side's state. The exception is a label with `writesOutcome`, which shows
+ * how many writes the side lost when the partition healed.
  */
 const nameOnly = (side: SideLabelModel): SideLabelModel =>
   side.writesOutcome

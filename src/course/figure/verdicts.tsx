@@ -18,8 +18,8 @@ export function FigureVerdicts({ text }: { readonly text: FigureMessages }) {
   const outcomes = metrics.wholeRun;
   const { consistency, convergence, brokenInvariant } = useVerdicts(scenario, metrics, outcomes);
   const words = useMessages();
-  // The figure's caption describes only the latest request. So if an earlier request went
-  // unanswered, say how long ago that was.
+  // If an earlier request went unanswered, describe its outcome and how long ago it was made. The
+  // figure's caption would not mention it, because the caption covers only the latest request.
   const past = useApp(({ summary: { operations, time } }) => {
     const missed = operations.findLast(isUnanswered);
     return missed && missed !== operations.at(-1)

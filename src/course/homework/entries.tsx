@@ -23,8 +23,8 @@ export function HomeworkTeachSection() {
 }
 
 /**
- * The banner that leads back to the Homework page while the teacher solves their own task on the
- * map.
+ * The banner that leads back to the Homework page. It is shown while the teacher is on the map,
+ * making the run from which a custom task is built.
  */
 export function BackToHomeworkBanner() {
   const { app } = useShell();

@@ -84,9 +84,8 @@ function TaskForm(props: HomeworkTextProps & { readonly teacher: TeacherRun }) {
     );
   if (!measured) return message;
 
-  // Use the draft's goals only if this scenario can measure all of them, and otherwise use the
-  // suggested goal. The draft may come from another scenario, so its goals can refer to phones or
-  // replicas that this scenario lacks.
+  // The draft may have been written for another scenario, so its goals can refer to phones or
+  // replicas that this scenario lacks. In that case, use the suggested goal instead.
   const goals = draft.goals?.every(({ reading }) => measured.names.includes(reading))
     ? draft.goals
     : [suggestedGoal(measured)];

@@ -52,7 +52,7 @@ export interface TaskDraft {
   readonly maxActions: number | null;
 }
 
-/** The reason why a teacher's run cannot be turned into a homework task. */
+/** The reason why a teacher's run cannot be turned into a custom homework task. */
 export type OwnTaskProblem = 'unsolved' | 'trivial' | 'tooManyActions' | 'tooLong' | 'failed';
 
 export const EMPTY_TASK_DRAFT: TaskDraft = {
@@ -64,8 +64,8 @@ export const EMPTY_TASK_DRAFT: TaskDraft = {
 };
 
 /**
- * How much longer the idle run lasts than the teacher's run, in microseconds. This catches goals
- * that a student could reach just by waiting.
+ * The extra time, in microseconds, for which the idle run (the run without any actions) continues
+ * after the teacher's run has ended. This catches goals that a student could reach just by waiting.
  */
 const IDLE_WAIT = 60_000_000;
 
@@ -132,6 +132,10 @@ export interface GoalMeasurements {
   readonly idle: readonly Sample[];
 }
 
+/**
+ * Simulates the teacher's run with and without its actions, and samples the readings that goals can
+ * use.
+ */
 export async function measureTeacherRun(
   runner: PageTaskRunner,
   teacher: TeacherRun,
@@ -179,8 +183,8 @@ function goalAt(reading: string, measured: LessonReadings): GoalDraft {
 }
 
 /**
- * Returns the goals on this reading that the teacher's run reaches and the idle run does not. Goals
- * from later samples come first.
+ * Returns the goals on `reading` (a named measurement) that the teacher's run reaches and the run
+ * without actions (`idle`) does not. Goals from later samples come first.
  */
 const acceptedGoals = (reading: string, { own, idle }: GoalMeasurements): GoalDraft[] =>
   own
@@ -190,8 +194,8 @@ const acceptedGoals = (reading: string, { own, idle }: GoalMeasurements): GoalDr
     .toReversed();
 
 /**
- * Returns the default goal for a reading. It prefers a goal that the teacher's run reaches and the
- * idle run does not.
+ * Returns the default goal for a reading (a named measurement). It prefers a goal that the
+ * teacher's run reaches, but that is not reached without any actions.
  */
 export const defaultGoalForReading = (reading: string, measured: GoalMeasurements): GoalDraft =>
   acceptedGoals(reading, measured)[0] ?? goalAt(reading, measured.own.at(-1)!.readings);

@@ -46,8 +46,7 @@ export function HomeworkResults({
     else saveFile('grades.csv', new Blob([csv], { type: 'text/csv' }));
   };
   const exemption = sameLinkNote(text, task, rows);
-  // Normally offer the "Identical" filter even if its count is 0. Hide an empty filter in two
-  // cases:
+  // Offer the "Identical" filter even if no row matches it, except in two cases:
   // - A note (`exemption`) says that some students submitted the same link. "Identical 0" would
   //   contradict that note.
   // - The task is a puzzle, whose solutions are never compared.

@@ -67,8 +67,8 @@ class Homework {
   }
 
   /**
-   * Makes a saved item the current task, and discards any grades. Without an item, the page asks
-   * the teacher to choose a task.
+   * Makes `item`, a task saved in My work, the current task, and discards any grades. If `item` is
+   * omitted, the page asks the teacher to choose a task.
    */
   open(item?: WorkItem): void {
     const read = item && readTask(item.text);
@@ -110,7 +110,7 @@ class Homework {
 
   grade(list: string, column?: string): void {
     const { task } = this.store.getState();
-    // If a file is dropped before a task is chosen, keep its text in the form for later.
+    // Grading needs a task. If none is chosen yet, keep the class list in the form for later.
     if (!task) return this.store.setState({ pasted: list, grading: { status: 'waiting' } });
     const read = readSubmissions(list, column);
     if (!read.ok) return this.stop({ status: 'refused', problem: read.problem, list });

@@ -35,8 +35,8 @@ export function describeTask(
     )
     .join(' · ');
   const instruction = lessonTextOf(lessonText, lesson, caption);
-  // Use the goal as the title if the caption has placeholders, because those are filled in only
-  // while the lesson plays.
+  // Use the goal as the title if the instruction is missing or has placeholders, which are filled
+  // in only while the lesson plays.
   const title = instruction === null || /\{[\w.-]+\}/.test(instruction) ? goal : instruction;
   return { title, goal, origin: lessonTitle(lessonText, lesson) };
 }

@@ -3,6 +3,7 @@ import { readTask, readTaskFile } from './formats/task.ts';
 import type { WorkItemOpener } from '../../ui/kit/feature.ts';
 import { getHomeworkController } from './state.ts';
 
+/** Opens a homework task that is saved in My work, the user's list of saved items. */
 export const homeworkWorkItemOpener: WorkItemOpener = {
   kinds: ['task'],
   open(app, item) {

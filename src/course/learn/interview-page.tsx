@@ -76,7 +76,7 @@ const loadEnglish = async () => (await import('./text/card/en.ts')).en.interview
 
 /**
  * The page for rehearsing interview questions. An address such as `?interview=acid` opens that
- * question with its answer. The page counts as finished in the course once every question has been
+ * question with its answer. The course marks this page as finished once every question has been
  * rehearsed.
  */
 export function InterviewPage() {

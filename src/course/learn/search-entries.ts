@@ -46,8 +46,8 @@ const LESSON_ALIASES: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Returns the text keys of a step's explanations, for indexing. The options of a prediction
- * question are left out, because most of them are false statements.
+ * Returns the text keys of a step's explanations, for the search index. The options of a bet (a
+ * prediction question) are left out, because most of them are false statements.
  */
 const taughtIn = ({ result, bet, exercise }: LessonStep): (string | undefined)[] => [
   result,

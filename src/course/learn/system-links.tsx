@@ -8,7 +8,10 @@ import { openSystem } from '../systems/story/open-system.ts';
 const loadTexts: ChunkLoader<SystemTextsByName> = async (language) =>
   (await import('../../ui/systems/load-system.ts')).loadAllSystemTexts(language);
 
-/** Links to systems, labelled with their names. Ids that are not built in are skipped. */
+/**
+ * Renders links to simulated systems, labelled with their names. Skips any id that is not a
+ * built-in system.
+ */
 export function SystemLinks(props: { readonly label: string; readonly ids: readonly string[] }) {
   const { app } = useShell();
   const texts = useLazy(loadTexts);

@@ -4,8 +4,8 @@ import { setQuestionIdInUrl } from '../../app/routes/question-address.ts';
 import type { App } from '../../app/state/app.ts';
 
 /**
- * A common question is answered by a scripted run. While that run is playing, this keeps the
- * question's short URL in the address bar.
+ * Keeps a common question's short URL in the address bar while the lesson that answers it is
+ * playing.
  */
 export function syncAnswerUrl({ store }: App): void {
   let addressed: string | null = null;

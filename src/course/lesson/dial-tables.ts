@@ -8,7 +8,10 @@ import type { TaskWorkerFactory } from '../../engine/internal.ts';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import { openTaskWorker } from '../../worker/tasks/open-worker.ts';
 
-/** Loads an interactive figure's results for every combination of its parameter values. */
+/**
+ * Loads the table of a dial (an interactive figure), which holds its results for every slider
+ * position.
+ */
 export type DialTableLoader = (id: DialId) => Promise<DialResultTable>;
 
 /**

@@ -101,9 +101,10 @@ export class LessonCompletionTracker {
   }
 
   /**
-   * Returns the index of the first step that is new to the learner, which is normally 0. The AP
-   * lesson is an exception, because the steps before its first exercise repeat the app's opening
-   * sequence. A learner who has seen that sequence can start at the exercise.
+   * Returns the index of the first step that is new to the learner, which is normally 0. In
+   * `alwaysAnswerLesson`, the steps before the first exercise repeat the opening (the guided
+   * first-visit introduction). A learner who has finished the opening therefore starts at that
+   * exercise.
    */
   private firstNewStep(lesson: Lesson): number {
     const isRepeat =

@@ -77,9 +77,9 @@ export class LessonGrader {
   }
 
   /**
-   * Call this before applying an action of the learner. A failed attempt stays on screen with its
-   * explanation until the learner acts again, so this is where the exercise is reset. If the
-   * attempt has not failed, but the exercise has paused playback, playback resumes.
+   * Prepares for the learner's next action, and must be called before that action is applied. If
+   * the attempt has failed, resets the exercise. This waits until now so that the failure and its
+   * explanation stay on screen. Otherwise, if the exercise has paused playback, resumes it.
    */
   beforeAction(): void {
     const { store } = this.app;
@@ -124,9 +124,9 @@ export class LessonGrader {
       this.app.player.playExcerpt({ run: scene.run, at: scene.from }, scene.until);
     } else if (answers) {
       this.store.setState({ triedAnswerIndexes: [...answers.keys()], wasAnswerShown: true });
-      // Choose which of the possible replies to play. The lesson has already shown that replying
-      // with the old balance fails. So play the opposite case: the reply that works in the run with
-      // the payment, but fails in the run without it.
+      // Choose which reply to play. The proof has two runs (`worlds`), with and without a payment.
+      // The lesson has already shown that replying with the old balance fails. So play the opposite
+      // reply, which works with the payment but fails without it.
       const guess = answers.findIndex(({ worlds }) =>
         worlds.every((world) => isConsistentAndAvailable(world) === world.pays),
       );

@@ -38,8 +38,8 @@ export const mechanismViewAtStep = ({ steps }: Lesson, stepIndex: number) =>
 const DIAGRAMS: readonly (string | undefined)[] = ['tries', 'silence', 'leaders', 'events'];
 
 /**
- * Returns true if the step shows an interactive figure, recordings of real databases or a protocol
- * diagram. The page then hides the replication mode.
+ * Returns true if the step shows a dial (an interactive figure), recordings of real databases or a
+ * protocol diagram. The lesson does not display the replication mode during such a step.
  */
 export const showsDiagram = (lesson: Lesson, stepIndex: number): boolean =>
   lesson === RECORDINGS_LESSON ||
@@ -58,9 +58,9 @@ const startsAutomatically = (step: LessonStep): boolean =>
     : isTextOnlyStep(step) && step.assertions !== undefined;
 
 /**
- * Returns whether the learner's action is the one that the step asked for. Any subset of the
- * requested cables is accepted, because a single drag cannot always cross every cable of a
- * partition.
+ * Returns whether the learner's action is the one that the step asked for. For a cut, any subset of
+ * the requested fibres (network connections) is accepted, because a single drag cannot always cross
+ * them all.
  */
 function isRequestedAction(asked: LessonIntervention, action: DemoAction): boolean {
   if (action.kind === 'repair') return asked.kind === 'heal';
@@ -133,9 +133,9 @@ export function compileLessonStep(
     pauseMs: advancesAutomatically ? 0 : Infinity,
     isVerdict: !exercise && (bet !== undefined || result !== undefined || part === 'say'),
     ...(caption !== undefined && { caption }),
-    // If the next step asks a question about this run, hide refused requests by leaving them out of
-    // `reveals`. They would give away the answer. The exception is a step with a result caption,
-    // since that caption may refer to them.
+    // If the next step has a bet (a prediction question) about this run, leave refused requests out
+    // of `reveals`, because showing them would give away the answer. A step with a `result` caption
+    // still shows them, since that caption may refer to them.
     ...(!result && precedesBet && { reveals: ['mode', 'verdict'] }),
     // Also hide refused requests if the step shows a diagram. In the diagram, a partitioned leader
     // still appends to its log. That would seem to contradict a map that marks the same leader as

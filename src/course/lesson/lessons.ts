@@ -65,10 +65,9 @@ const needsTime = ({ exercise }: LessonStep): boolean =>
   exercise?.allowed?.some((free) => free !== 'changeMode') ?? true;
 
 /**
- * Returns the steps to put in the player's script, in order to show the step `stop`. Normally these
- * are all steps of the lesson, or all steps of the talk in progress. But a presenter may open a
- * step that is not part of the talk. The script then has only that step, so that the talk can
- * resume afterwards.
+ * Returns the steps that the player's script needs in order to show the step `stop`. Normally these
+ * are all steps of the lesson, or of the classroom talk in progress. If a presenter opens a step
+ * outside the talk, the script has only that step, so that the talk can resume afterwards.
  */
 function scriptStepsFor(stop: LessonStepRef, talkMinutes: number): readonly LessonStepRef[] {
   const { lesson } = stop;
@@ -143,9 +142,9 @@ class Lessons {
   }
 
   /**
-   * Returns true if the end of the open lesson leads to the next item of the course. That is never
-   * so in presenter view, where the end leads to the next lesson. The presenter may have only a
-   * remote, which is enough for a lesson but not for every item of the course.
+   * Returns true if finishing the open lesson leads to the next item of the course. In presenter
+   * view it leads to the next lesson instead, because some course items cannot be operated with a
+   * presentation remote.
    */
   isSelfStudy(): boolean {
     const { lesson, talkMinutes } = this.grader.store.getState();
@@ -251,9 +250,9 @@ class Lessons {
     const grading = this.grader.store.getState();
     const end = grading.shownSolution?.until ?? 0;
     if (hasUnshownSolution(grading)) {
-      // Return true, to mark the click as handled, even if no solution can be shown yet. The worker
-      // may still be computing the answers to the proof exercise. An unhandled click would advance
-      // the lesson and skip those answers.
+      // Return true even if no solution can be shown yet, because the worker may still be computing
+      // the answers to the proof exercise. Returning false would advance the lesson and skip those
+      // answers.
       this.grader.showSolution();
       return true;
     }

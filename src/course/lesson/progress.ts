@@ -7,8 +7,8 @@ import type { Scene } from '../../formats/lesson/scenes.ts';
 import type { GuidedState } from '../../app/player/script.ts';
 
 /**
- * The reason why a lesson cannot be played: it is invalid (`unfit`), a question is ambiguous
- * (`bet`), or its simulation failed.
+ * The reason why a lesson cannot be played: it is invalid (`unfit`), a prediction question does not
+ * have exactly one right option (`bet`), or its simulation failed.
  */
 export type UnplayableReason =
   | { readonly kind: 'unfit'; readonly problem: Problem }
@@ -23,7 +23,10 @@ export interface StepAttempt {
    * seeds tried so far, and `same` counts those that gave the same answer.
    */
   readonly otherSeedResults: { readonly same: number; readonly runs: number } | null;
-  /** The latest metrics of the learner's run (`readings`), and whether it follows the exercise's rules (`conduct`). */
+  /**
+   * The latest readings (named measurements) of the learner's run, and whether the run follows the
+   * exercise's rules (`conduct`).
+   */
   readonly latestJudgement: {
     readonly readings: LessonReadings;
     readonly conduct: ExerciseRulesResult;
@@ -62,7 +65,7 @@ export interface LessonGradingState extends StepAttempt {
   readonly lesson: Lesson | null;
   readonly scenes: readonly Scene[];
   readonly stepIndex: number;
-  /** The length in minutes of the classroom presentation in progress, or 0 if there is none. */
+  /** The length in minutes of the classroom talk in progress, or 0 if there is none. */
   readonly talkMinutes: number;
   /** Grading results of the steps simulated so far, in order. */
   readonly stepResults: readonly StepResult[];
@@ -130,8 +133,8 @@ export const isHomework = ({ steps }: Lesson): boolean =>
   steps.length === 1 && steps[0]!.exercise !== undefined && !steps[0]!.exercise.capProof;
 
 /**
- * Returns true if the step's exercise is unsolved and has a solution that should be shown before
- * the lesson continues. Always false for homework, whose solution is never revealed.
+ * Returns true if the step's exercise is unsolved and its solution should be shown before the
+ * lesson continues. Always false for homework, where continuing does not reveal the solution.
  */
 export function hasUnshownSolution(progress: LessonGradingState): boolean {
   const { lesson, shownSolution, settingsOutcomes } = progress;

@@ -14,9 +14,9 @@ export async function evaluateLessonsInWorker(
 }
 
 /**
- * Measures the named metrics at each of `moments`. A moment is a run and a time in that run. A
- * single worker measures all moments, so that it can continue a simulation from one moment to the
- * next.
+ * Measures the given readings (named numbers from a run) at each of `moments`. A moment is a run
+ * and a time in that run. One worker measures all moments, so that it can continue a simulation
+ * from one to the next.
  */
 export async function measureLessonReadings(
   openWorker: TaskWorkerFactory,

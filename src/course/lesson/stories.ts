@@ -21,9 +21,10 @@ export function whiteboardRunForStep({ lesson, stepIndex }: LessonStepRef): Run 
   if (WHITEBOARD_STORIES.includes(lesson)) return scenesOf(lesson)[stepIndex]!.run;
   if (stepIndex < lesson.steps.length - 1) return undefined;
   const answer = answerPlayedBy(lesson);
-  // Find the whiteboard story that belongs to this lesson. A lesson that plays an `Answer` has a
-  // story only if the answer's subject is a question. If the subject is a safeguard or a bug, the
-  // user stays in the lesson's run, and can switch the safeguard or bug on and off there.
+  // Find the whiteboard story that belongs to this lesson. An `Answer` is a short demonstration of
+  // a common question, a safeguard or a bug. Only those about a question have a story. For the
+  // others, the user stays in the lesson's run, and can switch the safeguard or bug on and off
+  // there.
   const id = answer
     ? 'question' in answer.subject && STORY_OF_ANSWER[answer.scene]
     : STORY_OF_SCENE[itemOfLesson(lesson).id];

@@ -1,4 +1,4 @@
-/** Plans for classroom presentations: the built-in lesson steps that each one covers, in order. */
+/** Plans for classroom talks: the built-in lesson steps that each talk covers, in order. */
 import { findAnswerByLessonId, lessonOfAnswer } from '../content/answers/list.ts';
 import { CLASSIC_SCENES } from '../content/classics/index.ts';
 import { LESSONS } from '../content/lessons/index.ts';
@@ -40,7 +40,10 @@ export const answerPlayedBy = (lesson: Lesson): Answer | undefined =>
 export const endsWithTryItYourself = (lesson: Lesson): boolean =>
   answerPlayedBy(lesson) !== undefined || WHITEBOARD_STORIES.includes(lesson);
 
-/** The lessons listed for self-study. Excludes the lesson `story`, a copy of the opening for classroom use. */
+/**
+ * The lessons listed for self-study. Excludes the lesson `story`, which repeats the app's
+ * first-visit introduction for classroom use.
+ */
 export const SELF_STUDY_LESSONS: readonly Lesson[] = LESSONS.filter(({ id }) => id !== 'story');
 
 /**
@@ -56,8 +59,8 @@ export const isShortLesson = (lesson: Lesson): boolean =>
  * each of the three talks, which last 10, 20 and 45 minutes (`TALK_LENGTHS_MINUTES`). A duration of
  * 0 skips the segment.
  *
- * Some steps draw a conclusion from an exercise. A segment with such a step must include the
- * exercise too. The presenter plays the exercise's solution with the remote.
+ * If a segment has a step that draws a conclusion from an exercise, it must include that exercise
+ * too. The presenter then plays the exercise's solution with the remote.
  */
 export const TALK_PLAN = [
   { id: 'intro', lesson: null, steps: [], minutes: [1, 2, 2] },

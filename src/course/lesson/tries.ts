@@ -10,12 +10,12 @@ import type { LessonGradingState } from './progress.ts';
 import { builtInLesson } from './talks.ts';
 
 /**
- * Handles a special rule of one exercise, in which the learner must first crash replicas and then
- * pay as Asha. A payment before the crashes proves nothing. So this function discards Asha's result
- * if she made her request before the last crash.
+ * Discards the result of Asha's request if she made it before the last crash. This applies to only
+ * one exercise, where the learner must first crash replicas and then pay as Asha, so an earlier
+ * payment proves nothing.
  *
- * The rule is applied here, and not in the exercise's goal. Changing the goal would change the
- * grading of homework that teachers have already set.
+ * The rule is not part of the exercise's goal, because changing the goal would change the grades of
+ * homework that teachers have already set.
  */
 export function ignoreResultBeforeLastCrash(
   exercise: Exercise,

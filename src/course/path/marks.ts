@@ -43,6 +43,10 @@ export const markFinished = (storage: Storage, item: ChapterItem): void =>
 export const markEnded = (storage: Storage, item: ChapterItem, isEarned: boolean): void =>
   writeProgressMark(storage, isEarned ? finishedStorageKey(item) : endedStorageKey(item));
 
+/**
+ * Returns true if the learner has reached the end of the item, with or without completing its
+ * exercises.
+ */
 export const hasEnded = (storage: Storage, item: ChapterItem): boolean =>
   readProgressMark(storage, endedStorageKey(item)) === '1' || isFinished(storage, item);
 
@@ -56,7 +60,8 @@ export function isFinished(storage: Storage, item: ChapterItem): boolean {
   const { questions } = CHAPTERS.find(({ id }) => id === item.id)!;
   const isKnown = (kind: string): boolean =>
     record[kind] !== undefined && record[kind].solvedAt > record[kind].missedAt;
-  // A set made by a teacher has questions of kind `repair` instead of `lost`, so accept either.
+  // The kinds `repair` and `lost` ask the same question. A set made by a teacher has only `repair`,
+  // so accept that in place of `lost`.
   const isEarned = questions.every(
     ([kind]) => isKnown(kind) || (kind === 'lost' && isKnown('repair')),
   );
@@ -80,13 +85,13 @@ export function advanceResumeIndex(storage: Storage, item: CourseItem, place: nu
 }
 
 /**
- * Returns the next item of the course that has not ended.
+ * Returns the next item of the course whose end the learner has not reached.
  *
  * `ending` is the item that the learner has just completed, if any. The search starts after
  * `ending`, or else at the item that was opened last. It wraps around, to pick up skipped items.
  *
- * If all items have ended, there are two cases. If `ending` is given, the result is undefined.
- * Otherwise it is the first item that has ended without being finished (see the top of this file).
+ * If the learner has reached the end of every item, the result is undefined when `ending` is given.
+ * Otherwise it is the first item that still has unsolved questions or exercises.
  */
 export function nextCourseItem(storage: Storage, ending?: CourseItem): CourseItem | undefined {
   const ended = ending ? indexInCourse(ending) : -1;

@@ -12,6 +12,10 @@ export function openCourseItem(app: App, item: CourseItem): void {
   openCourseItemWith(() => loadLessons(app), app, item);
 }
 
+/**
+ * Opens the next item of the course, or the Learn page if none is left. `ending` is the item that
+ * the learner has just completed.
+ */
 export function continueCourse(app: App, ending?: CourseItem): void {
   continueCourseWith(() => loadLessons(app), app, ending);
 }

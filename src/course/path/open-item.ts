@@ -29,8 +29,8 @@ export function openCourseItemWith(loadLessons: LoadLessons, app: App, item: Cou
   if (indexInCourse(item) >= 0)
     writeProgressMark(storage, LAST_COURSE_ITEM_MARK, courseItemKey(item));
   const { page, origin } = app.store.getState();
-  // Make Close return to the course page, even if this item was opened from the end of another
-  // item.
+  // Make the Close button return to the course page (`origin`), even if this item was opened from
+  // the end of another item.
   const keepOrigin = (): void => {
     if (page === 'learn') return;
     app.store.setState({ origin: origin?.page === 'learn' ? origin : originForPage('learn') });
@@ -48,6 +48,10 @@ export function openCourseItemWith(loadLessons: LoadLessons, app: App, item: Cou
   requestedCourseItemStore(app).setState({ ...item }, true);
 }
 
+/**
+ * Opens the next item of the course after `ending`, or the Learn page if none is left.
+ * `loadLessons` loads the lesson controller if the item needs it.
+ */
 export function continueCourseWith(loadLessons: LoadLessons, app: App, ending?: CourseItem): void {
   const next = nextCourseItem(app.storage, ending);
   if (next) openCourseItemWith(loadLessons, app, next);

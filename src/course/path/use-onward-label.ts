@@ -6,8 +6,8 @@ import { useLazy } from '../../ui/kit/lazy.ts';
 import { loadCourseText } from './text/load.ts';
 
 /**
- * A course item ends with a button that leads to the next item. This hook returns a function that
- * gives the button's label, from the item that is ending.
+ * Returns a function that gives the label of the button at the end of a course item (`ending`).
+ * That button leads to the next item.
  */
 export function useNextItemLabel(): (ending: CourseItem) => string {
   const { app, words } = useShell();

@@ -6,8 +6,8 @@ export const feature: Feature = {
   loadLearnEntries: async (language) => (await import('./entries.ts')).learnEntries(language),
   onStart({ app }) {
     const id = new URLSearchParams(location.search).get('question');
-    // If the URL names a page as well as a question, the user opened that page after the question's
-    // answer. Do not open the answer, because it would replace the page.
+    // If the URL names both a question and a page, the user opened the page after viewing the
+    // question's answer. Do not open the answer again, because it would replace that page.
     if (id === null || pageInQuery(location.search)) return;
     import('./open.ts').then(
       ({ openQuestionFromUrl }) => openQuestionFromUrl(app, id),

@@ -6,6 +6,7 @@ import type { AnswerSubject } from '../content/answers/list.ts';
 import { decodeLink } from '../../formats/link/link.ts';
 import type { ShellContext } from '../../ui/kit/context.ts';
 
+/** Starts the short lesson that demonstrates `subject`, such as a common question. */
 export function openAnswer(
   { app, mainApp = app }: Pick<ShellContext, 'app' | 'mainApp'>,
   subject: AnswerSubject,

@@ -57,8 +57,8 @@ class Recorder {
     this.app = app;
     this.document = app.work.open();
     app.store.subscribe((now, before) => {
-      // Check whether to resume recording each time a whole new run is opened, because that run may
-      // belong to the last demo. A new `undoHistory` object is the sign of such a run.
+      // A new `undoHistory` object means that a different run has been opened. That run may belong
+      // to the last demo, so check whether to resume recording.
       if (now.undoHistory !== before.undoHistory) queueMicrotask(() => this.resumeIfOnScreen());
     });
   }
@@ -239,9 +239,9 @@ class Recorder {
       !known.interventions.some((old) => isEqualIgnoringKeyOrder(old, intervention));
     const added = run.interventions.filter(isNew);
     const count = known.interventions.length + added.length;
-    // Treat the change as a user's action if it only added interventions to the run. Also accept a
-    // change that removed some, provided that the new ones come after the step's start. That
-    // happens when the user acts in the middle of a step, which discards the step's later actions.
+    // The change is a user's action if it only added interventions to the run. It is also one if it
+    // removed some and added new ones after the step's start, because acting in the middle of a
+    // step discards the step's later actions.
     const isAction =
       added.length > 0 && (run.interventions.length === count || added[0]!.at > this.scene.from);
     if (isAction) return this.recordActions(added);
@@ -262,10 +262,10 @@ class Recorder {
   }
 
   /**
-   * Records new interventions as a new step. The author may act while the selected step is still
-   * playing. The action is then normally postponed to that step's end. But the timing is taken to
-   * be deliberate if the author had paused playback, or has picked a specific message. In those
-   * cases the action keeps its exact time.
+   * Records new interventions as a new step. If the author acts while the selected step is still
+   * playing, the action is normally postponed to that step's end. It keeps its exact time only if
+   * the timing is deliberate: the author had paused playback, or the action targets a specific
+   * message.
    */
   private recordActions(added: readonly Intervention[]): void {
     const { demo, selected } = this.state;
@@ -314,8 +314,8 @@ class Recorder {
 }
 
 /**
- * Returns true if an edit may have made a caption or a question wrong. Such a text describes what
- * its step shows. So it is in doubt if the edit changed the step's run or the step's end time.
+ * Returns true if an edit may have made a step's caption or question wrong. That is assumed
+ * whenever the edit changed that step's run or end time.
  */
 function outdatesText(before: RecordedDemo, after: RecordedDemo): boolean {
   const old = scenesOfDemo(before);

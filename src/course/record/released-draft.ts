@@ -1,7 +1,7 @@
 /**
  * Converts a draft in the old version 1 format to a recorded demo. In such a draft, each text is
- * keyed by the time of the action that it describes. A question names only a metric, so its options
- * and its right answer are computed here by simulation.
+ * keyed by the time of the action that it describes. A question names only a reading (a value
+ * measured in the run), so its options and its right answer are computed here by simulation.
  */
 import { MODES, OUTCOMES, isConditionMet } from '../../engine/internal.ts';
 import { LESSON_READINGS, parseLessonDraft, parseReadingName, scenesOfDemo } from '../model.ts';
@@ -32,8 +32,8 @@ const OPTIONS = 3;
 
 /**
  * Parses a version 1 draft, or returns null if it is invalid. The result's `source` is the run that
- * the draft belongs to. That run is either saved with the draft, or is the run on screen. If it is
- * in neither place, `source` is null.
+ * the draft was written for. It is the run saved with the draft or else `onScreen`, and is null if
+ * neither matches the draft.
  */
 export function parseLegacyDraft(text: string, onScreen?: Source) {
   const {

@@ -94,9 +94,9 @@ function Step(props: StepProps) {
         label={isTitle ? text.name : text.caption({ step: index + 1 })}
         placeholder={isTitle ? text.name : text.captionHint}
         value={step.caption}
-        // Focusing a caption selects its step, but focusing the title does not. A new action is
-        // inserted after the selected step. So if the author named the demo halfway through
-        // recording, the next action would otherwise be inserted at the start.
+        // Focusing a caption selects its step, but focusing the title (the first step) does not.
+        // New actions are inserted after the selected step, so editing the title midway would
+        // otherwise send the next action to the start of the demo.
         onFocus={() => isTitle || recorder.select(index)}
         onChange={(caption) => recorder.write(index, { ...step, caption })}
       />

@@ -22,8 +22,9 @@ const FAULT_DURATION: Micros = 4_000_000;
 export const EMPTY_STEP: RecordedStep = { caption: '', interventions: [], duration: 0 };
 
 export function stepOfInterventions(timed: readonly Intervention[]): RecordedStep {
-  // An intervention may be tied to a point in a payment's progress. Remove that trigger. It
-  // identifies the payment by an absolute time, which would be wrong once the step is moved.
+  // An intervention may be triggered when a payment reaches a certain stage. Remove such triggers,
+  // because they identify the payment by an absolute time, which would be wrong once the step is
+  // moved.
   const interventions = timed
     .map(withoutPaymentTrigger)
     .map(({ at, ...rest }) => ({ after: at - timed[0]!.at, ...rest }));

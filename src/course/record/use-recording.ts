@@ -26,6 +26,7 @@ export function useRecording() {
   return { ...state, app, recorder, scenario, text, problems, lessonContext, faultContext };
 }
 
+/** What the recorder's components need: the demo being recorded, the recorder, and the texts. */
 export type Recording = NonNullable<ReturnType<typeof useRecording>>;
 
 export interface RecordingProps {

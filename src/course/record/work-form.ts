@@ -20,9 +20,9 @@ export const demoWorkItemOpener: WorkItemOpener = {
     const released = parseLegacyDraft(item.text, app.store.getState());
     if (!released) return 'unreadable';
     if (!released.source) return 'noRun';
-    // Reject an old draft that contains a user-written protocol, because converting the draft would
-    // run that code without the user's consent. No genuine draft is affected: the old format
-    // predates user-written protocols.
+    // Reject a draft in the old format if it contains a user-written protocol, because converting
+    // it would run that code without the user's consent. The old format never supported such
+    // protocols, so no real draft is rejected.
     if (protocolSourcesIn(released.source.run).length > 0) return 'unreadable';
     convertLegacyDraft(app, released.draft, released.source).then(
       (converted) => recorderOf(app).open(converted, item),

@@ -38,8 +38,8 @@ const MAX_WIDENINGS = 3;
 const SIZES = [1, 1.1, 1.25, 1.5];
 /**
  * How long the page must stay unchanged before it is captured. Some views refresh only a few times
- * a second, and do not mark themselves as busy in between. A shorter wait could mistake the pause
- * between two refreshes for the final picture.
+ * a second, so a shorter wait could mistake the pause between two refreshes for the final picture.
+ * Such views do not mark themselves as busy during that pause.
  */
 const QUIET_MS = 350;
 const BUSY =

@@ -58,13 +58,14 @@ async function restore(app: App, { guided, run, playhead }: State): Promise<void
   setSliderStop(app, guided.dialStop ?? 0);
   if (guided.chosenOption !== null) player.choose(guided.chosenOption);
   if (guided.phase === 'waiting') return;
-  // Do not finish the step if the script allows free input, as a system's demo does. Finishing
-  // would pause the step until the next click, but such a demo must keep playing.
+  // If the step had finished, finish it again, unless the script allows free input, as a system's
+  // demo does. Finishing pauses the step until the next click, but such a demo must keep playing.
   if (guided.phase === 'done' && guided.script.inputMode !== 'free') await finishStep(app);
   if (guided.stopAt === null) actions.showRun(run, playhead);
   else actions.seekAndPause(playhead);
 }
 
+/** Plays through the open lesson, talk or demo, and captures its steps as slides. */
 export async function captureDeck(
   capture: CaptureContext,
   onProgress: (share: number) => void,
@@ -101,9 +102,8 @@ export async function captureDeck(
       if (store.getState().guided?.script !== script) throw new Error('the script was left');
       player.goTo(index);
       const { prompt, pauseMs, isVerdict, dialStops = 1 } = script.steps[index]!;
-      // A step that only asks for an action and then advances (`leadsOn`) gets just one slide,
-      // which shows its prompt. It needs no slide for the action's result, because the next step
-      // shows that.
+      // Some steps only prompt for an action and then advance at once (`leadsOn`). Such a step gets
+      // one slide, for its prompt. The next step's slide shows the action's result.
       const leadsOn = prompt !== undefined && pauseMs === 0;
       const isReplacedByResult = isTalk && prompt !== undefined && isVerdict;
       if (prompt === 'answer' || leadsOn || isReplacedByResult) await addPage();

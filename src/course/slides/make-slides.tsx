@@ -85,8 +85,8 @@ export async function makeSlides(
     pause();
     // Let the browser paint the dialog first, because the capture blocks the main thread.
     await nextFrame().then(nextFrame);
-    // Close whatever would disturb the capture. The Share panel pauses the player, and an open page
-    // hides the run. A page stays open if the slide is meant to show that page.
+    // Close whatever would disturb the capture: the Share panel pauses the player, and an app page
+    // such as Teach hides the run. Keep such a page open if it is the slide's subject (`isOfPage`).
     if (isOfPage) actions.openPanel(page);
     else if (page !== null || format === 'print') actions.openPanel(null);
     startScript?.();

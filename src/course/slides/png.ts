@@ -38,8 +38,8 @@ async function imageWithFonts(
   await image.decode();
   const probe = contextOf(letters.length * CELL, CELL);
   await waitUntil(() => {
-    // Shift the image up, so that the strip of letters lands in the probe. Shift by an extra 4 px,
-    // so that the slide's lower edge is not mistaken for a letter.
+    // Shift the image up, so that the strip of test letters below the slide lands on the `probe`
+    // canvas. Shift by an extra 4 px, so that the slide's lower edge is not mistaken for a letter.
     probe.drawImage(image, 0, -HEIGHT - 4);
     return letters.every((_, i) => probe.getImageData(i * CELL, 0, CELL, CELL).data.some(Boolean));
   }, signal);

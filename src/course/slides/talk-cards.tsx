@@ -38,7 +38,8 @@ async function captureCard(
 }
 
 /**
- * Adds the talk's opening and closing slides around `steps`, whose page numbers must start at 2.
+ * Returns the slides of a talk: an opening slide, then `steps`, then a closing slide. The opening
+ * slide is page 1, so `steps` must be numbered from 2.
  */
 export async function withTalkCards(
   capture: CaptureContext,

@@ -5,6 +5,10 @@ import {
 } from '../../engine/internal.ts';
 import type { Micros, Run, Simulation, RerunProvider, Readings } from '../../engine/internal.ts';
 
+/**
+ * A request to measure `readings` in each of `runs` at the time `at`. Each run is one row of the
+ * table that compares strategies.
+ */
 export interface LiveRowsInput {
   readonly runs: readonly Run[];
   readonly readings: Readings;

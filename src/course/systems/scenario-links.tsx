@@ -10,8 +10,8 @@ import { DecisionsLink } from './decisions/decisions-link.tsx';
 import '../../ui/mode/dials.css';
 
 /**
- * Shows links for a scenario that is not a built-in system. They lead to the decisions of the
- * scenario's operators, and to the checks of whether its money adds up.
+ * Shows links for a scenario that is not a built-in system. They lead to the checks that its money
+ * adds up, and to its operators' scripted decisions.
  */
 export function ScenarioLinks() {
   const { openPanel } = useActions();

@@ -105,6 +105,7 @@ export function CrossMark({ x, y = MIDDLE, tone = 'cut' }: Placed) {
   );
 }
 
+/** Draws a network connection that has been cut. */
 export function CutLink({ x, y = MIDDLE }: Placed) {
   return (
     <>

@@ -33,8 +33,8 @@ const UNTRIED: TrialsState = {
 };
 
 /**
- * Returns the indexes of the options that meet the goal at the lowest cost. `price` is the name of
- * the metric that measures the cost.
+ * Returns the indexes of the options that meet the goal at the lowest cost. `price` names the
+ * measured value that counts as the cost.
  */
 export function cheapestPassingOptions(results: readonly ExerciseTrial[], price: string): number[] {
   const priceOf = ({ values }: ExerciseTrial): number => values[price] ?? Infinity;

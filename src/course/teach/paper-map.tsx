@@ -1,4 +1,7 @@
-/** A printable map of a lesson's replicas and links. Links that end up cut are dashed. */
+/**
+ * A printable map of a lesson's replicas and the cables between them. Cables that end up cut are
+ * dashed.
+ */
 import { playedInterventions } from '../../engine/internal.ts';
 import type { Scene } from '../../formats/lesson/scenes.ts';
 import { resolveScenarioOrThrow } from '../lesson/form.ts';

@@ -74,6 +74,10 @@ function startPresenting(
   enterPresenterView(shell, () => subject === 'talk' && actions.openPanel('intro'));
 }
 
+/**
+ * The section of the Teach page in which a teacher chooses what to present, and starts presenter
+ * view.
+ */
 export function PresentSection() {
   const context = useLessonTextContext();
   const shell = useShell();
@@ -86,8 +90,8 @@ export function PresentSection() {
   const chosen = useStore(choices);
   const { minutes = talkMinutes || USUAL_TALK, subject: wanted = talkMinutes > 0 ? 'talk' : open } =
     chosen;
-  // The stored choice "current" stands for whatever is on screen. The playground and the opening
-  // sequence have their own options, so select one of those if it is on screen.
+  // The stored choice "current" means whatever is on screen. If that is the playground or the
+  // opening (the first-visit introduction), select its own option in the list instead.
   const subject = wanted === 'current' ? open : wanted;
   const systems = useLazy(subject === 'system' ? loadSystemNames : null) ?? [];
   if (!context) return null;

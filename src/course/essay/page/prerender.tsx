@@ -142,9 +142,9 @@ async function mapStills(host: FigureHost, address: string) {
 const tables: Partial<Record<DialId, DialResultTable>> = {};
 
 /**
- * Renders the static pictures of a dial (a figure with a slider). The first picture shows the
- * slider's initial position. If a different position illustrates the essay's text, a second picture
- * shows that position. The second picture is for print, and for readers without JavaScript.
+ * Renders the stills (static pictures) of a dial, which is a figure with sliders. One still shows
+ * the dial's initial position. If the dial names a different position for printing, a second still
+ * shows that one. It is used on paper, and for readers without JavaScript.
  */
 function dialStills(host: FigureHost, id: DialId) {
   const table = (tables[id] ??= simulateAllDialPositions(id));
@@ -186,6 +186,9 @@ async function renderPage(language: Language) {
   return { language, address: ESSAY_FILE_NAMES[language], title, description, preview, body };
 }
 
+/**
+ * Renders the essay in each language, and returns each page's HTML body, file name and metadata.
+ */
 export async function renderEssayPages() {
   return [await renderPage('en'), await renderPage('hi-Latn'), await renderPage('hi')];
 }

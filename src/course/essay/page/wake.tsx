@@ -76,6 +76,7 @@ async function loadStyles(): Promise<void> {
   await new Promise((resolve) => link.addEventListener('load', resolve));
 }
 
+/** Replaces each figure's static picture with the live figure once it comes near the viewport. */
 export async function activateEssayFigures(): Promise<void> {
   const language = document.documentElement.lang as Language;
   const [host] = await Promise.all([

@@ -4,8 +4,8 @@ import type { Dial, DialOutcome } from './dial.ts';
 import { OutcomeBadge } from './frame.tsx';
 
 /**
- * A row of buttons with one button for each value of a figure's parameter (`axis`). If `outcome` is
- * given, a button also shows the outcome of its value, but only after the reader has tried that
+ * A row of buttons, one for each value of a parameter (`axis`) of a dial (an interactive figure).
+ * If `outcome` is given, a button also shows its value's outcome once the reader has tried that
  * value.
  */
 export function DialChoice(props: {

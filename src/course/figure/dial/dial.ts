@@ -8,7 +8,10 @@ import type { DialResult } from '../../model.ts';
 import type { MetricGrade } from '../../../ui/wording/figures.ts';
 import type { DialHost } from './host.ts';
 
-/** The state of an interactive figure: its parameter values (`position`) and their results. */
+/**
+ * The state of a dial (an interactive figure): its parameter values (`position`) and their
+ * simulated results.
+ */
 export interface Dial {
   readonly id: DialId;
   readonly host: DialHost;

@@ -16,11 +16,11 @@ const CABLES = DIALS.distance.axes.cable;
 const COSTS = ['wait', 'stale'] as const;
 
 /**
- * Returns how long the write waited and how long reads could be stale, in microseconds.
+ * Returns how long Ravi's payment waited and how long reads could be stale, in microseconds.
  *
- * The run times Asha's read for the last moment at which a read could be stale. If the checker
- * flags her read, the stale period therefore lasts from the end of the write until her read.
- * Otherwise there is no stale period.
+ * Asha's read is scheduled at the last moment at which a read could be stale. So if her read
+ * violates linearizability, reads were stale from the end of the payment until her read. Otherwise
+ * they were never stale.
  */
 function costsOf(result: DialResult) {
   const payment = firstRequestOfClient(result, 'ravi');
@@ -31,7 +31,9 @@ function costsOf(result: DialResult) {
   };
 }
 
-/** The interactive figure in which the reader changes the cable delay between the replicas. */
+/**
+ * The dial (interactive figure) in which the reader changes the cable delay between the replicas.
+ */
 export function DistanceDial({ dial }: DialViewProps<'distance'>) {
   const { distance: text, protocols } = dial.host.dialText;
   const { cable } = dial.position;

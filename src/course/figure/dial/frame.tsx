@@ -18,7 +18,7 @@ export function OutcomeBadge({ grade, text }: DialOutcome) {
   );
 }
 
-/** A link that opens the run of an interactive figure in the full app. */
+/** A link that opens the run behind a result of a dial (an interactive figure) in the full app. */
 export function OpenDialRunLink({
   dial,
   result,

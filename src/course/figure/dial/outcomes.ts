@@ -16,8 +16,10 @@ export const firstRequestOfClient = ({ requests }: DialResult, client: string): 
 export const balanceAt = ({ values }: Replica, time = Infinity): number =>
   values.findLast(({ at }) => at <= time)!.balance;
 
+/** Returns the wallet's balance at the start of the run. */
 export const openingBalance = ({ replicas }: DialResult): number => replicas[0]!.values[0]!.balance;
 
+/** Formats the balance that a request's reply reported, or returns "?" if it reported none. */
 export const replyBalanceText = ({ seen }: DialRequest): string =>
   seen === null ? '?' : rupees(seen);
 

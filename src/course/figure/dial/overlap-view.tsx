@@ -48,7 +48,7 @@ function Grid({ dial }: DialViewProps<'overlap'>) {
   );
 }
 
-/** The interactive figure about the overlap of read and write quorums. */
+/** The dial (interactive figure) that shows when read and write quorums overlap. */
 export function OverlapDial({ dial }: DialViewProps<'overlap'>) {
   const { host, position } = dial;
   const text = host.dialText.overlap;

@@ -18,11 +18,11 @@ import {
 } from './outcomes.ts';
 import { DialTimelineRowNames, DialTimeline } from './timeline.tsx';
 
-/** The id of the replica whose reply the reader chooses. */
+/** The id of the replica that the reader plays, by choosing its reply. */
 const READER = 'nariman-point';
 const REPLIES = DIALS.proof.axes.reply.filter((reply) => reply !== 'none');
 
-/** The interactive figure about the proof of the CAP theorem. */
+/** The dial (interactive figure) that illustrates the proof of the CAP theorem. */
 export function ProofDial({ dial }: DialViewProps<'proof'>) {
   const { host, results } = dial;
   const text = host.dialText.proof;

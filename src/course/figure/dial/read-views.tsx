@@ -70,7 +70,10 @@ function DraggedRead(props: {
   );
 }
 
-/** The interactive figure in which the reader moves a read of a single replica in time. */
+/**
+ * The dial (interactive figure) for a system with only one replica. A slider sets when a read
+ * happens.
+ */
 export function OneCopyDial({ dial }: DialViewProps<'one-copy'>) {
   const text = dial.host.dialText.oneCopy;
   const result = dial.results[0]!;
@@ -92,7 +95,10 @@ export function OneCopyDial({ dial }: DialViewProps<'one-copy'>) {
   );
 }
 
-/** The interactive figure in which the reader moves a read in time, under CP or AP. */
+/**
+ * The dial (interactive figure) that shows when a read is stale under CP and under AP. A slider
+ * sets when the read happens.
+ */
 export function StaleReadDial({ dial }: DialViewProps<'stale-read'>) {
   const { dialText: text } = dial.host;
   const result = dial.results[0]!;
@@ -111,6 +117,10 @@ export function StaleReadDial({ dial }: DialViewProps<'stale-read'>) {
   );
 }
 
+/**
+ * The dial (interactive figure) in which a second read can return an older value than the first.
+ * The reader moves the second read in time, and turns read repair on or off.
+ */
 export function SecondReadDial({ dial }: DialViewProps<'second-read'>) {
   const text = dial.host.dialText.secondRead;
   const result = dial.results[0]!;

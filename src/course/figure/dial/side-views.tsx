@@ -43,7 +43,10 @@ function paymentsLine(
     : text.stale({ value: replyBalanceText(asha) });
 }
 
-/** The interactive figure about payments on the two sides of a partition. */
+/**
+ * The dial (interactive figure) in which a customer on each side of a partition pays from the same
+ * wallet.
+ */
 export function PaymentsDial({ dial }: DialViewProps<'payments'>) {
   const { host, position } = dial;
   const { dialText: text } = host;
@@ -91,6 +94,10 @@ export function PaymentsDial({ dial }: DialViewProps<'payments'>) {
   );
 }
 
+/**
+ * The dial (interactive figure) that compares ways for a single-leader system to handle a
+ * partition.
+ */
 export function SingleLeaderDial({ dial }: DialViewProps<'single-leader'>) {
   const text = dial.host.dialText.singleLeader;
   const result = dial.results[0]!;

@@ -25,7 +25,7 @@ function mergeIntoSegments(outcomes: readonly DialOutcome[]) {
   return segments;
 }
 
-/** A slider for one parameter (`axis`) of an interactive figure. */
+/** A slider for one parameter (`axis`) of a dial (an interactive figure). */
 export function DialSlider(props: {
   readonly dial: Dial;
   readonly axis: string;
@@ -34,7 +34,7 @@ export function DialSlider(props: {
   readonly valueText: string;
   /**
    * Given the results for one value of the slider, returns the outcome to show on the track. If
-   * this prop is omitted, the track is plain.
+   * this prop is omitted, the track shows no outcomes.
    */
   readonly outcome?: (results: readonly DialResult[]) => DialOutcome;
   /** Returns the label to show below the track for a value. */

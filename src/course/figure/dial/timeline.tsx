@@ -43,6 +43,7 @@ function sizeInEm(element: HTMLElement) {
   return width > 0 && height > 0 ? { width, height } : null;
 }
 
+/** Draws the run behind a dial (an interactive figure) as a space-time diagram. */
 export function DialTimeline(
   props: Props & { readonly width?: number; readonly children?: ReactNode },
 ) {

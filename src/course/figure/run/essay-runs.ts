@@ -40,6 +40,7 @@ const runOf = (
   engineRevision: ENGINE_REVISION,
 });
 
+/** Encodes a run and a time in it as the URL fragment of a share link. Throws if that fails. */
 export function runFragment(run: Run, playhead: Micros): string {
   const encoded = encodeLink({ run, playhead });
   if (!encoded.ok) throw new Error(`a figure's link is ${encoded.problem.kind}`);

@@ -25,6 +25,7 @@ import type { App } from '../../../app/state/app.ts';
 import type { State } from '../../../app/state/state.ts';
 import { hasTraffic } from '../../../app/run/traffic.ts';
 
+/** The browser services that a figure's instance of the app needs from its host. */
 export type FigurePorts = Pick<AppPorts, 'openChannel' | 'everyFrame' | 'reducedMotion'>;
 
 export interface FigureContent {
@@ -78,6 +79,10 @@ export const createFigureApp = (ports: FigurePorts): App =>
     lazyCode: { getIfLoaded: () => code, load: async () => code },
   });
 
+/**
+ * Controls one embedded figure. It owns the figure's instance of the app, and plays the figure's
+ * run or lesson in it.
+ */
 export class FigureRun {
   readonly app: App;
   readonly link: LinkContent;

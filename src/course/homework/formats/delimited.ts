@@ -9,10 +9,9 @@ import { parseCsvRows } from '../../../formats/scenario/csv-rows.ts';
 const DELIMITERS = ['\t', ';', ',', '|'];
 
 /**
- * Removes the spaces between a delimiter and a quoted cell. People type a space after a comma, as
- * in `Asha, "B.Tech, CSE"`. The parser recognizes an opening quote only at the very start of a
- * cell, so it would miss this one. A doubled quote inside a cell is not treated as an opening
- * quote.
+ * Removes the spaces between a delimiter and a quoted cell, as in `Asha, "B.Tech, CSE"`. The parser
+ * recognizes an opening quote only at the very start of a cell, so it would miss a quote after a
+ * space. Spaces before an escaped quote (`""`) inside a cell are kept.
  */
 const withoutPadding = (text: string, delimiter: string): string =>
   text.replace(
@@ -38,9 +37,8 @@ const withNicknamesQuoted = (text: string, delimiter: string): string =>
   );
 
 /**
- * Measures how uniform a table is. It finds the most common number of cells per row, and returns
- * the fraction of non-empty rows with that number. Rows with a single cell never count towards the
- * fraction.
+ * Returns how even a table is: the fraction of its non-empty rows that have the most common number
+ * of cells. Rows with a single cell always count as uneven.
  */
 function evennessOf(rows: readonly (readonly string[])[]): number {
   const filled = rows.filter((cells) => cells.some((cell) => cell.trim() !== ''));
@@ -75,12 +73,12 @@ function isolatesLinks(
 const SAMPLED_LINES = 5000;
 
 /**
- * Chooses the delimiter. Returns it together with the repaired text and, if a line has a stray
- * quote, the first such line.
+ * Chooses the delimiter. Returns the delimiter, the text with its quoting repaired, and the first
+ * line that still has a stray quote, if any.
  *
- * If the file declares a delimiter, that one is always used. Otherwise a delimiter is preferred if
- * it puts the links into cells of their own. Ties go to the delimiter that gives the most rows of
- * equal length.
+ * A delimiter that the file declares is always used. Otherwise the best delimiter is one that puts
+ * the links into cells of their own. Ties go to the delimiter that gives the most rows of equal
+ * length.
  */
 export function detectDelimiter(
   lines: string,

@@ -91,9 +91,9 @@ function testCode(input: ChallengeInput): Grade {
     return { reason: 'testFailed', failure: result.counterexample.kind };
   if (result.kind !== 'passed') return { reason: 'codeError' };
   if (!omittedTestPart(input)) return { reason: 'testsPassed' };
-  // The code has passed the reduced test that the task asks for. Incorrect code can pass that test
-  // too, so also run the full test. Code that fails only the full test has still done what the task
-  // asked. It gets the reason `failsFullTest`, and the teacher decides on its grade.
+  // This task asks only for a reduced test, which the code has passed. Incorrect code can pass a
+  // reduced test, so also run the full test. If that fails, the student has still done what was
+  // asked, so report `failsFullTest` and let the teacher decide on the grade.
   const full = testCode({ ...input, search: {} });
   return full.reason === 'testsPassed' ? full : { ...full, reason: 'failsFullTest' };
 }
@@ -164,8 +164,8 @@ function gradePuzzle(task: PuzzleTask, { run }: LinkContent, fragment: string): 
   if (skipped > 0 || brokenPuzzleRule(puzzle, board)) return { reason: 'notAllowed' };
   if (board.steps.length === 0) return { reason: 'untouched' };
   const steps = stepsToSolve(puzzle, board);
-  // Give the grade no fingerprint, the value by which copied answers are detected. A puzzle has so
-  // few short solutions that equal solutions are no evidence of copying.
+  // Leave out the `fingerprint`, which is used to detect copied answers. A puzzle has so few short
+  // solutions that equal solutions are no evidence of copying.
   return {
     reason: steps === null ? 'goalMissed' : 'goalReached',
     actions: steps ?? board.steps.length,

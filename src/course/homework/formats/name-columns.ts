@@ -53,13 +53,11 @@ const THING = words(
   |(?:महा|विश्व)?विद्यालय|क[ॉा]लेज|स्कूल|संस्थान|संस्था|टीम|समूह|कक्षा`,
 );
 /**
- * Matches a remark after the subject of a heading, as in "Name (as in school records)" or "Name and
- * class".
+ * Matches a remark that follows the word "name" in a heading, as in "Name (as in school records)"
+ * or "Name and class".
  */
 const ASIDE = /(?<=name|naam|नाम) ?(?:\( ?(?:as|in|with|same)|as|in|and|with|&|,)(?![a-z]).*/i;
-/**
- * Matches the part of a heading that says whose name is not wanted, as in "Name (not father's)".
- */
+/** Matches a negated remark in a heading, such as "(not father's)" in "Name (not father's)". */
 const DENIAL = new RegExp(
   `\\([^()]*${words("not|don['’]t|nahi?n?|नहीं").source}[^()]*\\)|[,;:–-] *(?:not|do not|don['’]t) .*`,
   'giu',
@@ -137,8 +135,8 @@ export function findNameColumns(header: readonly string[], linkColumn: number): 
       ![FIRST_NAME, LAST_NAME].some((word) => word.test(column.heading)) ||
       candidates.findIndex(({ heading }) => heading === column.heading) === i,
   );
-  // Prefer headings that contain only known words, because an unknown word may refer to another
-  // person, as in "Warden name".
+  // Prefer headings that clearly ask for the student's own name. A heading with an unknown word may
+  // refer to another person, as in "Warden name".
   const own = possible.some(isOwn)
     ? possible.filter(isOwn)
     : possible.filter((column) => identity.length === 0 || !hasOtherOwner(column));

@@ -80,9 +80,9 @@ export function listParsingNotes(
 }
 
 /**
- * The results normally mark students who submitted the same link as identical. Rows without a
- * `fingerprint` are exempt from this check. If some exempt rows do share a link, returns a note
- * that explains why they are not marked. Otherwise returns null.
+ * Returns a note for the teacher if some students submitted the same link but are not marked as
+ * identical, or null otherwise. That happens when their rows have no `fingerprint` (the key for
+ * detecting copies), as with puzzles. The note explains why they are not marked.
  */
 export function sameLinkNote(
   { results }: HomeworkMessages,
@@ -122,6 +122,9 @@ export function identicalSubmittersText(
 /** A function that describes a goal condition that the student's run did not meet. */
 export type MissedConditionFormatter = (miss: NonNullable<Grade['missed']>[number]) => string;
 
+/**
+ * Explains a grade in one line: its reason, followed by details such as the missed goal conditions.
+ */
 export function gradeDetailsText(
   text: HomeworkMessages,
   row: Grade,

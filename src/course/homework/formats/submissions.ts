@@ -121,9 +121,9 @@ const headingCountOf = (cells: readonly string[]): number =>
   cells.filter((cell) => [NAME, IDENTITY, OTHER_HEADING].some((word) => word.test(cell))).length;
 
 /**
- * Normally the first row with a link is a student's row. But a form uses its questions as headings,
- * and a question may quote the task's link. Returns the first row with a link if it is such a
- * header, and null otherwise.
+ * Returns the header row if it contains a link, and null otherwise. Normally the first row with a
+ * link belongs to a student. But a form's export uses the form's questions as headings, and a
+ * question may quote the task's link.
  */
 function headerWithLinkOf(rows: readonly Row[]): Row | null {
   const at = rows.findIndex(({ cells }) => cells.some(hasAddress));
@@ -181,7 +181,7 @@ function linkColumnsOf(rows: readonly Row[]): number[] {
 
 /**
  * Returns two functions. `nameOf` returns the student's name in a row. `taken` lists the columns
- * that `nameOf` has used so far, but is empty if the choice of columns was obvious.
+ * from which names have been read so far, or nothing if the choice of columns was obvious.
  */
 function nameReader(header: Row | null, linkColumn: number) {
   const { choices, named, isCertain } = findNameColumns(header?.cells ?? [], linkColumn);

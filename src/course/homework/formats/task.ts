@@ -1,6 +1,6 @@
 /**
- * Defines the homework task that a teacher sets, and converts it to and from a link. A task's file
- * only wraps that link.
+ * Defines the homework task that a teacher sets, and converts it to and from a link. A task saved
+ * as a file holds just a title and that link.
  */
 import { LESSONS } from '../../content/lessons/index.ts';
 import { PUZZLES, PUZZLE_IDS, parsePuzzleId } from '../../../whiteboard/model.ts';
@@ -32,22 +32,23 @@ export interface PuzzleTask {
 }
 
 /**
- * A lesson's exercise, a whiteboard puzzle or a coding challenge. Grading a challenge needs the
- * code sandbox, which a worker loads only if it finds code in its input. For that reason, a
- * challenge includes its starter code.
+ * A task that a teacher can set: a lesson's exercise, a whiteboard puzzle or a coding challenge.
+ *
+ * A challenge includes its starter code. The grading worker needs the code sandbox for a challenge,
+ * and loads the sandbox only if its input contains code.
  */
 export type HomeworkTask = ExerciseTask | PuzzleTask | ChallengeInput;
 
 /**
- * Returns the puzzles that can be set as homework. The impossible puzzle is left out, because a
- * student's link cannot prove that there is no solution.
+ * Returns the puzzles that can be set as homework. The puzzle without a solution (its `par` is
+ * null) is left out, because a student's link cannot prove that no solution exists.
  */
 export const puzzleTasks = (): PuzzleTask[] =>
   PUZZLE_IDS.flatMap((puzzle) => (PUZZLES[puzzle].par === null ? [] : { puzzle }));
 
 /**
- * Returns the coding challenges that have a solution, as new tasks. New tasks are graded with the
- * full test, which includes the search for a failing run.
+ * Returns a task for each coding challenge that has a solution. These tasks are graded with the
+ * full test, which plays fixed runs and also searches for a failing run.
  */
 export const challengeTasks = (): ChallengeInput[] =>
   CHALLENGES.flatMap(({ id, starter, solution }) =>
@@ -55,8 +56,8 @@ export const challengeTasks = (): ChallengeInput[] =>
   );
 
 /**
- * Returns true if the challenge's search for a failing run also tests liveness. To do so, the
- * search ends some runs with a period without faults.
+ * Returns true if the challenge tests liveness. Such a challenge ends some test runs with a
+ * fault-free period (`calm`).
  */
 const testsLiveness = ({ challenge }: ChallengeInput): boolean =>
   challenge !== 'beat-cap' && CHALLENGE_RULES[challenge].calm !== undefined;
@@ -76,9 +77,9 @@ export const omittedTestPart = ({ search }: ChallengeInput) =>
   search ? (search.safetyOnly ? 'liveness' : null) : 'search';
 
 /**
- * Returns the challenge with the given id. `level` selects its test (see `searchLevelOf`). Level 0
- * normally means that there is no search for a failing run. The stages of the Raft course are an
- * exception: teachers could never set them without the search, so they get it even at level 0.
+ * Returns the task for the challenge with the given id. `level` selects its test (see
+ * `searchLevelOf`). Level 0 normally skips the search for a failing run. The stages of the Raft
+ * course are searched even at level 0, because teachers could never set them without the search.
  */
 function challengeTaskById(id: string, level = 0): TaskResult {
   const task = challengeTasks().find(({ challenge }) => challenge === id);

@@ -142,8 +142,8 @@ function Chapter(props: ChapterProps) {
   const done = part.items.filter(isDone).length;
   const total = part.items.length;
   /**
-   * Returns a note on what is still undone in a course item, although the learner has reached the
-   * item's end. Returns null if there is nothing to note.
+   * A learner can reach the end of a course item without completing all of it, for example by
+   * skipping a lesson's exercise. Returns a note that says so, or null if there is nothing to note.
    */
   const unfinishedNote = (item: ChapterItem): string | null => {
     const { kind, id } = item;

@@ -28,8 +28,8 @@ const ALOUD_MINUTES = 2;
 const SET_OF_TEN_MINUTES = 10;
 
 /**
- * A second interview question for each chapter. Every chapter already ends with one interview
- * question, and the one-week plan asks both.
+ * The extra interview question that the one-week plan asks in each chapter, besides the question
+ * that ends the chapter.
  */
 const ALSO_ALOUD: Readonly<Record<CourseChapter['id'], InterviewQuestionId>> = {
   modes: 'both',

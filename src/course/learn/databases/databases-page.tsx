@@ -81,9 +81,8 @@ function Overview({
   readonly place: DatabasesNavigation;
 }) {
   const { text } = words;
-  // The address may name a database and a setting, joined by a hyphen. Keep only the database's
-  // name. This overview expands databases that have no recording, and shows all the settings of
-  // such a database together.
+  // Keep only the first word of an address such as `database-setting`. A database without a
+  // recording is expanded as a whole, so the setting does not matter.
   const opened = place.name.toLowerCase().split('-')[0]!;
   const leader: PartitionSide = opened === 'majority' ? opened : 'minority';
   const shown = RECORDED_SETTINGS.flatMap((setting) => findRecording(setting, leader) ?? []);

@@ -94,6 +94,7 @@ export function DatabasesViewLink(props: {
   );
 }
 
+/** Lets the user choose which side of the partition the leader is on. */
 export function LeaderSideChoice(props: {
   readonly text: RecordingMessages;
   readonly leader: PartitionSide;

@@ -123,8 +123,8 @@ function PresentButton({ label }: { readonly label: string }) {
 }
 
 /**
- * Lists the recorded requests that demonstrate the anomaly. The simulated model may show the
- * anomaly with quite different requests.
+ * Lists the recorded requests that demonstrate the anomaly (the `offence`). The simulated model may
+ * show the same anomaly with quite different requests.
  */
 function OffenceSteps({ words: { text }, recording: { offence } }: RecordingProps) {
   if (!offence) return null;

@@ -45,8 +45,8 @@ export interface Recording extends RecordedRun {
   readonly serverSettings: Readonly<Record<string, string>>;
   readonly driverSettings: Readonly<Record<string, string>>;
   /**
-   * The measurements of every repetition of the experiment. The full history is kept only for the
-   * run at index `shipped`.
+   * The measurements of every repetition of the experiment. `shipped` is the index of the only run
+   * whose full history is included in the app.
    */
   readonly runs: readonly (RecordedRun & { readonly isLinearizable: boolean })[];
   readonly shipped: number;
@@ -118,6 +118,7 @@ export const lanesOfSide = ({ lanes }: Recording, side: PartitionSide): LanePair
 export const worstAnomaly = (run: RecordedRun): AnomalyMark | undefined =>
   (['lost', 'dirty', 'stale'] as const).find((mark) => run[mark] > 0);
 
+/** Returns the simulated model that corresponds to a real database's setting, if there is one. */
 export function simulatedModelOf({ database, setting }: RecordedSetting) {
   const models: Readonly<Record<string, DatabaseModelId | null>> = DATABASES[database].settings;
   const id = models[setting];

@@ -33,8 +33,8 @@ export const recordingResult = (recording: Recording) =>
   worstAnomaly(recording) ?? (recording.verdict === 'ok' ? 'none' : 'other');
 
 /**
- * Returns the value that selects the colour of a recording's result. A recording without anomalies
- * is green only if the product also promises linearizability.
+ * Returns the key that selects the colour of a recording's result. A recording without anomalies is
+ * green only if the database's documentation also promises linearizability.
  */
 export const resultColourKey = (recording: Recording) =>
   recordingResult(recording) === 'none' && !isPromisedLinearizable(recording)
@@ -55,9 +55,9 @@ export function recordingHeadline({ text }: RecordingWords, recording: Recording
 }
 
 /**
- * Each setting is recorded twice, with the leader on either side of the partition. `recording` may
- * be free of anomalies although the other recording has one. In that case, returns the other
- * recording's leader side and result. Otherwise returns null.
+ * Each setting is recorded twice: with the leader on the minority side of the partition, and on the
+ * majority side. If `recording` has no anomaly but the setting's other recording has one, returns
+ * the leader's side and the result in that other recording. Otherwise returns null.
  */
 function otherPlacementOf(words: RecordingWords, recording: Recording) {
   const side = recording.leader === 'minority' ? 'majority' : 'minority';
@@ -80,8 +80,8 @@ export function resultNote(words: RecordingWords, recording: Recording): string 
 }
 
 /**
- * Returns the percentage of requests that were answered during the partition. Rounding never
- * produces 0 or 100, which mean exactly none and exactly all.
+ * Returns the percentage of requests that were answered during the partition. The result is 0 or
+ * 100 only if exactly none or all were answered, never through rounding.
  */
 export function answeredPercent({ askedInFault: asked, answeredInFault: answered }: Lane): number {
   if (answered === asked) return 100;
@@ -135,8 +135,8 @@ export function describeRepetitions({ text, lanes }: RecordingWords, { runs }: R
 }
 
 /**
- * Explains the cause of the recording's anomaly. If the recording has no anomaly, explains how much
- * that proves.
+ * Explains the cause of the recording's anomaly or, if it has none, what can be concluded from
+ * that.
  */
 export function explainResult(words: RecordingWords, recording: Recording): string {
   const other = otherPlacementOf(words, recording);
@@ -144,6 +144,7 @@ export function explainResult(words: RecordingWords, recording: Recording): stri
   return other ? `${cause} ${words.text.withLeaderElsewhere(other)}` : cause;
 }
 
+/** Formats how long the majority side could not write after the partition began. */
 export const formatOutage = (text: RecordingMessages, { outageMs }: RecordedRun): string =>
   outageMs === null ? text.never : formatRoundedDuration(outageMs);
 

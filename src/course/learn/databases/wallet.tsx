@@ -20,6 +20,7 @@ import type { RecordedSetting } from './recordings.ts';
 import { settingLabel, formatMedianLatencies, formatOutage, answeredPercent } from './sentences.ts';
 import type { RecordingWords } from './text/load.ts';
 
+/** The value of `?databases=` that opens the advice on which database suits a wallet. */
 export const WALLET_VIEW_NAME = 'wallet';
 
 interface WalletProps {

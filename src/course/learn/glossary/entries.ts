@@ -64,7 +64,9 @@ const BOTH_PAY = [cut(1.5), payAt(3, 'asha', 400), payAt(3.2, 'ravi', 300)];
 const STALE = [cut(1.5), payAt(3, 'asha', 400), readBalanceAt(3.2, 'ravi')];
 const MISSED = [cut(1.5), payAt(3, 'asha', 400), heal(4)];
 const BUSY = mumbaiRun('cp', [cut(4)], TRAFFIC);
-/** Cutting these links leaves the leader connected to just one other replica. */
+/**
+ * Cutting these fibres (network connections) leaves the leader connected to just one other replica.
+ */
 const AROUND_LEADER = ['mahim-causeway', 'dadar-sion-rail', 'sion-panvel-bridge', 'airoli'];
 const TWO_LEADERS = mumbaiRun('cp', [cut(1.5, AROUND_LEADER), ...BOTH_PAY.slice(1)], BUG);
 /** An example run with two simultaneous payments from a balance that covers only one. */

@@ -16,9 +16,9 @@ import type { LessonStepProps } from './step.ts';
 import { NOT_ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 
 /**
- * After a prediction, the lesson's step is simulated again with other seeds, to see whether it
- * always has the same outcome. This is the number of such runs that must finish before their
- * results are shown. Agreement among fewer runs means little.
+ * After the learner's prediction, the step is simulated again with other seeds, to see whether its
+ * outcome is always the same. The results are shown only after this many runs, because agreement
+ * among fewer means little.
  */
 const MIN_RUNS_SHOWN = 5;
 

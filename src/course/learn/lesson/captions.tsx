@@ -82,8 +82,8 @@ export function StepCaption(props: LessonStepProps) {
         data-large={step.large}
       >
         {/*
-         * Label the caption as upcoming, because it describes actions that the map does not show
-         * yet.
+         * Label the caption as upcoming while the step is waiting to play, because the caption
+         * describes actions that the map does not show yet.
          */}
         {progress.phase === 'waiting' && step.interventions && (
           <p className="lesson-up-next">{text.upNext} </p>

@@ -35,15 +35,15 @@ export function LessonHeading(props: LessonStepProps) {
   const isBuiltIn = builtInLesson(lesson.id) === lesson;
   const serial = isBuiltIn ? 'conditional write' : write;
   const levels = String(write).endsWith('SERIAL') ? serial : quorums;
-  // If the lesson's chart has its own name for the current mode's run, show that name instead of CP
-  // or AP. For example, the lesson on latency names its runs. CP and AP would mislead there,
-  // because those terms describe behaviour during a partition.
+  // If a figure in the lesson has its own name for the run in this mode, show that name instead of
+  // CP or AP. For example, the lesson on latency compares runs on a healthy network. CP and AP
+  // would mislead there, because they describe behaviour during a partition.
   const runName =
     lesson.steps.some(({ figure }) => isBuiltIn && figure?.runs?.includes(mode)) &&
     lessonTextOf(textContext, lesson, mode);
   // Hide the consistency mode where it does not apply:
   // - A system (a model of a real service) has strategies instead of modes.
-  // - An interactive figure has its own runs.
+  // - A dial (an interactive figure) has its own runs.
   // - In the proof exercise, the learner chooses the replies.
   // - A lesson that answers a common question names its runs in its diagram.
   const hasMode =

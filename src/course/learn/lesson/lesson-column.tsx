@@ -103,7 +103,8 @@ function Step(props: LessonStepProps) {
   const content = sideColumnContentKind(props);
   const isPresenterView = useScreen((screen) => screen.isPresenterView);
   // Cite a built-in lesson's source only at its last step, once the idea has been explained. In the
-  // presenter view, also cite it at the key step, because a lecturer may stop there.
+  // presenter view, also cite it at the lesson's most important (`decisive`) step, because a
+  // lecturer may stop there.
   const isCited =
     builtInLesson(props.lesson.id) !== props.lesson ||
     progress.stepIndex === props.lesson.steps.length - 1 ||

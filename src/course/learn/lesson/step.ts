@@ -48,9 +48,9 @@ export const currentMechanismView = ({ lesson, progress }: LessonStepProps) =>
   mechanismViewAtStep(lesson, progress.stepIndex);
 
 /**
- * Returns true if the exercise's button for the action `offer` is placed on a client's phone. That
- * is so for the payments in a built-in lesson. There a phone is shown as a compact row, whose only
- * controls are the buttons for the required payments.
+ * Returns true if the button for `offer`, an action that the exercise lets the learner take,
+ * belongs on a client's phone. This applies to payments in built-in lessons, where each phone is a
+ * compact row with only those buttons.
  */
 export const isPhoneButton = (lesson: Lesson, offer: LessonIntervention): boolean =>
   builtInLesson(lesson.id) === lesson && offer.kind === 'invoke';

@@ -39,9 +39,9 @@ const HINT_AFTER_MS = 60_000;
 const MIN_COMBINATIONS_FOR_TRY_ALL = 5;
 
 /**
- * Returns the label of a metric in the exercise's goal. The metric `largestSide` has a special
- * label in an exercise that allows only crashes. The network cannot split there, so the largest
- * side is simply the running replicas.
+ * Returns the label of a reading (a named measurement) in the exercise's goal. In an exercise that
+ * allows only crashes, the network cannot split, so `largestSide` is labelled as the number of
+ * running replicas instead.
  */
 function goalName(
   { textContext, step }: Pick<LessonStepProps, 'textContext' | 'step'>,
@@ -69,8 +69,9 @@ export function LessonExercise(props: LessonStepProps) {
       cuts.length === 1 && cuts[0]!.fibres.every((fibre) => fibre in summary.cutPositions),
   );
   /**
-   * Returns the action that a button performs now, since some buttons toggle. After crashing a
-   * replica, a button restarts it. After making the exercise's only cut, a button repairs that cut.
+   * Returns the action that the button for `offer` performs now, since some buttons toggle. A crash
+   * button becomes a restart button once its replica is down. A cut button becomes a repair button
+   * once the exercise's only cut has been made.
    */
   const switched = (offer: LessonIntervention): LessonIntervention => {
     if (offer.kind === 'cut' && isCut && (allowed?.includes('heal') ?? true))
@@ -155,9 +156,8 @@ export function LessonExercise(props: LessonStepProps) {
 }
 
 /**
- * Shows basic instructions, for a student who has opened the exercise directly from a link. A wide
- * screen shows them in both homework and lessons. A phone shows them only in homework, because a
- * lesson's longer caption leaves no room for them.
+ * Shows basic instructions for a student who has opened the exercise directly from a link. On a
+ * phone they appear only in homework, because a lesson's longer caption leaves no room for them.
  */
 function TaskNotes({ textContext, lesson, step }: LessonStepProps) {
   const { task: text } = textContext.text;
@@ -250,8 +250,8 @@ function GoalLine({
   const { task: text } = textContext.text;
   const [name] = condition;
   const { latestJudgement, shownSolution, stepResults, stepIndex } = progress;
-  // While a solution is shown, do not fall back on the metrics in `stepResults`. They describe the
-  // step's own run, and not the solution's run.
+  // While a solution is shown, do not fall back on the readings (measurements) in `stepResults`.
+  // They were taken from the step's scripted run, not from the solution's run.
   const readings = (latestJudgement ?? (shownSolution ? null : stepResults[stepIndex]))?.readings;
   const value = readings?.[name] ?? null;
   const met = readings !== undefined && isConditionMet(condition, readings);
@@ -292,9 +292,9 @@ function SolutionActions({ textContext, progress, step }: LessonStepProps) {
 }
 
 /**
- * Shows the exercise's goal and focuses it. Enter normally triggers the lesson's main button. But
- * until the goal is met, that button reveals the solution, which should not happen by accident. So
- * Enter does nothing here until then.
+ * Shows the exercise's goal and focuses it. While the goal has the focus and is not met, Enter does
+ * nothing. Enter would otherwise press the lesson's main button, and so reveal the solution by
+ * accident.
  */
 function Goal({ isMet, children }: { readonly isMet: boolean; readonly children: ReactNode }) {
   const entry = useFocusOnMount<HTMLUListElement>();

@@ -35,9 +35,9 @@ export function ViewUnderMap(props: LessonStepProps) {
   const addsToMap = useAddsToMap(props);
   const drawing = phase === 'done' && stepResults[stepIndex]?.drawing;
   const mechanism = currentMechanismView(props) ?? undefined;
-  // On a phone, hide this view in two more cases. The first is a step with controls, because there
-  // is no room for both. The second is a step that would show only the default view, because the
-  // lesson's author chose no `mechanism`.
+  // On a phone, also hide the view of the protocol in two cases:
+  // - The step has controls, and there is no room for both.
+  // - The lesson's author chose no view (`mechanism`), so only the default view would be shown.
   const hasControls =
     step.exercise !== undefined ||
     (sideColumnContentKind(props) === 'bet' && !stepShowsDiagram(props));

@@ -24,7 +24,8 @@ export function useSimplifiedLessonMap({ lesson, scenes, stepIndex }: LessonProg
       ),
     );
     const clients = [...new Set([...actors, ...(exercise?.allowed ?? [])])];
-    // Hide the replicas' values if no client reads or writes, because the values then never change.
+    // Hide the labels with the replicas' values (`boards`) if no client reads or writes, because
+    // the values then never change.
     const boards = clients.length === 0 && showsDiagram(lesson, stepIndex) ? [] : undefined;
     // Zoom the map to the replicas only in built-in lessons. A user-written lesson may be about a
     // site that has no replica.

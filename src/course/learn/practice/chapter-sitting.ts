@@ -17,8 +17,8 @@ import type { QuizAnswer, QuizController } from './sitting.ts';
 interface SavedSitting {
   readonly seed: number;
   /**
-   * The version of the chapter's topics. It is absent if the attempt began with the topics in
-   * `FIRST_EDITION`.
+   * The version of the chapter's list of question topics. If it is absent, the attempt uses the
+   * topics in `FIRST_EDITION`.
    */
   readonly edition?: number;
   readonly answers: readonly QuizAnswer[];
@@ -66,8 +66,9 @@ function sittingAt(storage: Storage, chapter: CourseChapter, saved: SavedSitting
       resumeIndexStorageKey(item),
       JSON.stringify({ seed, edition, answers, chosen }),
     );
-    // The learner passes if every second try was right. The first `size` answers are the first
-    // tries. Each wrong one appends a second try, so all later answers are second tries.
+    // The learner passes if every second try was right. The first `size` answers are first tries. A
+    // wrong first try appends another question as a second try, so all later answers are second
+    // tries.
     const isEarned = answers.slice(size).every(({ isRight }) => isRight);
     if (answers.length === questions.length) markEnded(storage, item, isEarned);
   });

@@ -23,7 +23,10 @@ const isValidSitting = ({ questions, answers, index, size }: QuizAttempt): boole
   index >= 0 &&
   size <= questions.length;
 
-/** Returns the saved attempt, or null if nothing is stored or the stored data is damaged. */
+/**
+ * Returns the saved sitting (attempt at a quiz), or null if nothing is stored or the stored data is
+ * damaged.
+ */
 const storedSitting = (tab: Storage): QuizAttempt | null =>
   tryOrNull(() => {
     const { sitting, linked } = JSON.parse(readStoredText(tab, KEY));
@@ -34,6 +37,7 @@ const storedSitting = (tab: Storage): QuizAttempt | null =>
     return isValidSitting(sitting) ? { ...sitting, isOnScreen } : null;
   });
 
+/** Returns the controller of an app's practice quiz. Its state is kept in the tab's storage. */
 export const practiceQuizOf = perApp(({ storage, tabStorage }) => {
   const control = createQuizController(storage);
   control.store.setState(storedSitting(tabStorage));

@@ -11,8 +11,8 @@ import { FIRST_REQUEST_AT, sceneEndTime, requestsEndTime, runOfScene } from './s
 import type { PracticeScene } from './scene.ts';
 
 /**
- * The playback speeds, in simulated seconds per real second. At these speeds, a request takes up to
- * two real seconds. So does the replicas' convergence after a repair.
+ * The playback speeds, in simulated seconds per real second. They make a request take up to two
+ * real seconds, and likewise the replicas' convergence after a partition is repaired.
  */
 const REQUEST_SPEED = 0.15;
 const REPAIR_SPEED = 1.5;

@@ -48,6 +48,10 @@ const load = (language: Language) =>
 const queryOf = (setNumber: unknown): string =>
   typeof setNumber === 'number' ? `?practice=${setNumber}` : '?practice';
 
+/**
+ * Returns what the Share dialog offers on the practice page: a link to the current set of
+ * questions.
+ */
 export const practiceShareContent = (): ShareablePageContent => ({
   kind: 'plain',
   link: { query: queryOf(setNumberFromQuery(location.search)), fragment: '' },
@@ -56,9 +60,8 @@ export const practiceShareContent = (): ShareablePageContent => ({
 export function PracticePage() {
   const [text, words] = usePanelChunk(load) ?? [];
   const { app, language, screen } = useShell();
-  // Give this page's components the default texts (`words`). The shell's current texts are adapted
-  // to the simulated system that is open behind this page, and would use that system's units and
-  // names.
+  // The shell's texts (`words`) use the units and names of the simulated system that is open behind
+  // this page. Give this page's components the default texts instead.
   const shell = useMemo(
     () => words && { app, language, screen, words },
     [app, language, screen, words],
@@ -170,8 +173,8 @@ const EXAMPLE: PracticeScene = {
 };
 
 /**
- * Shows the picture on the start page. The next set of questions may begin with a kind of question
- * that the learner missed before. `kind` is then that kind, and the picture shows an example of it.
+ * Shows the picture on the start page. If the next set begins with a kind of question that the
+ * learner missed before, `kind` names it, and the picture shows an example of that kind.
  */
 function Example({
   text,

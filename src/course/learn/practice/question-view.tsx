@@ -22,8 +22,8 @@ import type { QuizController } from './sitting.ts';
 import type { PracticeMessages } from './text/en.ts';
 
 /**
- * Simulates each option's run in a worker, and returns the metrics of each run. Returns null until
- * they are ready, and 'failed' on an error.
+ * Simulates each option's run in a worker, and returns each run's readings (named measurements).
+ * Returns null until they are ready, and 'failed' on an error.
  */
 function useReadings(runner: PageTaskRunner, question: PracticeQuestion) {
   const [readings, setReadings] = useState<readonly ReadingValues[] | 'failed' | null>(null);
@@ -188,8 +188,8 @@ function Result(
   // list.
   const { options } = question;
   const other = played === right ? options[(options.indexOf(right) + 1) % options.length]! : right;
-  // If the run on screen belongs to a wrong option, explain that run before showing the correct
-  // answer. Placed after the correct answer, the explanation would seem to describe that answer.
+  // If the run on screen belongs to a wrong option, put its explanation before the correct answer.
+  // Otherwise the learner would take it for an explanation of the correct answer.
   const explainsMistake = chosen !== right && played.scene !== right.scene;
   const mistake = chosen === right ? undefined : chosen.mistake?.(wording);
   const whyRight = explainsMistake && played === chosen && question.whyRight?.(wording);

@@ -62,8 +62,8 @@ export interface PracticeQuestion {
    */
   readonly whyRight?: (wording: QuestionTextContext) => string;
   /**
-   * The names of additional metrics that `why` needs, besides the metrics in the options'
-   * conditions.
+   * The names of the readings (measurements of the run) that `why` needs, besides those in the
+   * options' conditions.
    */
   readonly measures?: readonly string[];
   /** Returns the sentences that explain what happened in the run of `scene`. */
@@ -78,7 +78,7 @@ export interface PracticeQuestion {
 export type QuestionGenerator = (random: SeededRandom) => PracticeQuestion;
 
 /**
- * Returns one input for the worker task `lessonReadings` per option. That task simulates the
+ * Returns, for each option, the input of the worker task `lessonReadings`, which simulates the
  * option's run and measures it.
  */
 export const measurementInputsOf = ({ options, measures = [] }: PracticeQuestion) =>

@@ -129,8 +129,8 @@ function plainModel(
 }
 
 /**
- * Returns map tags for the sites of crashed replicas. A tag says that messages can still pass
- * through the site. Without it, the replicas beyond the site would look unreachable.
+ * Returns a map tag for the site of each crashed replica, saying that messages can still pass
+ * through the site. Without the tag, the replicas beyond the site would look unreachable.
  */
 const passingTags = (
   { tags }: PracticeMessages,

@@ -47,6 +47,10 @@ export type SceneRequest =
       readonly isConcurrent?: boolean;
     };
 
+/**
+ * The situation that a practice question describes: the consistency setting, the partition, and the
+ * clients' requests.
+ */
 export interface PracticeScene {
   readonly setting: ConsistencySetting;
   readonly layout: PartitionLayout;
@@ -74,9 +78,9 @@ export interface PracticeScene {
 }
 
 /**
- * A site that layouts avoid, because the map is too crowded there on a phone. A person's marker at
- * Worli would cover the nearby cuts. If Worli alone were cut off, the replicas' labels would cover
- * those cuts too.
+ * The site Worli, where the map is too crowded on a phone. No person is placed there, because their
+ * marker would cover the nearby cuts. Nor is Worli cut off alone, because the replicas' labels
+ * would cover those cuts.
  */
 const CROWDED_SITE = 'worli';
 const PIN_HOSTS = HOSTS.filter((host) => host !== CROWDED_SITE);
@@ -84,9 +88,9 @@ const PIN_HOSTS = HOSTS.filter((host) => host !== CROWDED_SITE);
 /**
  * Returns true if a side of the partition would be hard to recognise on the map. There are two
  * cases:
- * - The side is the site Worli alone.
- * - The side has Nariman Point and Vashi, but not BKC. It is then connected only across the
- *   harbour, so it curves around BKC.
+ * - The side is just the site Worli.
+ * - The side has the sites Nariman Point and Vashi, but not BKC. Those two are then connected only
+ *   across the harbour, so the side curves around BKC.
  */
 const isHardToSee = (side: readonly string[]): boolean =>
   side.join() === CROWDED_SITE ||
@@ -96,8 +100,8 @@ function layoutsOf(fibres: readonly string[]): PartitionLayout[] {
   const sides = partitionSidesOf(mumbai, fibres).map(({ hosts }) => hosts);
   const isNeeded = ({ a, b }: { a: string; b: string }) =>
     !sides.some((side) => side.includes(a) && side.includes(b));
-  // Reject a set of cuts that creates more than three sides. Also reject one that cuts a cable
-  // between two replicas of the same side. Such a cut would look important but have no effect.
+  // Reject a set of cut fibres (network connections) if it creates more than three sides, or if a
+  // cut fibre has both ends on the same side. Such a cut would look important but have no effect.
   if (sides.length > 3 || mumbai.fibres.filter(isNeeded).length < fibres.length) return [];
   if (sides.some(isHardToSee)) return [];
   return PIN_HOSTS.flatMap((asha) =>
@@ -165,6 +169,7 @@ export const requestsEndTime = ({ acts }: PracticeScene): Micros =>
 export const sceneEndTime = (scene: PracticeScene): Micros =>
   requestsEndTime(scene) + (scene.repairs || scene.cutAfter ? CONVERGENCE : 0);
 
+/** How far the fast clock is ahead in questions about clock skew. */
 export const CLOCK_SKEW_MINUTES = 2;
 
 function interventionsOf(scene: PracticeScene): Intervention[] {

@@ -31,9 +31,9 @@ import { PRACTICE_CLIENTS, sideSizeOf } from './scene.ts';
  * The generator of each kind of question. A set that covers the whole course asks the kinds in this
  * order.
  *
- * Add new kinds only at the end. Each kind has its own stream of random numbers. For a kind outside
- * `NUMBERED_KINDS`, the position in this object selects the stream. If the position changed, a
- * saved attempt would get different questions from its seed.
+ * Add new kinds only at the end. A kind that is not in `NUMBERED_KINDS` gets its random numbers
+ * from a stream chosen by its position here. Moving it would change the questions that a saved seed
+ * generates.
  */
 export const QUESTION_GENERATORS = {
   majority: drawMajorityQuestion,
@@ -104,8 +104,9 @@ function chooseKinds<Name extends string>(
 }
 
 /**
- * Returns the functions that generate questions and sets from the generators in `draws`. Kinds that
- * are not in `NUMBERED_KINDS` appear only in a learner's personal sets.
+ * Returns the functions that generate questions and sets from the generators in `draws`. A kind
+ * that is not in `NUMBERED_KINDS` never appears in a shared set (`?practice=NUMBER`), only in a
+ * learner's personal sets.
  */
 export function createQuestionBank<Name extends string>(
   draws: Record<Name | NumberedKind, QuestionGenerator>,
@@ -155,9 +156,9 @@ export function setNumberFromQuery(search: string): number | null | 'damaged' {
 }
 
 /**
- * Returns another question of the same kind. The questions of a numbered set use the set's number
- * as their seed. The new seed is greater than every set number, so the new question does not belong
- * to a numbered set.
+ * Returns another question of the same kind. The questions of a shared set (`?practice=NUMBER`) use
+ * NUMBER as their seed, so the new seed is made greater than every possible NUMBER, to avoid
+ * repeating one of them.
  */
 export const withNextSeed = ({ kind, seed }: QuestionRef): QuestionRef => ({
   kind,
@@ -165,8 +166,8 @@ export const withNextSeed = ({ kind, seed }: QuestionRef): QuestionRef => ({
 });
 
 /**
- * Returns the question's topic. The topic starts with the id of the question's lesson. After that
- * comes the question's consistency mode, or the setting that the learner has to choose.
+ * Returns the question's topic, which is two words: the id of the question's lesson, and then
+ * either the question's consistency mode or the setting that the learner has to choose.
  */
 export function questionTopic(ref: QuestionRef): string {
   const question = drawQuestion(ref);
@@ -175,8 +176,8 @@ export function questionTopic(ref: QuestionRef): string {
 
 /**
  * The maximum number of questions to generate while searching for a suitable one. Even the rarest
- * topic occurs in one of six questions, so only a search that cannot succeed reaches this limit. An
- * example is a search for a stored topic that this kind of question never has.
+ * topic occurs in one of six questions, so only an impossible search reaches this limit, such as
+ * one for a topic that the given kind of question never has.
  */
 const MOST_DRAWS = 200;
 
@@ -231,6 +232,7 @@ export function followUpQuestion(missed: QuestionRef, asked: readonly QuestionRe
  */
 export type ChapterTopics = readonly (readonly [kind: QuestionKind, topic: string])[];
 
+/** Generates the questions that end a chapter, one for each of the chapter's topics. */
 export const drawChapterSet = (
   { questions }: { readonly questions: ChapterTopics },
   seed: number,
@@ -240,20 +242,20 @@ export const drawChapterSet = (
   );
 
 /**
- * Returns a key that is equal for questions that would feel like repeats. Normally the key is the
- * question's premises (see `premisesOf`).
+ * Returns a key that is equal for questions that would feel like repeats. Normally it is made from
+ * the facts that the learner needs for the answer (see `premisesOf`).
  *
- * The exception is a question that asks which mode suits a product. It feels the same whichever
- * cables are cut, so only the product should count. Its key is its `secondTry`, which differs for
- * each product.
+ * A question on which mode suits a product feels the same whichever cables are cut, so its key
+ * should depend only on the product. Its `secondTry` field differs for each product, and so serves
+ * as the key.
  */
 const situationOf = (ref: QuestionRef): string =>
   drawQuestion(ref).secondTry?.join() ?? premisesOf(ref);
 
 /**
- * Returns a set that begins with `missed`, and is filled up with questions on the given `lessons`.
- * The course's first lessons have fewer than ten kinds of question between them. A kind may
- * therefore occur more than once, with different premises.
+ * Returns a set that begins with the `missed` questions, and is filled up with questions on the
+ * given `lessons`. A kind of question may occur more than once, in different situations, because
+ * the course's first lessons have fewer than ten kinds in total.
  */
 export function drawSetForLessons(
   seed: number,

@@ -33,12 +33,16 @@ export interface QuizAttempt {
   readonly isOnScreen: boolean;
 }
 
+/**
+ * Returns the attempt with `answer` recorded. A wrong first try appends a similar question as a
+ * second try.
+ */
 export function withAnswer(sitting: QuizAttempt, answer: QuizAnswer): QuizAttempt {
   const { questions, answers, size, setNumber } = sitting;
   const asked = questions[answers.length]!;
-  // Choose the question for the second try after a wrong answer. A numbered set uses
-  // `withNextSeed`, which depends only on the missed question. Such a set is shared as a link, and
-  // a published link must always give the same second tries.
+  // Choose the question to ask as a second try after a wrong answer. A set with a `setNumber` is
+  // shared as a link, and must always give the same second tries. So it uses `withNextSeed`, which
+  // depends only on the missed question.
   const retry = () =>
     setNumber === null ? followUpQuestion(asked, questions) : withNextSeed(asked);
   const comesBack = !answer.isRight && answers.length < size;

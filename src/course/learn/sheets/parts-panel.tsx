@@ -30,7 +30,8 @@ export function LessonMenuPanel() {
   if (!context) return null;
   const { lesson: text, menu } = context.text;
   const title = lessonTitle(context, lesson);
-  // Hide the captions of steps that follow the next prediction question, since they would reveal its answer.
+  // Hide the captions of the steps after the next bet (prediction question), since they would
+  // reveal its answer.
   const bet = lesson.steps.findIndex((step, index) => step.bet && index >= here);
   const isRevealed = (index: number): boolean => bet < 0 || index <= bet;
   return (

@@ -18,9 +18,9 @@ export interface LessonTextProps {
 export function useLessonTextContext(): LessonTextContext | null {
   const { words, language } = useShell();
   const isAnswer = useApp(isPlayingAnswer);
-  // Load the extra texts once a lesson that answers a common question is playing, and keep them
-  // from then on. After such a lesson closes, its scene stays on screen until the next lesson has
-  // rendered. The scene still needs its captions during that time.
+  // Lessons that answer common questions have extra texts. Load them when such a lesson plays, and
+  // keep them from then on. The lesson's run stays on screen until the next lesson has rendered,
+  // and needs its captions until then.
   const [hasAnswers, setHasAnswers] = useState(isAnswer);
   if (isAnswer && !hasAnswers) setHasAnswers(true);
   const loaded = usePanelChunk(hasAnswers ? loadLessonTextWithAnswers : loadLessonText);

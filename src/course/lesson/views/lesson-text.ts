@@ -157,6 +157,7 @@ export function lessonActionText(
     : actionText.other;
 }
 
+/** Returns the label for replaying a run, which names the new mode if the step sets one. */
 export const replayActionLabel = (
   { words, text }: LessonTextContext,
   { mode }: NonNullable<LessonStep['run']>,
@@ -178,7 +179,10 @@ export function stepActionLabel(
     : lessonActionText(context, scenario, interventions[0]!);
 }
 
-/** Returns a lesson step's caption with its metric values filled in. `readings` is null until they are computed. */
+/**
+ * Returns a lesson step's caption, with the values of `readings` (the run's measurements) filled
+ * in. `readings` is null until they have been computed.
+ */
 export function stepCaptionText(
   context: LessonTextContext,
   {

@@ -14,7 +14,7 @@ import type { RequestResult } from '../../../engine/reading/results.ts';
 import type { Run } from '../../../engine/scenario/types.ts';
 import { promisesLinearizability } from '../../../engine/analysis/promises-linearizability.ts';
 
-/** A run that an interactive figure (a dial) shows, with the time span to display. */
+/** A run that a dial (an interactive figure) shows, with the time span to display. */
 export interface DialRun {
   readonly run: Run;
   /**
@@ -30,7 +30,7 @@ interface Interval {
   readonly end: Micros;
 }
 
-/** A client's request, as an interactive figure (a dial) displays it. */
+/** A client's request, as a dial (an interactive figure) displays it. */
 export interface DialRequest extends Interval {
   readonly client: string;
   /** The amount paid, or 0 for a read. */
@@ -51,7 +51,7 @@ interface DialReplica {
   readonly values: readonly { readonly at: Micros; readonly balance: number }[];
 }
 
-/** The simulated outcome of one run of an interactive figure (a dial). */
+/** The simulated outcome of one run of a dial (an interactive figure). */
 export interface DialResult extends DialRun {
   readonly requests: readonly DialRequest[];
   readonly replicas: readonly DialReplica[];

@@ -110,12 +110,11 @@ export const checkAllProofReplies = (setup: ProofSetup): readonly ProofAttempt[]
     }));
 
 /**
- * Counts the answers to the CAP proof exercise that are consistent and available in both
- * executions, the one with the payment and the one without.
+ * Counts the answers to the CAP proof exercise that are consistent and available in both of its
+ * executions, with and without the payment.
  *
- * Normally the replica that serves the read is cut off, so it must give the same reply in both
- * executions. If `hears` is true, the replica can learn of the payment, and may therefore give a
- * different reply in each.
+ * Normally the replica that serves the read is cut off, so it must give the same reply in both. If
+ * `hears` is true, that replica learns whether there was a payment, so its two replies may differ.
  */
 export function countValidProofReplies(setup: ProofSetup, hears: boolean): number {
   const all = checkAllProofReplies(setup);

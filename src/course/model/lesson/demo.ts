@@ -124,8 +124,8 @@ export const scenesOfDemo = (demo: RecordedDemo): readonly Scene[] =>
   scenesOf(lessonOfDemo(demo, 'en', () => ''));
 
 /**
- * Returns false if any step ends after the simulation's time limit or has an invalid run. A run is
- * invalid, for example, if it needs a mode that is not available at that step.
+ * Returns true if every step ends within the simulation's time limit and has a valid run. A run is
+ * invalid if, for example, it needs a mode that is not available at that step.
  */
 export const isPlayableDemo = (demo: RecordedDemo): boolean =>
   scenesOfDemo(demo).every(({ run, until }) => until <= LIMITS.played && resolveScenario(run).ok);

@@ -31,6 +31,7 @@ import type { SilentLeaderData } from './figures/silence.ts';
 import { paymentAttemptsFigureData } from './figures/tries.ts';
 import type { PaymentAttemptsData } from './figures/tries.ts';
 
+/** One box in a lesson figure that is drawn as rows of boxes. `is` says what the box stands for. */
 export interface FigureBox {
   readonly is: 'payer' | 'reader' | 'replica' | 'read' | 'wrote' | 'sent' | 'site' | 'all';
   /** Id of the client, host or site that this box of the diagram shows. */
@@ -42,8 +43,8 @@ export interface FigureBox {
     | null;
   readonly note?: 'stale' | 'lost' | 'kept' | 'refused' | 'leader';
   /**
-   * How this box is connected to the previous box. `out` is a one-way link from the previous box to this one, and `in`
-   * is the reverse.
+   * How this box is connected to the previous box. `out` is a one-way connection from the previous
+   * box to this one, and `in` is the reverse.
    */
   readonly link?: 'next' | 'whole' | 'cut' | 'out' | 'in' | 'plus' | 'equals';
 }
@@ -56,7 +57,7 @@ export interface FigureBoxRow {
 export interface QuorumFigureRow {
   readonly client: string;
   readonly did: 'read' | 'wrote' | 'reached';
-  /** The value read or written. In a row that shows a quorum being reached, the quorum's size. */
+  /** The value that was read or written, or the quorum's size if `did` is 'reached'. */
   readonly value: number;
   readonly hosts: readonly string[];
   readonly at: Micros;
@@ -158,8 +159,8 @@ function quorums(seen: ObservedRun): FigureData {
   )
     return reachableReplicas(seen);
   const hosts = hostsOf(seen);
-  // Replay the run while recording protocol events, because the diagram needs to know which
-  // replicas acknowledged each write.
+  // Replay the run while recording protocol events (`notes`), because the figure needs to know
+  // which replicas acknowledged each write.
   const noted = createSimulation(
     { ...seen.simulation.run, interventions: [...seen.interventions] },
     { notes: true },
@@ -246,7 +247,10 @@ function sum(seen: ObservedRun): FigureData {
   return { as: 'boxes', rows: [{ boxes }] };
 }
 
-/** Builds a lesson diagram that compares the latest write with the values on the other side of the partition. */
+/**
+ * Builds a figure that compares the latest write with the values on the other side of the
+ * partition.
+ */
 function newest(seen: ObservedRun): FigureData {
   const last = requestsIn(seen).findLast(({ op, outcome }) => op.f === 'write' && outcome);
   if (last?.op.f !== 'write') return { as: 'boxes', rows: [] };
@@ -264,8 +268,8 @@ function newest(seen: ObservedRun): FigureData {
 }
 
 /**
- * Builds a diagram with one row per run. Each row shows the path from the paying client to the
- * reading client. If the run has no read, the path ends at the leader.
+ * Builds a figure with one row per run. Each row shows the path from the paying client to the
+ * reading client, or to the leader if the run has no read.
  */
 function paths(runs: readonly ObservedRun[]): FigureData {
   const [payer] = runs.flatMap(manualPaymentsIn);
@@ -319,7 +323,10 @@ const levels = (seen: ObservedRun): FigureData => ({
   rows: quorumLevelsFigureData(seen),
 });
 
-/** Computes a lesson diagram's data. `before` supplies the previous run for diagrams that compare two. */
+/**
+ * Computes the data of a lesson figure from the run `seen`. `before` returns the previous run, for
+ * figures that compare two runs.
+ */
 export function figureDataOf(
   kind: Exclude<FigureKind, 'events' | 'leaders'>,
   seen: ObservedRun,

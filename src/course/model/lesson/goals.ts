@@ -21,7 +21,9 @@ export const conditionsOfStep = ({
   ...(exercise ? askedBy(exercise) : []),
 ];
 
-/** Returns the names of the metrics that must be measured to judge an exercise. */
+/**
+ * Returns the names of the readings (measurements of a run) that are needed to judge an exercise.
+ */
 export const readingNamesForExercise = (exercise: Exercise): readonly string[] => [
   ...new Set([...readingNamesIn(askedBy(exercise)), 'waiting']),
 ];

@@ -22,9 +22,9 @@ export function goalCheckTimes(start: Micros, run: Run, playhead: Micros): Micro
   const aroundActions = run.interventions
     .filter(({ at }) => at > start)
     .slice(-ACTIONS_CHECKED)
-    // Check just before each action, and at several delays after it. To check a time t, the callers
-    // simulate up to and including t + 1 µs. A check at `at - 1` would therefore already see the
-    // action, so "just before" has to be `at - 2`.
+    // Check just before each action, and at several delays after it. "Just before" is `at - 2`,
+    // because a check at time t simulates up to and including t + 1 µs. A check at `at - 1` would
+    // already see the action.
     .flatMap(({ at }) => [at - 2, ...DELAYS.map((delay) => at + delay)]);
   const moments = [start, playhead, ...aroundActions]
     .map((at) => Math.min(Math.max(at, start), LIMITS.played))

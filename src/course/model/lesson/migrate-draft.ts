@@ -36,8 +36,8 @@ const goal = v.object({
 });
 
 /**
- * A prediction question. `feedback` maps each option to its feedback text. An option is a
- * condition, which is an array, so its key is the array's items joined by commas.
+ * A prediction question. `feedback` has the feedback text for each option. An option is a condition
+ * in the form of an array, and its key in `feedback` is that array joined by commas.
  */
 const question = v.object({ reading, question: text, feedback: v.record(v.string(), text) });
 

@@ -1,12 +1,15 @@
 import { INVARIANTS } from '../../../engine/measure/invariants.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
 
-/** The unit of a metric used in lessons. `held` means the unit of the key's value, such as rupees for a wallet. */
+/**
+ * The unit of a reading (a named value that a lesson measures in a run). `held` means the unit of
+ * the stored value, such as rupees for a wallet.
+ */
 export type ReadingUnit = 'outcome' | 'held' | 'count' | 'percent' | 'ms' | 'truth';
 
 /**
- * The metrics ("readings") that a lesson's conditions and captions can name. `of` is the kind of
- * thing that each metric describes.
+ * The readings (named values measured in a run) that a lesson's conditions and captions can refer
+ * to. `of` says what a reading is measured on, such as a client.
  */
 export const LESSON_READINGS = {
   outcome: { of: 'client', unit: 'outcome' },
@@ -46,11 +49,15 @@ export const LESSON_READINGS = {
 
 export type ReadingKind = keyof typeof LESSON_READINGS;
 
+/** A parsed reading name, such as `asha.outcome`. A reading is a named value measured in a run. */
 export interface LessonReading {
   readonly kind: ReadingKind;
-  /** Id of the client, host, site or invariant that the metric is about; '' for a metric of the whole run. */
+  /**
+   * The id of the client, host, site or invariant that the reading is about, or '' for a reading of
+   * the whole run.
+   */
   readonly subject: string;
-  /** True if the metric comes from the lesson's previous run (name prefix `before.`). */
+  /** True if the reading comes from the lesson's previous run (its name starts with `before.`). */
   readonly before: boolean;
 }
 
@@ -58,8 +65,8 @@ const BEFORE = 'before.';
 const isKind = (name: string): name is ReadingKind => Object.hasOwn(LESSON_READINGS, name);
 
 /**
- * Parses a metric name such as `asha.outcome` or `before.stale`. Returns null if it is not a valid
- * name.
+ * Parses a reading's name, such as `asha.outcome` or `before.stale`. Returns null if the name is
+ * invalid.
  */
 export function parseReadingName(name: string): LessonReading | null {
   const before = name.startsWith(BEFORE);
@@ -73,6 +80,9 @@ export function parseReadingName(name: string): LessonReading | null {
   return isOwned ? { kind: second, subject: first, before } : null;
 }
 
+/**
+ * Returns true if the scenario has the client, host, site or invariant that the reading is about.
+ */
 export function readingSubjectExists(
   { kind, subject }: LessonReading,
   scenario: Scenario,

@@ -94,6 +94,7 @@ function copiesOf(seen: ObservedRun, client: string): number | null {
   }).length;
 }
 
+/** The function that measures each reading that depends on the replicas' internal state. */
 export const REPLICA_READINGS = {
   leads,
   leaders: (seen) =>

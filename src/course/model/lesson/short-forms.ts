@@ -1,4 +1,8 @@
-/** Maps lessons' short metric names, such as `delhi.answered`, to metric definitions. See docs/formats.md. */
+/**
+ * Evaluates the readings of lessons. A reading is a named value measured in a run. Lessons refer to
+ * readings by short names, such as `delhi.answered`, which this module expands to full definitions.
+ * See docs/formats.md.
+ */
 import type { OperationRecord } from '../../../engine/history/history.ts';
 import { countInvariantBreaches } from '../../../engine/measure/invariants.ts';
 import type { InvariantName } from '../../../engine/measure/invariants.ts';
@@ -21,8 +25,8 @@ import { countValidProofReplies, proofSetupIn } from './cap-proof.ts';
 import type { ProofSetup } from './cap-proof.ts';
 
 /**
- * A snapshot of a simulation, from which a lesson's metrics and figures are computed. It covers
- * only the service that the lesson displays.
+ * A snapshot of a simulation, from which a lesson's readings (named measurements) and figures are
+ * computed. It covers only the service that the lesson displays.
  */
 export interface ObservedRun extends ScenarioFocus {
   readonly simulation: Simulation;
@@ -37,7 +41,10 @@ function defaultFocusOf({ shown, services, clients }: Scenario): ScenarioFocus {
   return shown ?? { service, key: owner?.key ?? Object.keys(services[service]!.initial)[0] ?? '' };
 }
 
-/** Captures the simulation's state for evaluating a lesson's metrics. It is valid until the simulation advances. */
+/**
+ * Captures the simulation's state for evaluating a lesson's readings (named measurements). The
+ * result is valid until the simulation advances.
+ */
 export function observeRun(simulation: Simulation, { run, shown }: RunMoment): ObservedRun {
   const { service, key } = shown ?? defaultFocusOf(simulation.scenario);
   const history = simulation.history.filter((operation) => operation.service === service);
@@ -62,7 +69,10 @@ function lastCut({ simulation: { scenario, now }, interventions }: ObservedRun):
 const PAID = { change: 'pay', outcome: 'ok', above: 0 } as const;
 const MEDIAN = { measure: 'latency', percentile: 50 } as const;
 
-/** Builds a metric from a shorthand. For example, `delhi.answered` calls `answered(context, 'delhi')`. */
+/**
+ * Expands each short name to the full definition of a reading. For example, the name
+ * `delhi.answered` is expanded by calling `answered(context, 'delhi')`.
+ */
 const SHORT_FORMS = {
   lastRead: (_, client) => ({ measure: 'lastRead', client }),
   confirmed: (_, client) => ({ measure: 'amount', client, ...PAID }),
@@ -105,7 +115,8 @@ const SHORT_FORMS = {
 const isShortForm = (kind: ReadingKind): kind is keyof typeof SHORT_FORMS => kind in SHORT_FORMS;
 
 /**
- * Evaluates a lesson metric. Milliseconds are rounded to the nearest whole number, and percentages are rounded down.
+ * Evaluates one reading. Milliseconds are rounded to the nearest whole number, and percentages are
+ * rounded down.
  */
 function valueOf(kind: keyof typeof SHORT_FORMS, seen: ObservedRun, id = ''): number | null {
   const { value } = evaluateReading(SHORT_FORMS[kind](seen, id), seen.simulation);
@@ -142,9 +153,9 @@ function read(
       return stakes && countValidProofReplies(stakes, isWhole());
     }
     // Count the violations of the invariant named `id`. Some invariants, such as convergence, apply
-    // only once the replicas are expected to agree. A lesson expects agreement whenever the network
-    // has no partition, which is what `isWhole()` reports. There is no grace period, so even a
-    // write that is still being replicated counts as a failure to converge.
+    // only when the replicas are expected to agree. In a lesson, that is whenever the network has
+    // no partition (`isWhole()`). There is no grace period, so even a write that is still being
+    // replicated counts as a failure to converge.
     case 'broken':
       return countInvariantBreaches(
         id as InvariantName,
@@ -158,8 +169,8 @@ function read(
 }
 
 /**
- * Evaluates the named metrics on the current run (`seen`). Names that start with `before.` use the previous run
- * (`left`). A metric that cannot be evaluated is null.
+ * Evaluates the named readings on the current run (`seen`). Names that start with `before.` use the
+ * previous run (`left`). A reading that cannot be evaluated is null.
  */
 export function evaluateLessonReadings(
   names: readonly string[],

@@ -61,9 +61,9 @@ export const textKeysOfStep = ({
   ].filter((name) => name !== undefined);
 
 /**
- * Checks that a prediction question has one of two valid forms. In the first, every option has
- * conditions, and the simulation decides the answer. In the second, every option has a label, and
- * the author gives `answer`.
+ * Checks that a bet (a prediction question) has one of two valid forms. In the first, every option
+ * has conditions, and the simulation decides the answer. In the second, every option has a label,
+ * and the author gives `answer`.
  */
 function checkBet({ question, options, answer }: Bet): ValidationFailure | null {
   for (const [index, { label, if: tests }] of options.entries()) {
@@ -167,8 +167,9 @@ function checkExerciseActions(
 }
 
 /**
- * Validates a lesson step's run. For an exercise, it also validates variations of the run: one with
- * the interventions of the exercise's buttons added, and one for each combination of settings.
+ * Validates a lesson step's run. For an exercise, also validates the runs that the learner could
+ * produce: one with the actions of all the exercise's buttons added, and one for each combination
+ * of settings.
  */
 function checkRuns({ exercise }: LessonStep, { run: own, until }: Scene): Parsed<Scenario> {
   const offered = (exercise?.buttons ?? []).map((button) => ({ ...button, at: until + 1 }));

@@ -1,6 +1,6 @@
 /**
- * Simulates the steps of a lesson, and evaluates their metrics, assertions, prediction questions
- * and figures.
+ * Simulates the steps of a lesson, and evaluates their readings (named measurements), assertions,
+ * prediction questions and figures.
  *
  * Consecutive steps usually extend the same run, so the last simulation is continued where possible
  * instead of being started again. A second simulation holds the previous run, for steps that
@@ -57,12 +57,18 @@ class LessonRunner {
   }
 }
 
-/** Evaluates the metrics and figures of a lesson's steps, reusing simulations between calls. */
+/**
+ * Evaluates the readings (named measurements) and figures of a lesson's steps, reusing simulations
+ * between calls.
+ */
 export class LessonEvaluator {
   private readonly currentRunner = new LessonRunner();
   private readonly previousRunner = new LessonRunner();
 
-  /** Evaluates the named metrics. The previous run, `before`, is simulated only if a metric needs it. */
+  /**
+   * Evaluates the named readings. The previous run, `before`, is simulated only if a reading needs
+   * it.
+   */
   read(names: readonly string[], moment: RunMoment, before: RunMoment | null): LessonReadings {
     const compares = names.some((name) => /^(before\.|extraWriteMs|correctPairs)/.test(name));
     const seen = this.currentRunner.simulateTo(moment);
@@ -159,6 +165,7 @@ export function* evaluateLessonSteps(lesson: Lesson): Generator<StepResult> {
     yield evaluateLessonStep(lesson.steps[index]!, scene, evaluator);
 }
 
+/** The result of running an exercise with one combination of its settings. */
 export interface SettingsOutcome {
   readonly settings: readonly Setting[];
   readonly readings: LessonReadings;

@@ -14,8 +14,8 @@ export interface ClaimCheck {
 }
 
 /**
- * The fraction of runs that may fall outside an expected range. An exact expected value must hold
- * in every run.
+ * The fraction of runs whose value may fall outside a claim's range. If the claim gives an exact
+ * value instead of a range, it must hold in every run.
  */
 const MAX_OUTLIER_FRACTION = 0.03;
 /**
@@ -24,7 +24,10 @@ const MAX_OUTLIER_FRACTION = 0.03;
  */
 const MIN_RUNS_FOR_MEAN = 100;
 
-/** Checks an expected result against the measured `values`, one per run. `values` must not be empty. */
+/**
+ * Checks a claim (an expected result) against the measured `values`, one per run. `values` must not
+ * be empty.
+ */
 export function checkClaim(
   claim: Pick<Claim, 'range' | 'mean'>,
   values: readonly number[],

@@ -16,7 +16,10 @@ import { leaderOf } from '../../../engine/simulation/leader.ts';
 
 const POLLS_MAX = 10_000;
 
-/** Runs until the polled metric equals `poll.equals`. Returns false at the run's end or after `POLLS_MAX` polls. */
+/**
+ * Advances the run until the polled reading (a named measurement) equals `poll.equals`. Returns
+ * false if the run ends first, or after `POLLS_MAX` polls.
+ */
 function runUntilPollMatches(
   { readings }: SystemRecord,
   run: Simulation,
@@ -49,9 +52,8 @@ function crashLeader(
 }
 
 /**
- * Returns the time at which `valueOf` must take over the simulation in order to measure `claim`.
- * From then on it may have to crash the leader, poll for a condition or read the result. Before
- * that time the claim needs nothing special, so several claims can share one simulation.
+ * Returns the earliest time at which measuring `claim` has to do something: crash the leader, poll
+ * for a condition or read the result. Until then, several claims can share one simulation.
  */
 function startOf(system: SystemRecord, claim: Claim): number {
   const { at = Infinity } = claim;
@@ -60,8 +62,8 @@ function startOf(system: SystemRecord, claim: Claim): number {
 }
 
 /**
- * Measures the metric that `claim` predicts, or returns NaN if it cannot be measured. Does not
- * advance the simulation `begun`.
+ * Measures the value that `claim` predicts, or returns NaN if it cannot be measured. `begun` is the
+ * simulation that several claims share, so it is not advanced.
  */
 function valueOf(system: SystemRecord, claim: Claim, begun: Simulation): number {
   const { at = begun.scenario.duration } = claim;
@@ -82,7 +84,10 @@ const isSameSetup = (a: SystemSetup, b: SystemSetup): boolean =>
 export const distinctSetups = (setups: readonly SystemSetup[]): SystemSetup[] =>
   setups.filter((setup, at) => setups.findIndex((other) => isSameSetup(setup, other)) === at);
 
-/** Simulates one `setup` of a system and returns the value measured for each expected result, by id. */
+/**
+ * Simulates one `setup` of a system, and returns the value measured for each claim (expected
+ * result), keyed by the claim's id.
+ */
 export function measureClaims(
   system: SystemRecord,
   setup: SystemSetup,

@@ -117,8 +117,8 @@ function borders(box: CssBox, definitions: SvgDefinitions): string {
   const lines = SIDES.map((side) => lineOf(box.style, `border-${side}`));
   if (new Set(lines.map(({ draw }) => draw(''))).size === 1)
     return lines[0]!.draw(boxOutlinePath(box, lines[0]!.width / 2));
-  // The sides differ, so draw each separately. Mitred corners are drawn only for a box that is
-  // mostly border, such as a CSS triangle.
+  // The four borders differ, so draw each separately. Their corners are joined diagonally only if
+  // the box is mostly border, as a CSS triangle is.
   const { left, top, right, bottom, width, height } = box.rect;
   const [t = 0, r = 0, b = 0, l = 0] = lines.map((line) => line.width);
   const depth = Math.min(width / (l + r), height / (t + b));

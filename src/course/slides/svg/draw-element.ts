@@ -93,8 +93,8 @@ function drawContent(element: Styled, box: CssBox, context: Context): string {
 
 function maskOf({ rect, style }: CssBox, definitions: SvgDefinitions): string | false {
   if (!style.maskImage?.includes('linear-gradient(')) return false;
-  // Make the gradient white, and keep its alpha values. A CSS mask uses only alpha, but an SVG mask
-  // also uses luminance. The two agree only for white.
+  // Make the gradient white, but keep its alpha values. A CSS mask uses only alpha, whereas an SVG
+  // mask also uses luminance, so the two have the same effect only in white.
   const white = style.maskImage.replaceAll(/(rgba?\()\d+, \d+, \d+/g, '$1 255, 255, 255');
   const fill = defineLinearGradient(white, rect, definitions);
   const place = rectAttributes(rect);

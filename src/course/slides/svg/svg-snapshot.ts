@@ -148,6 +148,7 @@ function inlineStyles(shown: Element, copy: Element, defined = false): boolean {
   return isSeen || defined;
 }
 
+/** Returns standalone markup for the on-page SVG `shown`, with its computed styles inlined. */
 export function svgSnapshot(shown: SVGSVGElement, box: DOMRect): string {
   const copy = shown.cloneNode(true) as SVGSVGElement;
   if (!inlineStyles(shown, copy)) return '';

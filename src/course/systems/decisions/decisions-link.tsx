@@ -3,9 +3,9 @@ import { useActions, useApp, useShell } from '../../../ui/kit/context.ts';
 import { formatStoryTime } from '../../../ui/systems/story-clock.ts';
 
 /**
- * True if the scenario has scripted events that the user can turn off. An event that is turned off
- * disappears from the resolved scenario, but the user must still be able to turn it on again. So
- * the original scenario is checked too.
+ * Returns true if the scenario has decisions, which are scripted operator actions that the user can
+ * turn off. A decision that is off disappears from the resolved scenario, so the original scenario
+ * is checked too. Otherwise the user could not turn it back on.
  */
 function useHasDecisions(): boolean {
   const record = useShell().system?.record;
@@ -17,6 +17,10 @@ function useHasDecisions(): boolean {
   );
 }
 
+/**
+ * Shows the time of day if the system has a clock, and a link to the Decisions panel if the
+ * scenario has scripted operator decisions.
+ */
 export function DecisionsLink() {
   const { system, language } = useShell();
   const clock = system?.record.clock;

@@ -104,7 +104,7 @@ function useSeen(decisions: readonly Decision[]): (decision: Decision) => string
   const { results } = useSampling('decisions', times.length > 0 ? [{ run, readings, times }] : []);
   return (decision) => {
     const template = templateOf(decision);
-    // Until the metrics have been measured, use nulls, which are shown as dashes.
+    // Until the readings have been measured, use nulls, which are shown as dashes.
     const values =
       results[0]?.[times.indexOf(before(decision))] ??
       Object.fromEntries(Object.keys(readings).map((name) => [name, null]));

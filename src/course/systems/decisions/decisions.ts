@@ -16,9 +16,9 @@ export function decisionsOf(run: Run): Decision[] {
 }
 
 /**
- * Returns a run of the system's complete scripted scenario, or null if `run` is already such a run.
- * The scenario's operators make their decisions in response to its scripted faults. Free play
- * removes those faults, so the decisions make sense only in the complete run.
+ * Returns a run of the system's complete scripted scenario, or null if `run` already is one. Free
+ * play (the user's own experiments) removes the scripted faults. The operators' decisions respond
+ * to those faults, so they make sense only in the complete run.
  */
 export function fullScenarioRunOf(run: Run): Run | null {
   const scenario = baseScenarioOf(run.scenario);
@@ -28,7 +28,9 @@ export function fullScenarioRunOf(run: Run): Run | null {
 
 const DECISION_PATH = /^timeline\.[^.]+\.(at|off)$/;
 
-/** Returns the setting changes that restore each scripted event's default time and on/off state. */
+/**
+ * Returns the setting changes that restore each operator decision's default time and on/off state.
+ */
 export const changesToResetDecisions = ({ settings }: Run): SettingChange[] =>
   settings
     .filter(({ path }) => DECISION_PATH.test(path))

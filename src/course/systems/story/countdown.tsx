@@ -4,9 +4,9 @@ import { useApp } from '../../../ui/kit/context.ts';
 import { useStory } from './use-story.ts';
 
 /**
- * In free play, counts down the seconds until the demo's events begin. Free play starts earlier
- * than the demo does, and in some systems nothing happens during that gap. The countdown is shown
- * only if the system has a `countdown` text.
+ * Counts down the seconds until the demo's events begin, while the user experiments with the demo's
+ * run ("free play"). Free play starts earlier than the demo, and in some systems nothing happens in
+ * between. The countdown is shown only if the system has a `countdown` text.
  */
 export function Countdown() {
   const { demo, message } = useStory();

@@ -34,9 +34,9 @@ export function DemoColumn({ text }: StoryProps) {
     );
   const setting =
     message(`chapter.${chapter?.id}.setting`) ?? message('setting') ?? message('summary') ?? '';
-  // Hide the chapter's introduction (`setting`) while the learner predicts the result of a later
-  // demo in the chapter. The question for such a demo says what has changed since the first demo,
-  // and the introduction would contradict it.
+  // The chapter's introduction (`setting`) describes the chapter's first demo. Hide it while the
+  // learner predicts a later demo's result, because that question says what has changed, and the
+  // introduction would contradict it.
   const isAskedAgain = isPredicting && !isFirstDemoOfChapter(system, demo!);
   return (
     <>

@@ -19,9 +19,9 @@ export interface PlannedDemo {
  */
 const READING_MS = 2500;
 /**
- * How many real seconds it takes to play from one step to the next. The playback speed is normally
- * chosen to take at most `usual`. A demo may ask for a particular speed, which is used only if it
- * takes no longer than `most`.
+ * Limits on the real time, in seconds, that playback takes from one step to the next. The speed is
+ * normally chosen to take at most `usual`. A demo may ask for its own speed, which is used only if
+ * it takes at most `most`.
  */
 const SECONDS_BETWEEN = { usual: 3, most: 6 };
 const SPEEDS = [1 / 100, 1 / 40, 1 / 20, 1 / 10, 1 / 4, 1 / 2, 1, 2, 4, 10, 20];
@@ -82,9 +82,9 @@ export function demoScript(
   const moments = demoMomentsOf(plan);
   const steps = moments.map(({ at, run, speed }, index): ScriptStep => {
     const previous = moments[index - 1];
-    // If the step uses a different run than the previous step, jump straight to the step's moment
-    // instead of playing up to it. During such playback the previous caption would stay on screen,
-    // over a run that it does not describe.
+    // If this step has a different run than the previous step, jump straight to its time instead of
+    // playing up to it. Otherwise the previous caption would stay on screen during playback, over a
+    // run that it does not describe.
     const from =
       previous && previous.run !== run
         ? at

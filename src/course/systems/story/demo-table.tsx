@@ -30,7 +30,7 @@ export function demoLabel(
 
 /**
  * A table with a row for each demo of the chapter. In the final summary, every row shows the
- * metrics at the end of its demo.
+ * readings (measured values) at the end of its demo.
  */
 export function DemoTable({ text, chapter }: StoryProps & { readonly chapter: Chapter }) {
   const {

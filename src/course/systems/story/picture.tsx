@@ -22,8 +22,9 @@ export function SystemMechanismPane({ text }: StoryProps) {
   const isDemoView = useIsDemoServiceShown();
   const isCovered = useApp(({ panel }) => isModeless(panel));
   const isCompact = useBreakpoint('compact');
-  // On a phone, the user can choose between the map and the diagram. The choice is stored with the
-  // current `scene`, so it lasts only until the demo changes or free play begins.
+  // On a phone, the user can choose between the map and the diagram. The choice is stored with a
+  // key for the current view (`scene`), so that it resets when the demo changes or free play
+  // begins.
   const scene = `${demo?.id} ${isFree}`;
   const [choice, setChoice] = useState({ scene: '', showsMap: true });
   if (isAtExercise)
@@ -33,9 +34,9 @@ export function SystemMechanismPane({ text }: StoryProps) {
       </div>
     );
   const mechanism = isDemoView ? (demo?.mechanism ?? system.mechanism) : undefined;
-  // Hide the diagram at the opening question in two cases. If the question asks for a prediction,
-  // the diagram would give away the answer. If the first demo starts much later, the diagram would
-  // count requests from long before that demo.
+  // Hide the diagram while the system's opening question is shown, in two cases:
+  // - The question asks for a prediction, and the diagram would give away the answer.
+  // - The first demo starts much later, so the diagram would count requests from long before it.
   const isTooEarly =
     isAtQuestion && (system.prediction !== undefined || (demo?.from ?? 0) > LATEST_QUESTION_TIME);
   // Show the map by default at the opening question. Do the same in free play, where the user cuts

@@ -17,10 +17,12 @@ export function focusOnDemo(
   screen.setState({ highlightedHost: demo.host ?? null, shownClients: [first, second] });
 }
 
-/** Shows the `first` demo's data during the opening question. */
+/**
+ * Shows the service and key of the `first` demo while the system's opening question is on screen.
+ */
 export function focusOnQuestion({ actions }: App, system: SystemRecord, first: Demo): void {
-  // Skip the focus if the demo's strategy changes the shown service. The question shows the default
-  // run, without that strategy, and the service is idle in that run.
+  // Some strategies switch to another service. The question shows the default run, in which that
+  // service is idle. So if the demo has such a strategy, leave the shown service unchanged.
   const { strategies } = system.scenario;
   const isIdle = strategies?.[first.strategy ?? '']?.some(({ path }) => path === 'shown.service');
   if (first.view && !isIdle) actions.setFocus(first.view);

@@ -40,6 +40,7 @@ export interface StoryState {
   readonly watched: ReadonlyMap<string, DemoPlan>;
 }
 
+/** The initial state, when no system's story (its sequence of demos) is open. */
 export const NO_STORY_OPEN: StoryState = {
   source: null,
   isAtQuestion: false,

@@ -67,7 +67,8 @@ class Story {
   /** True if resuming a demo was postponed because another page is open on top of the run. */
   private resumesAfterPage = false;
   /**
-   * True while free play is paused and waiting for the user's first action, which starts playback.
+   * True while free play (the user's own experiment with the system) is paused. The user's first
+   * action starts playback.
    */
   private awaitsFirstMove = false;
   private requested: { readonly system: string; readonly demoId: string } | null = null;
@@ -91,9 +92,9 @@ class Story {
       }
       if (this.resumesAfterPage && page === null) {
         this.resumesAfterPage = false;
-        // The page that covered the run has closed, so resume the demo. But the page may have
-        // closed only because another run is being opened. So wait for a microtask, and check that
-        // `source` is still the same.
+        // The page that covered the run has closed, so resume the demo. The page may also have
+        // closed because another run is being opened, so first wait for a microtask, and check that
+        // `source` has not changed.
         queueMicrotask(() => this.store.getState().source === source && this.resume(source));
       }
       if ((isAtSummary || isAtExercise) && playhead !== before.playhead)
@@ -402,9 +403,9 @@ class Story {
         if (!asksFirst) seekDemoTime(this.app, plan, playhead);
       });
     };
-    // Skip the demos that cannot match the restored run, which are those with a different initial
-    // setup. The exception is a demo whose steps change the mode. Its setup can differ even if it
-    // matches, so it remains a candidate until its plan has been checked.
+    // Only a demo with the same initial setup can match the restored run. A demo whose steps change
+    // the mode may match despite a different setup, so keep it as a candidate until its plan has
+    // been checked.
     const mayMatch = (demo: Demo): boolean =>
       isEqualIgnoringKeyOrder(setup, playableRun(source.system, source, demo)) ||
       demo.steps.some(({ action }) => action?.kind === 'mode');
@@ -443,9 +444,8 @@ class Story {
     store.setState({ isAtQuestion: asksFirst, isPredicting: false });
     if (asksFirst && !isFirstDemoOfChapter(system, demo)) this.predict(null);
     const next = demoAfter(system, demo);
-    // Start simulating the exercise's options in the background. But if this demo is the first of
-    // its chapter and more demos follow, leave that work to a later demo. The first demo then has
-    // the CPU to itself.
+    // Start simulating the exercise's options in the background. During a chapter's first demo,
+    // postpone this if more demos follow, so that it does not compete with that demo for the CPU.
     if (!next || !isFirstDemoOfChapter(system, demo)) this.trials.measure(store.getState().source!);
     // Refill the table's rows for the demos that the learner watched before a reload.
     const seen = demosWatchedBefore(app, store.getState().source!);

@@ -16,8 +16,8 @@ export interface StrategyRow {
   /** True for the row of the run on screen, whose values are measured at the playhead. */
   readonly isCurrent: boolean;
   /**
-   * The metrics to show if this is not the current row, or a message that explains why there are
-   * none.
+   * The readings (measured values) to show if this is not the current row, or a message that
+   * explains why there are none.
    */
   readonly result: SystemReadingValues | string;
   readonly onChoose?: () => void;

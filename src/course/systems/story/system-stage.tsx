@@ -31,6 +31,7 @@ export { Bar } from './story-bar.tsx';
  */
 const LONG_QUESTION = 75;
 
+/** The side column of a system's page, for either a demo or free play. */
 export function Column() {
   const text = useLazy(loadStoryMessages);
   const { system: opened } = useShell();
@@ -54,8 +55,8 @@ function Side({ text }: StoryProps) {
   const { chapter, current, isFree, isAtQuestion, isAtSummary, isAtExercise } = useStory();
   const isMapBehind = useApp(({ isSeeking }) => isSeeking && isAtQuestion);
   const main = useMainAction(text);
-  // Show the standard meters only if the demo's chapter asks for them, since the table already has
-  // the demo's metrics.
+  // Show the standard meters only if the demo's chapter asks for them (`dashboard`), since the
+  // table already has the demo's measurements.
   const showsMeters = current !== null && chapter?.dashboard && !isAtSummary && !isAtExercise;
   return (
     <StageColumn
@@ -72,8 +73,8 @@ function Side({ text }: StoryProps) {
 }
 
 /**
- * Returns a ref to an element that takes the focus when `place` changes. The button that caused the
- * change is removed, so the focus would otherwise be lost.
+ * Returns a ref to an element that takes the focus when `place`, a key for the current screen,
+ * changes. The button that caused the change is removed, so the focus would otherwise be lost.
  */
 function useFocusAfter(place: string) {
   const element = useRef<HTMLDivElement>(null);

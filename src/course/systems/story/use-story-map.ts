@@ -12,9 +12,9 @@ import { useIsDemoServiceShown, useStory } from './use-story.ts';
 const STORY_TEXT_KEY = /^(question|setting|answer|chapter|demo|say|end)\b/;
 
 /**
- * Returns the map's label for the leader. If the system defines its own word for a leader, that
- * word is used. Otherwise the label is `term`, the app's usual word. But if the system's captions
- * never use `term`, the result is null.
+ * Returns the map's label for the leader: the system's own word for a leader if it has one, or else
+ * the app's usual word, `term`. Returns null instead of `term` if the system's captions never use
+ * that word.
  */
 function leaderNameIn(text: Readonly<Record<string, string>>, term: string): string | null {
   const isUsed = Object.entries(text).some(

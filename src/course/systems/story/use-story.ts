@@ -73,8 +73,8 @@ export function useIsDemoServiceShown(): boolean {
 const NOT_STARTED = { plan: null, step: -1, isAtEnd: false, isBetweenSteps: false };
 
 /**
- * Returns the playing demo's current step, judged by the picture on screen. Also returns a function
- * that formats the demo's times.
+ * Returns the step of the playing demo that the screen currently shows, and a function that formats
+ * the demo's times.
  */
 export function useDemoProgress() {
   const { current, system } = useStory();

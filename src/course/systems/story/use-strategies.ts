@@ -72,7 +72,7 @@ function useDemos(text: StoryMessages): Strategy[] {
     [source, chapterIds],
   );
   const replays = useMemo(() => {
-    // Carry the user's own settings, such as the size of the stock, over to every demo's replay. A
+    // Carry the user's own settings, such as a shop's initial stock, over to every demo's replay. A
     // setting counts as the user's own if no demo changes it.
     const paths = new Set(demos.flatMap(({ freeRun }) => freeRun.settings.map(({ path }) => path)));
     const own = run.settings.filter(
@@ -103,10 +103,10 @@ function useDemos(text: StoryMessages): Strategy[] {
 }
 
 /**
- * Returns the rows of the table that compares strategies in free play. Usually there is one row for
- * each option of the system's strategy control. But the demos of some chapters vary another
- * setting, such as a circuit breaker. In free play after such a chapter, there is one row for each
- * of the chapter's demos.
+ * Returns the rows of the table that compares strategies in free play (the user's own experiment
+ * with a system). Usually there is one row per strategy that the system offers. Some chapters
+ * instead vary another setting, such as a circuit breaker. After such a chapter, there is one row
+ * per demo of that chapter.
  */
 export function useStrategies(text: StoryMessages, choices: ChoiceControl): readonly Strategy[] {
   const { chapter, latest } = useStory();

@@ -12,9 +12,9 @@ type PresenterShell = Pick<ShellContext, 'app' | 'screen'>;
 const page = document.documentElement;
 
 /**
- * The name of an attribute of `<html>`. It is set when the presenter first advances with a key or a
- * remote, and stays set until the presentation ends. While it is set, the playground hides its Next
- * button.
+ * The attribute that is set on `<html>` once the presenter has advanced with a key or a clicker (a
+ * presentation remote). It stays until the presentation ends, and makes the playground hide its
+ * Next button.
  */
 const HAS_CLICKER = 'data-has-clicker';
 
@@ -42,8 +42,8 @@ async function startAgain({ store, actions }: App): Promise<void> {
   const { guided, lock, language } = store.getState();
   actions.restart();
   const { again } = await loadPresenterMessages(language);
-  // Offer Undo only if the restart can lose the user's work. It cannot in the opening sequence, or
-  // in a read-only shared run.
+  // Offer Undo only if the restart can lose the user's work. There is no work to lose in the
+  // opening (the first-visit introduction) or in a read-only shared run.
   const undo = !inOpening({ guided }) && lock === 'none' ? ({ action: 'undo' } as const) : {};
   store.setState({ notice: { key: 'told', parameters: { story: again }, ...undo } });
 }

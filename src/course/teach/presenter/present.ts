@@ -54,7 +54,8 @@ export function startPresenterView(
   page.dataset['theme'] = 'light';
   page.setAttribute('data-room', '');
   screen.setState({ isPresenterView: true });
-  // If the opening has ended, restart it for the audience.
+  // If the opening (the first-visit introduction) is on screen and has ended, restart it for the
+  // audience.
   const state = app.store.getState();
   if (inOpening(state) && isScriptOver(state)) app.actions.startOpening();
   const unwatch = screen.subscribe(({ isPresenterView }) => {

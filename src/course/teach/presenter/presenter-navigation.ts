@@ -39,6 +39,7 @@ export const presenterStore = createStore<PresenterState>(() => INITIAL_STATE);
 const nameOf = (suggestion: Suggestion, { run }: State): string =>
   `${suggestion.kind} ${'client' in suggestion ? suggestion.client : ''} ${run.interventions.length}`;
 
+/** Returns the next action to suggest to the presenter, such as cutting a cable. */
 export function nextSuggestion(
   { app }: PresenterShell,
   screen: Screen,

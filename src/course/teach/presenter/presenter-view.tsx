@@ -57,7 +57,10 @@ export function PresenterView() {
           </button>
         </>
       )}
-      {/* Hide this button during the opening, which has its own Next button. */}
+      {/*
+       * Hide this button during the opening (the first-visit introduction), which has its own Next
+       * button.
+       */}
       {free && text && (
         <button
           type="button"

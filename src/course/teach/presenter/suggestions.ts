@@ -20,6 +20,7 @@ import { shownPhones, type Screen } from '../../../ui/kit/screen.ts';
 import type { ShellContext } from '../../../ui/kit/context.ts';
 import { inOpening } from '../../../app/player/guided.ts';
 
+/** An action that presenter view proposes, and performs on the presenter's next key press. */
 export type Suggestion =
   | { readonly kind: 'pay'; readonly client: string; readonly amount: number }
   | { readonly kind: 'read'; readonly client: string }

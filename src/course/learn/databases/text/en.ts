@@ -82,8 +82,8 @@ export const en = {
     other: 'older than an earlier read',
   },
   /**
-   * Warnings that replace the usual note under a result. A setting has one if it allows a worse
-   * anomaly than the recorded workload can reveal.
+   * Warnings for the database settings that allow a worse anomaly than the recorded workload can
+   * reveal. A warning replaces the usual note under the setting's result.
    */
   caveats: { 'cassandra-one': 'and overwrites can be lost' },
   elsewhere: (p: Elsewhere) => `leader in ${p.side}: ${p.finding}`,

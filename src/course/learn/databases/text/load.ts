@@ -18,4 +18,5 @@ export async function loadRecordingWords(language: Language) {
   return { text, lanes, databases };
 }
 
+/** The translated texts that describe the recordings of real databases. */
 export type RecordingWords = Awaited<ReturnType<typeof loadRecordingWords>>;

@@ -37,9 +37,8 @@ export const drawChooseQuorumsQuestion: QuestionGenerator = (random) => {
   const rest = sideSizeOf(layout, reader);
   const acts = [paymentBy(payer, firstAmount), readBy(reader)];
   const payable = QUORUM_SETTINGS.filter((quorum) => Math.max(quorum.read, quorum.write) <= size);
-  // Offer three settings: a safe setting, a setting that allows a stale read, and a setting that
-  // refuses the payment. The safe setting also has R + W > N, so that the rule from the lesson
-  // identifies it.
+  // Offer three settings: a safe one, one that allows a stale read, and one that refuses the
+  // payment. The safe one must also have R + W > N, so that the learner can find it by that rule.
   const settings = [
     payable.filter((quorum) => quorum.read > rest && quorum.read + quorum.write > HOSTS.length),
     payable.filter((quorum) => quorum.read <= rest),
@@ -115,9 +114,9 @@ const PRODUCTS: readonly Product[] = [
 ];
 
 /**
- * The follow-up questions for a learner who chose the wrong consistency mode for a product. Asking
- * again would be pointless, because the right mode has just been revealed. So the learner instead
- * predicts how that mode behaves. Each value is the follow-up's kind of question and the mode.
+ * The follow-up question for a learner who chose the wrong consistency mode for a product, given as
+ * [kind of question, mode]. The right mode has just been revealed, so the follow-up asks how that
+ * mode behaves instead of asking for it again.
  */
 const SECOND_TRIES = {
   wallet: ['repair', 'cp'],
@@ -138,8 +137,8 @@ export const drawChooseModeQuestion: QuestionGenerator = (random) => {
       id: setting.mode,
       label: () => setting.mode.toUpperCase(),
       gloss: ({ text }) => text.modes[setting.mode],
-      // In the question about the metro, heal the partition in the AP run. The run must show a lost
-      // fare, and a fare is lost only when the two sides merge.
+      // For the metro product, heal the partition (`repairs`) in the AP run. That run must show a
+      // lost fare, and a fare is lost only when the two sides merge.
       scene: { ...rest, setting, layout, repairs: id === 'metro' && setting === AP_SETTING },
       if: goal,
     })),

@@ -90,8 +90,8 @@ export const drawReadQuestion: QuestionGenerator = (random) => {
 export const drawOverlapQuestion: QuestionGenerator = (random) => {
   const { first: payer, second: reader, initial, firstAmount: amount } = randomWalletSetup(random);
   const overlaps = random.chance(50);
-  // Keep R at most W. A payment also reads, so with a larger R it would need to reach more than W
-  // replicas.
+  // Keep R at most W, because the payment must succeed with only W replicas reachable. A payment
+  // reads the balance too, so it also needs R replicas.
   const setting = random.oneOf(
     QUORUM_SETTINGS.filter(
       ({ read: r, write: w }) =>

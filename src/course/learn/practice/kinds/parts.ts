@@ -44,6 +44,10 @@ export function randomWalletSetup(random: SeededRandom) {
   return { first, second, firstAmount, secondAmount, initial: 100 * random.between(6, 9) };
 }
 
+/**
+ * Returns an answer option that is labelled with `value` in rupees, and is right if `conditions`
+ * hold.
+ */
 export const amountOption = (
   scene: PracticeScene,
   value: number,

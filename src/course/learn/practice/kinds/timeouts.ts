@@ -40,6 +40,7 @@ function drawInterrupted(random: SeededRandom, how: Pick<PracticeScene, 'cutAfte
   return { payer, amount, debited };
 }
 
+/** Generates a question on whether a payment that timed out was debited. */
 export const drawTimeoutQuestion: QuestionGenerator = (random) => {
   const when = random.oneOf(['early', 'late'] as const);
   const { payer, amount, debited } = drawInterrupted(random, {
@@ -55,6 +56,7 @@ export const drawTimeoutQuestion: QuestionGenerator = (random) => {
   };
 };
 
+/** Generates a question on whether a retried payment is debited once or twice. */
 export const drawRetryQuestion: QuestionGenerator = (random) => {
   const retryId = random.oneOf(['same', 'new'] as const);
   const { payer, amount, debited } = drawInterrupted(random, { cutAfter: AT_THE_LEADER, retryId });

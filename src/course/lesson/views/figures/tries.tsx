@@ -91,8 +91,8 @@ function Try({ textContext, run, index }: LessonTextProps & { run: Run; index: n
 function Total({ textContext, run, name }: LessonTextProps & { run: Run; name?: string | null }) {
   const text = textContext.text.figures.tries;
   const count = run.tries.filter(({ balance }) => balance !== null).length;
-  // A single debit counts as a success only once the phone has received a confirmation. As long as
-  // the phone shows Pending, the user may pay again.
+  // Being debited exactly once counts as a success only after the phone has received a
+  // confirmation. While the phone shows Pending, the user might still pay again.
   const isRight = count === 1 && run.tries.some(({ answer }) => answer === 'ok');
   return (
     <p className="tries-total">

@@ -1,7 +1,7 @@
 /**
- * Adds the texts of the answers to the lesson catalogue. An answer is a short lesson on a common
- * question. Its texts come from three places: the catalogue of the answer's subject, the answer's
- * own captions, and the lesson that the answer is based on.
+ * Adds the texts of answers to the lesson texts. An answer is a short lesson on a common question.
+ * Its texts come from three places: the texts about its subject, its own captions, and the full
+ * lesson that it is based on.
  */
 import { DATABASE_MODELS } from '../../../content/answers/database-models.ts';
 import { DATABASES } from '../../../content/answers/databases.ts';

@@ -2,7 +2,10 @@ interface Named {
   readonly name: string;
 }
 
-/** Label and explanation of each lesson metric. `name` is the client, site or invariant measured. */
+/**
+ * The label and explanation of each reading (a named number that a lesson measures in a run).
+ * `name` is the client, site or invariant that is measured.
+ */
 const readings = {
   outcome: [(p: Named) => `${p.name}’s payment`, 'What the phone was told of its last payment.'],
   lastRead: [(p: Named) => `${p.name} sees`, 'What the phone’s last check returned.'],

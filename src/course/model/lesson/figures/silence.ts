@@ -32,11 +32,15 @@ interface SilentWorld {
   readonly newLeader: string | null;
 }
 
+/**
+ * The data for the figure that compares a crashed leader with a partitioned one, as a follower sees
+ * them.
+ */
 export interface SilentLeaderData {
   readonly leader: string;
   /**
-   * Among the replicas that the paying client can still reach, the one whose election timer expires
-   * first.
+   * The follower that the figure shows. Of the replicas that the paying client can still reach, it
+   * is the first whose election timer expires.
    */
   readonly follower: string;
   /** The number of replicas that the follower can no longer reach. */

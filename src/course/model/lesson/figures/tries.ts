@@ -66,9 +66,9 @@ export function paymentAttemptsFigureData(seen: ObservedRun): PaymentAttemptsDat
         arrived.idsSeen ??= simulation.inside(to)!.operations.filter((id) => id !== 0);
     },
     stepped(_, slot) {
-      // Do nothing before the first attempt. This check also protects the use of `simulation`
-      // below: replicas already take steps inside the simulation's constructor, before that
-      // variable is assigned.
+      // Do nothing before the first attempt. This also avoids using `simulation` before it is
+      // assigned: replicas already take steps, and so call this method, inside the simulation's
+      // constructor.
       if (tries.length === 0) return;
       const held = simulation.held(slot, seen.key);
       const debited = latest(held?.id);

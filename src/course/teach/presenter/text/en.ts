@@ -22,6 +22,7 @@ const presenterMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type PresenterMessages = ReturnType<typeof presenterMessages>;
+/** Returns the presenter's messages, worded for the kind of value that the scenario stores. */
 export const forValueKind = (subject: ValueSubject): PresenterMessages =>
   presenterMessages(valueNounsFor(subject));
 export const en = forValueKind('rupees');

@@ -21,6 +21,7 @@ const presenterMessages = (nouns: ValueNounsHi): PresenterMessages => ({
   dailyPrice: latencyCostFormatter(nouns),
 });
 
+/** Returns the presenter's messages, worded for the kind of value that the scenario stores. */
 export const forValueKind = (subject: ValueSubject): PresenterMessages =>
   presenterMessages(valueNounsFor(subject));
 export const hiLatn = forValueKind('rupees');
