@@ -14,16 +14,16 @@ interface OverlayHistoryState {
   /** The number of entries that overlays have pushed on top of the page's own history entry. */
   readonly above?: number;
   /**
-   * Identifies the page or run that this entry belongs to. When an overlay opens on top of that
-   * page or run, the overlay's entry copies this value.
+   * An id for the page or run that the user navigated to. A history entry that an overlay pushes
+   * keeps the id of the entry below it.
    */
   readonly visit?: number;
   /** The number of open overlays that stay open across navigation, such as presenter view. */
   readonly lasting?: number;
   /**
-   * The number of overlays that were already open when the user navigated to this page or run. For
-   * example, the side-by-side view can stay open across a navigation. No new history entries are
-   * pushed for such overlays, so they are counted here instead.
+   * The number of overlays that stayed open while the user navigated to this page or run, as the
+   * side-by-side view can. Such overlays push no new history entries, so `above` does not count
+   * them.
    */
   readonly inherited?: number;
   /** The id of the panel that this entry opened, so that Forward can reopen it. */
@@ -95,17 +95,18 @@ function syncHistory(): void {
 }
 
 function onPopState(): void {
-  // `leaving` is the history entry that the app is leaving through its own `history.go` call. If
-  // that entry is still the current one, the call has not taken effect yet, so ignore this event.
+  // If the app has called `history.go` and the browser is still on the entry that it is `leaving`,
+  // the call has not taken effect yet. Ignore this event.
   if (leaving === currentEntryKey()) return;
   const isOurs = leaving !== null;
   leaving = null;
-  // True if Back or Forward stayed on the same page of the app.
+  // True if Back or Forward stayed within one page or run. History entries of the same page or run
+  // share a `visit` id.
   const isSameVisit = historyState().visit === visit;
   let gone = isOurs ? 0 : openLayers().length - expectedOverlayCount();
   const { panel } = historyState();
-  // A negative `gone` means that the history entry expects more overlays than are open, so the user
-  // pressed Forward. Reopen the panel that the entry records.
+  // `gone` is the number of overlays to close. It is negative if the user pressed Forward, to a
+  // history entry with more overlays than are open. In that case, reopen the entry's panel.
   if (!isOurs && isSameVisit && gone < 0 && panel !== undefined && reopen) {
     reopen(panel);
     return;

@@ -204,6 +204,7 @@ function featureHandler(key: string): KeyHandler | undefined {
     : ({ app }) => shortcut.onPress(app);
 }
 
+/** Returns whether `key` is a shortcut that opens and closes a panel. */
 export const isPanelKey = (key: string): boolean =>
   featureShortcuts().some((shortcut) => 'panel' in shortcut && shortcut.key === key.toLowerCase());
 

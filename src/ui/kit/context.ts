@@ -32,7 +32,10 @@ export interface ShellContext {
         readonly text: SystemText;
         /** For a run that is a variant of a system: the original system and scenario. */
         readonly base?: { readonly record: SystemRecord; readonly scenario: Run['scenario'] };
-        /** False if the system's demos do not work with this run's custom scenario. */
+        /**
+         * False if the system's story (its sequence of demos) does not work with this run's custom
+         * scenario.
+         */
         readonly hasStory?: boolean;
       }
     | undefined;
@@ -57,8 +60,10 @@ export interface ShellContext {
   readonly isPrerendering?: boolean;
 }
 
+/** The React context that provides the `ShellContext`. Read it with `useShell`. */
 export const Shell = createContext<ShellContext | null>(null);
 
+/** Returns the app, the translated text and the view state that all components share. */
 export function useShell(): ShellContext {
   const shell = use(Shell);
   if (!shell) throw new Error('outside the shell');

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 
 export type FactRow = readonly [label: string, value: ReactNode];
 
+/** Renders a two-column table of labels and values. */
 export function FactTable({
   caption,
   facts,
@@ -47,6 +48,7 @@ export function TitledTable({
   );
 }
 
+/** Renders a table with column headers. The first cell of each row is that row's header. */
 export function RowTable({ caption, headers, rows }: RowTableProps) {
   return (
     <div className="table-place">

@@ -27,6 +27,7 @@ import type { LearnEntry, SearchEntry } from './search-entry.ts';
 import type { Script } from '../../app/player/script.ts';
 import type { CompareMessages } from '../compare/text/en.ts';
 
+/** Declares what a feature adds to the app, such as pages, panels and shortcuts. */
 export interface Feature {
   readonly pages?: readonly PageRecord[];
   readonly sheets?: readonly PanelRecord[];
@@ -146,11 +147,14 @@ export interface FeatureServices {
    */
   readonly openTypedHistory: (app: App, text: string) => void;
   /**
-   * Suggests the next step of the course. It is meant for a user who has started the course and
-   * later opens the app's URL without parameters.
+   * Suggests the next step of the course to a returning user: one who has started the course, and
+   * now opens the app's URL without parameters.
    */
   readonly offerNextStep: (app: App) => void;
-  /** Loads the guided stories that the whiteboard lists beside its puzzles. */
+  /**
+   * Loads the whiteboard's guided stories (sequences of captioned steps), which are listed beside
+   * its puzzles.
+   */
   readonly loadBoardStories: ChunkLoader<readonly ListedItem[]>;
   /** Plays a scripted run that shows what a safeguard prevents, or what a bug breaks. */
   readonly openSafeguardAnswer: (
@@ -172,7 +176,7 @@ export interface ListedItem {
  * A run that is split into consecutive time spans (`stretches`), each of which ends with a caption.
  */
 export interface CaptionedStory extends Pick<Scenario, 'shown'> {
-  /** The run. Each of its faults names the exact time and the exact machines that the fault hit. */
+  /** The run to play. Its faults are fully specified, with exact times and machines. */
   readonly run: Run;
   readonly title: string;
   readonly stretches: readonly {
@@ -288,7 +292,7 @@ export interface WorkItemOpener {
   /** Parses the text of a file. Returns null unless the file is of a kind listed in `kinds`. */
   readonly readFile: (text: string) => WorkContent | null;
   /**
-   * Handles an invalid file: one that `readFile` rejected although its `kind` is listed in `kinds`.
+   * Handles a file that declares one of this opener's `kinds`, but that `readFile` could not parse.
    */
   readonly openInvalidFile?: (app: App, text: string) => OpenWorkError | null;
   /**

@@ -5,8 +5,8 @@ import { createStore } from 'zustand/vanilla';
 interface Failure {
   readonly retry: () => void;
   /**
-   * True if the part that failed has left a gap in the page. False if the app navigated away from
-   * the part, for example by closing its panel.
+   * True if the component that threw has left a gap in the page. False if the app navigated away
+   * from the component, for example by closing its panel.
    */
   readonly isMissing: boolean;
 }

@@ -5,6 +5,7 @@ import type { Language } from '../text/load.ts';
 import { useActions, useShell, useMessages } from './context.ts';
 import { TextWithHindiOutlines } from './icons/drawn.tsx';
 
+/** Renders a row of buttons for choosing the app's language. */
 export function LanguageChips({ onChoose }: { readonly onChoose?: () => void }) {
   const words = useMessages();
   const actions = useActions();

@@ -52,8 +52,8 @@ export async function preload<Part>(
 }
 
 /**
- * Lazy-loads a part of the UI and returns it, or null until it has loaded. After a language change,
- * the part is loaded again, and the old part is returned in the meantime.
+ * Loads a lazy chunk and returns it, or null until it has loaded. After a language change, the
+ * chunk is loaded again, and the old one is returned in the meantime.
  *
  * If loading fails, the hook calls `onMissing`, and the caller can retry by changing `attempt`.
  * Without `onMissing`, the hook retries automatically.

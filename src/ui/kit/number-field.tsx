@@ -42,8 +42,8 @@ interface TypedNumber {
   /** The field's value before the typing began. */
   readonly before: number | null;
   /**
-   * The `value` prop that the parent component passed back after the field reported this text's
-   * number. It can differ from the typed number, because the parent may round.
+   * The `value` prop that the parent passed after `onChange` was called for `text`. It can differ
+   * from the typed number, because the parent may round.
    */
   readonly value?: number | null;
 }

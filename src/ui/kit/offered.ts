@@ -20,11 +20,12 @@ const AMOUNTS: Readonly<Partial<Record<StoredValueKind, readonly number[]>>> = {
   seats: [1, 2, 4, 6],
 };
 /**
- * The payment amounts to offer when a balance is computed as a sum of writes. The range is chosen
- * to show two cases:
- * - The smallest amount fits within one replica's share, if the balance is divided among the
- *   replicas.
- * - The largest amount is more than a card terminal may approve while offline.
+ * The payment amounts to offer when a balance is computed as a sum of writes (postings). The range
+ * lets the user try two cases:
+ * - Some scenarios divide the balance among the replicas. The smallest amount fits within one
+ *   replica's share.
+ * - An offline card terminal may approve payments only up to a limit. The largest amount is over
+ *   that limit.
  */
 const POSTINGS = [20, 50, 100, 150, 200, 300, 400, 600];
 /** Transfer amounts. The last exceeds the built-in accounts' balances, so that the user can see a declined payment. */
@@ -48,10 +49,10 @@ function amountsOfView({ views = [] }: Screen, scenario: Scenario) {
 const sharedAmounts = new WeakMap<Scenario, readonly number[]>();
 
 /**
- * Adds two large amounts to the list if the phones share their wallet with the background traffic.
- * Such a wallet has a large balance, which the usual amounts could not overdraw. With the extra
- * amounts, the two phones together can overdraw it. The balance changes as the traffic spends it,
- * so one amount is for early in a run and the other for late.
+ * Adds two large amounts to `usual` if the phones share a wallet with the background traffic
+ * (`crowd`). That wallet's balance is so large that the two phones could not overdraw it with the
+ * usual amounts. The traffic keeps spending from the wallet, so one extra amount suits the start of
+ * a run and the other suits its end.
  */
 function withLargeAmounts(usual: readonly number[], scenario: Scenario): readonly number[] {
   const { key, settings } = displayedDataOf(scenario);
@@ -65,6 +66,7 @@ function withLargeAmounts(usual: readonly number[], scenario: Scenario): readonl
   return sharedAmounts.get(scenario)!;
 }
 
+/** Returns the amounts that the user can choose between on a simulated phone. */
 export function selectableAmounts(
   { store }: Pick<App, 'store'>,
   screen: Screen,
@@ -118,8 +120,8 @@ export function offeredAmount(
   const { comparedRuns, scenario } = store.getState();
   const { valueKind, isSumOfWrites, isFlow } = displayedDataOf(scenario);
   const all = selectableAmounts({ store }, screen);
-  // Use the amount that the user chose only if it is still on offer. The amounts on offer depend on
-  // the unit, which may have changed since the user chose.
+  // The selectable amounts depend on the kind of value, such as rupees or seats, which may have
+  // changed since the user chose. Ignore a chosen amount that is no longer selectable.
   const chosen = all.find((amount) => amount === screen.amountByClient[client]);
   const wanted = chosen ?? all[(DEFAULT_AMOUNT_INDEXES[index] ?? 1) % all.length]!;
   const isBalance = valueKind === 'rupees' && !isSumOfWrites && !isFlow;

@@ -23,9 +23,8 @@ export function isMeteredConnection(): boolean {
 
 async function send(wish: OfflineCacheRequest): Promise<void> {
   const { active, installing, waiting } = await navigator.serviceWorker.ready;
-  // If a newer service worker is installing or waiting, send it the request too, so that it caches
-  // the same content. When that worker takes over, it deletes this build's cache. Without the
-  // request, it would have cached only what was requested earlier.
+  // A newer service worker may be installing or waiting. When it takes over, it deletes the active
+  // worker's cache. Send it the request too, so that its own cache will hold the same content.
   (installing ?? waiting)?.postMessage(wish, [new MessageChannel().port2]);
   const { port1, port2 } = new MessageChannel();
   active?.postMessage(wish, [port2]);

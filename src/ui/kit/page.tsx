@@ -116,6 +116,7 @@ export function PageSection(props: {
   );
 }
 
+/** Renders a button in the shape of a card, with a title and an optional hint. */
 export function CardButton(props: {
   readonly title: ReactNode;
   readonly hint?: string | undefined;

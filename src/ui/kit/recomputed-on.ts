@@ -1,8 +1,8 @@
 import { shallow } from 'zustand/vanilla/shallow';
 
 /**
- * Creates a memoized selector that calls `compute` again only when one of its `inputs` has changed.
- * Plain selectors run on every store update.
+ * Creates a selector that calls `compute` again only when one of its `inputs` has changed. Without
+ * this memoization, `compute` would run on every store update.
  */
 export function memoizedSelector<From, Result>(
   inputs: (from: From) => readonly unknown[],

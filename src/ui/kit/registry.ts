@@ -35,6 +35,7 @@ export const allPages = (): PageRecord[] => installed.flatMap(({ pages = [] }) =
 export const allPanels = (): PanelRecord[] =>
   installed.flatMap(({ pages = [], sheets = [] }) => [...pages, ...sheets]);
 
+/** Returns the tabs that the installed features add to the Inspect panel. */
 export const inspectTabs = (): InspectTab[] =>
   installed.flatMap((feature) => feature.inspectTabs ?? []);
 
@@ -48,8 +49,8 @@ export const findPanel = (id: PanelId): PanelRecord | undefined =>
   allPanels().find((panel) => panel.id === id);
 
 /**
- * Returns the pages listed under `parent`, or the header's pages if `parent` is omitted. A page
- * whose parent is not installed is listed under Tools.
+ * Returns the pages to list in the menu of `parent`, or in the header if `parent` is omitted. A
+ * page whose parent is not installed is listed under the Tools page.
  */
 export const pagesUnder = (parent?: PanelId): PageRecord[] =>
   allPages().filter(

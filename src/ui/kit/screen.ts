@@ -7,6 +7,7 @@ import { WHOLE_MAP_VIEW } from '../map/render/view.ts';
 import type { MapViewTransform } from '../map/render/view.ts';
 import type { GlossaryTerm } from '../text/glossary-terms.ts';
 
+/** What the user has selected in the Faults panel. */
 export interface FaultSelection {
   readonly section: 'copy' | 'cable' | 'pair' | 'weather' | 'phone';
   readonly host: string | null;
@@ -34,9 +35,8 @@ export interface Screen {
   /** The ids of the two clients whose panels are shown. An empty string selects the default client. */
   readonly shownClients: readonly [first: string, second: string];
   /**
-   * The client whose payment the user has chosen to watch. The choice lasts only until the next
-   * payment. To detect that payment, `latestPaymentId` records which payment was the newest when
-   * the user chose.
+   * The client whose payment the user has chosen to watch. `latestPaymentId` is the newest payment
+   * at the time of that choice. The choice expires when there is a newer payment.
    */
   readonly followedPayment?: {
     readonly client: string;
@@ -60,7 +60,7 @@ export interface Screen {
    */
   readonly markedCables: readonly string[];
   readonly faultSelection: FaultSelection;
-  /** The host whose value label on the map is highlighted during a demo. */
+  /** The host whose sign (its label on the map) is highlighted during a demo. */
   readonly highlightedHost: string | null;
   /** How the map is simplified while a lesson or demo plays, or null if none is playing. */
   readonly storyMap: StoryMapSettings | null;
@@ -85,7 +85,10 @@ export interface Screen {
   /** True while the system on screen is an item of the course. */
   readonly isOnCourse: boolean;
   readonly glossaryTerm: GlossaryTerm | null;
-  /** Name of the metric whose operations the `casesMetric` panel lists. Null selects the panel's default view. */
+  /**
+   * The name of a reading (a number measured from the run). The `casesMetric` panel lists the
+   * operations behind that number. If null, the panel shows its default view.
+   */
   readonly casesMetric: string | null;
   /** The open system's keyboard handlers, by key. They override the app's single-key shortcuts. */
   readonly keyHandlers: Readonly<Record<string, () => void>>;
@@ -101,13 +104,13 @@ export interface StoryMapSettings {
   /** The story's word for the leader, or null if the story never mentions a leader. */
   readonly leaderName: string | null;
   /**
-   * The cable delays that the story discusses, by cable id. These are the cables' normal delays,
-   * not faults. The map shows them as tags on the cables.
+   * The delays to show as tags on the map's cables, because the story discusses them. These are the
+   * cables' normal delays, not faults.
    */
   readonly cableDelays?: CableDelays | undefined;
   /**
-   * The hosts whose labels show their value. If undefined, every host with a value shows it, as far
-   * as there is room.
+   * The hosts whose value is shown on their sign (their label on the map). If undefined, every host
+   * with a value shows it, as far as there is room.
    */
   readonly boards?: readonly string[] | undefined;
   readonly isCompact?: boolean;
@@ -137,6 +140,7 @@ export function shownPhones<T extends { readonly client: string }>(
   return [firstShown, secondShown].filter((phone) => phone !== undefined);
 }
 
+/** Creates the store that holds the page's view state. */
 export function createScreen(): StoreApi<Screen> {
   return createStore<Screen>(() => ({
     amountByClient: {},

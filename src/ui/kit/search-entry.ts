@@ -1,6 +1,6 @@
 /**
- * The entries that a feature contributes to the search and to the Learn page, through
- * `loadSearchEntries` and `loadLearnEntries` in its record.
+ * The types of the entries that a feature adds to the search (`Feature.loadSearchEntries`) and to
+ * the Learn page (`Feature.loadLearnEntries`).
  */
 import type { App } from '../../app/state/app.ts';
 import type { ShellContext } from './context.ts';
@@ -22,8 +22,8 @@ export type SearchKind =
   | 'page';
 
 /**
- * An item that the search can find. Every language must have the same entries with the same parts,
- * because the search may find a match in one language and display it in another.
+ * An item that the search can find. Every language must have the same entries, each with the same
+ * `parts`, because the search may find a match in one language and display it in another.
  */
 export interface SearchEntry extends SearchableContent {
   readonly kind: SearchKind;
@@ -49,7 +49,9 @@ export interface SearchableContent {
   readonly aliases?: readonly string[];
   /** Body text that the search matches, but does not show. */
   readonly text?: readonly string[];
-  /** The step's number, starting at 1, if the part is a numbered step. */
+  /**
+   * The step number, starting at 1. It is set only if this content is a numbered step of an entry.
+   */
   readonly step?: number;
   readonly open: (shell: ShellContext) => void;
 }
@@ -80,7 +82,7 @@ export function leadingSentences(text: string): string {
 }
 
 /**
- * Replaces each `{placeholder}` with an ellipsis. Placeholders have values only while their run is
- * open.
+ * Replaces each `{placeholder}` in a text with an ellipsis. A placeholder's value comes from a run,
+ * so it is unknown unless that run is open.
  */
 export const withoutPlaceholders = (text: string): string => text.replaceAll(/\{[^{}]*\}/g, '…');

@@ -41,8 +41,8 @@ function wrapTerms(node: ReactNode, isProse: boolean): ReactNode {
 }
 
 /**
- * Returns the glossary terms that occur in a custom scenario's own names, such as its host ids.
- * These terms are not turned into links.
+ * Returns the glossary terms that a custom scenario uses in its names, such as its host ids. In
+ * that scenario, these words are not linked to the glossary.
  */
 function termsNamedIn(scenario: State['run']['scenario']): readonly GlossaryTerm[] {
   if (typeof scenario === 'string') return [];

@@ -53,6 +53,7 @@ function restoreView(main: HTMLElement, { scrollTop, expanded, pressed }: PageVi
   return true;
 }
 
+/** Restores the page's expanded sections, scroll position and focus when the user returns to it. */
 export function useRestorePageView(page: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const main = page.current!;

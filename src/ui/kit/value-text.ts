@@ -2,8 +2,8 @@ import type { DisplayValue } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
 
 /**
- * Formats the value that is stored under a key. If `shown` holds a non-empty list or text, it is
- * used. Otherwise the number `valueSeen` is formatted.
+ * Formats a stored value for display. Uses the list or text in `shown`, or the number `valueSeen`
+ * if `shown` is null or empty.
  */
 export function displayValueText(
   { outcome }: Messages,

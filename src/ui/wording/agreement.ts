@@ -19,7 +19,8 @@ export function agreesDespiteLostWrites({
   if (live.erased.count === 0) return false;
   const { right, agreed, anomalous } = live.now.answers;
   const isWhole = (periods.at(-1)?.sides.length ?? 0) < 2;
-  // There have been no requests since the repair, so decide by the replicas' own values.
+  // There have been no requests since the partition healed, so there are no answers to judge.
+  // Compare the replicas' own values instead.
   if (live.now.window && live.now.window.kind !== 'named') return isWhole && agree;
   if (agreed === 0 || agreed < right) return false;
   return isWhole

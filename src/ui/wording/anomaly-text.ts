@@ -18,9 +18,9 @@ export function anomalyText(words: Messages, scenario: Scenario, request: Judged
   if (isAtRisk) return verdict.atRisk({ writerName: readerName });
   if (outcome === 'lostWrite')
     return verdict.lost({ writerName: readerName, amount: requestedAmountOf(record) });
-  // The usual sentence implies that the correct answer is the balance after the missed write. That
-  // is not so if other writes are missing too. In that case, state the correct balance (`shouldBe`)
-  // explicitly.
+  // The usual sentence names one missed write, and implies that the balance after that write is the
+  // correct answer. If other writes were missed too, that is untrue, so state the correct balance
+  // (`shouldBe`) explicitly.
   const lacksMore = shouldBe !== undefined && shouldBe !== missedWrite?.data;
   if (missedWrite && lacksMore && (outcome === 'staleRead' || !violation)) {
     return verdict.lacks({

@@ -18,6 +18,9 @@ interface CallFacts {
   readonly operationName: string;
 }
 
+/**
+ * Returns the sentence for one step of a call between services: the request, a retry or the result.
+ */
 export function callStepSentence(
   { inspectorText, words }: EventLogTextContext,
   step: 'asks' | 'again' | 'yes' | 'no' | 'cannot' | 'silent',
@@ -28,6 +31,10 @@ export function callStepSentence(
   return calls[step]({ place, calleeName: placeName(words, callee), action, operationName });
 }
 
+/**
+ * Returns the event log's sentence for a call between services, or for a change in a circuit
+ * breaker.
+ */
 export function callSentence(
   context: EventLogTextContext,
   parts: SentenceParts,

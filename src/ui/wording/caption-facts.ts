@@ -21,8 +21,8 @@ export type CaptionedRun = Pick<
   Partial<Pick<State, 'showWholeRun'>>;
 
 /**
- * A caption's headline and its second line. The headline is shown only if the run stores plain
- * wallet balances. Other runs show just the second line, so that line must make sense on its own.
+ * A caption's headline and its second line. The headline is shown only for runs that store simple
+ * wallet balances, so the second line must make sense on its own.
  */
 export type HeadlineAndLine = readonly [headline: string, line: string];
 
@@ -72,14 +72,16 @@ export const availabilitySinceLatestFault = ({
 }: Pick<CaptionedRun, 'summary'>): Availability =>
   sumAvailability(summary.series.filter(({ at }) => at >= summary.faultsChangedAt));
 
-/** Returns true if the fault that the dashboard's time window covers has ended. */
+/**
+ * Returns true if the dashboard is showing the time window of a fault, and that fault has ended.
+ */
 export const isRepaired = ({ summary: { outcomes } }: Pick<CaptionedRun, 'summary'>): boolean =>
   outcomes.window.kind === 'fault' && outcomes.window.until !== null;
 
 /**
- * Returns true if there is an outage: enough requests have failed, and none was answered. Normally
- * requests are counted from the latest fault. But answers may have continued after that fault, and
- * stopped only when a delay or loss rate changed. Requests are then counted from that change.
+ * Returns true if there is an outage: enough requests have failed, and none was answered. Requests
+ * are normally counted from the latest fault. If answers continued after that fault and stopped
+ * only when a delay or loss rate changed, requests are counted from that change.
  */
 export function isOutageMeasured({ run, summary }: CaptionedRun): boolean {
   const { series, faultsChangedAt } = summary;

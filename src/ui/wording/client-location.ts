@@ -82,6 +82,7 @@ export const sideOfSite = (
     ? partitionSideAtSite(scenario, Object.keys(cutPositions), groups, site)
     : undefined;
 
+/** Returns the side of the partition that a client is on, if there is a partition. */
 export function sideOfClient(state: Pick<State, 'scenario' | 'summary'>, client: string) {
   const { hosts, clients } = state.scenario;
   const movedTo = hosts.find(({ id }) => id === state.summary.faults.moved[client]);

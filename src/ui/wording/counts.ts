@@ -14,6 +14,7 @@ export function violatingOperationIds({ summary }: Pick<State, 'summary'>): read
   return others.length === 0 ? rivals : [...new Set([...rivals, ...others])];
 }
 
+/** Returns the kind of icon that shows an operation's outcome. */
 export function operationMarkKind(operation: OperationRecord): OutcomeMarkKind {
   switch (operation.outcome) {
     case null:

@@ -1,6 +1,7 @@
 import type { EventLogLine, DynamoNote, PaxosNote } from '../../engine/internal.ts';
 import type { SentenceParts, EventLogTextContext } from './parts.ts';
 
+/** Returns the event log's sentence for an event of Dynamo-style (leaderless) replication. */
 export function dynamoSentence(
   { inspectorText }: EventLogTextContext,
   line: EventLogLine,

@@ -10,6 +10,7 @@ import type { Messages } from '../text/en.ts';
 import { personName } from '../text/names.ts';
 import { requestedAmountOf } from './phone-text.ts';
 
+/** The texts, scenario and operations that are needed to describe a linearizability violation. */
 export interface EvidenceContext {
   readonly words: Messages;
   readonly scenario: Scenario;

@@ -15,8 +15,8 @@ export const hasUnexpectedBalance = (
   (balance < expected.least || balance > expected.most);
 
 /**
- * Returns whether the phone shows the wallet's latest balance, but that balance is itself wrong.
- * This happens after a retry has debited the wallet twice.
+ * Returns whether the phone shows an up-to-date balance that is nevertheless wrong. This happens
+ * after a retry has debited the wallet twice.
  */
 export const isCurrentButWrong = (phone: PhoneState, expected: AmountRange | undefined): boolean =>
   phone.judged?.outcome === 'correct' &&

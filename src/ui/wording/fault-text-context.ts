@@ -12,7 +12,7 @@ export interface FaultTextContext {
   readonly hostName: (host: string) => string;
   /** The name that a user-written protocol gives to the message being described. */
   readonly messageKind?: string | undefined;
-  /** Returns a link's name with its article, e.g. "the harbour cable". */
+  /** Returns a fibre's display name with its article, e.g. "the harbour cable". */
   readonly cableName: (fibre: string) => string;
 }
 
@@ -32,9 +32,9 @@ export function faultTextContext(
 }
 
 /**
- * Names the place where the map draws `client` while the client uses `host`. Normally this is the
- * host's location. But if `host` is the client's default host, and the client lives at a different
- * site, the client is drawn at its home.
+ * Names the place where the map draws `client` while the client uses `host`. A client that uses its
+ * default host is drawn at its home, which may be a different site. Otherwise it is drawn at the
+ * host's location.
  */
 export function drawnClientPlace(
   { words, scenario, hostName }: FaultTextContext,

@@ -51,14 +51,14 @@ export const isOverdrawn = (scenario: Scenario, { wentBelowZero }: Metrics): boo
   wentBelowZero && displayedDataOf(scenario).valueKind === 'rupees';
 
 /**
- * The meters' numbers become meaningful only this long after a fault. Requests to a cut-off side
- * count as failed only once they time out, so before that the numbers look too good.
+ * How long after a fault the metrics become meaningful. Requests to a cut-off side count as failed
+ * only once they time out, so until then the metrics look too good.
  */
 const FIGURES_AFTER = 3 * SECOND;
 
 /**
- * Returns whether the meters' numbers are meaningful yet. Returns false while the run is playing
- * through the first seconds after a fault or a repair.
+ * Returns whether the metrics are meaningful yet. They are not while the run is playing through the
+ * first seconds after a fault starts or is repaired.
  */
 export const areMetricsReady = ({
   playing,

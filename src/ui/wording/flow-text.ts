@@ -192,9 +192,9 @@ export function callName(
 }
 
 /**
- * Returns whether a call took effect. For most calls, this is just the `effect` field. An undo or a
- * commit (`settle`) is different, because it acts on an earlier call, and its `effect` field
- * describes that earlier call. For example, an undo took effect if the field is 'undone'.
+ * Returns whether a call took effect. For most calls, this is just the `effect` field. But an undo
+ * or a commit (`settle`) acts on an earlier call, and its `effect` field describes that earlier
+ * call. For example, an undo took effect if the field is 'undone'.
  */
 export function callEffect({ act: intervention, effect }: PaymentCall): PaymentCall['effect'] {
   if (effect === 'unknown') return effect;
@@ -203,8 +203,8 @@ export function callEffect({ act: intervention, effect }: PaymentCall): PaymentC
 }
 
 /**
- * Returns the map label for a message of the user's multi-step payment, or undefined if it should
- * get the default label.
+ * Returns the map label for a message in flight that belongs to the user's flow (multi-step
+ * payment). Returns undefined if the message should get the default label.
  */
 export function flightLabel(
   flowContext: FlowTextContext,
@@ -296,8 +296,8 @@ function reachCaption(flowContext: FlowTextContext, summary: RunSummary): string
 }
 
 /**
- * Returns the caption for a run with multi-step transactions, or null if the normal caption should
- * be used.
+ * Returns the caption for a run with flows (multi-step transactions), or null if the normal caption
+ * should be used.
  */
 export function flowCaption(
   flowContext: FlowTextContext,
@@ -317,7 +317,8 @@ export function flowCaption(
   }
   const staged = trail && stageCaption(flowContext, summary, trail);
   if (staged) return staged;
-  // After a repair, keep the normal caption, which reports how many requests the fault affected.
+  // After a fault has been repaired, keep the normal caption, which reports how many requests the
+  // fault affected.
   if (isWhole(summary) && !isRepaired({ summary }))
     return lookUp(flowContext, `service.${service}.idle`) ?? caption.idle;
   if (isFlow) return summary.downHosts.length === 0 ? reachCaption(flowContext, summary) : null;

@@ -7,8 +7,10 @@ export const matchesHostPair =
   ([a, b]: DirectedHostPair): boolean =>
     a === from && b === to;
 
+/** Returns every (sender, receiver) pair in which `host` is the sender. */
 export const pairsFromHost = (host: string, hosts: readonly string[]): DirectedHostPair[] =>
   hosts.filter((other) => other !== host).map((other) => [host, other]);
+/** Returns every (sender, receiver) pair in which `host` is the receiver. */
 export const pairsToHost = (host: string, hosts: readonly string[]): DirectedHostPair[] =>
   hosts.filter((other) => other !== host).map((other) => [other, host]);
 export const pairsBothWays = (a: string, b: string): DirectedHostPair[] => [

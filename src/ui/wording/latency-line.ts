@@ -66,8 +66,9 @@ export function latencyLineText(
   }
   const time = shortDuration(now.p50);
   const theirs = other?.metrics.live.now;
-  // Compare the two modes only if neither median excludes any clients. The line has room for only
-  // one note about excluded clients, and one note could not describe both medians.
+  // A median excludes clients that got no answer, and needs a note to say so. The line has room for
+  // only one such note, which could not describe both modes. So compare the modes only if neither
+  // needs a note.
   const isComparable =
     (common.isMainFigure || window.kind === 'run') &&
     theirs &&

@@ -31,7 +31,10 @@ export function laneName({ words, text, scenario }: LiveTextContext, { sides }: 
   return sides.length > 1 ? text.timeLine.others : sideTitle(words, scenario, sides[0]!);
 }
 
-/** Returns the colour that a lane's side of the partition has, or last had, on the map. */
+/**
+ * Returns the colour of a lane (the clients on one side of a partition). It is the colour that the
+ * side has, or last had, on the map.
+ */
 export function laneColour({ periods }: Metrics, { sides: [own] }: SideLane): string {
   const isOwn = ({ name }: { readonly name: string }): boolean => name === own?.name;
   const period = periods.findLast(({ sides }) => sides.length > 1 && sides.some(isOwn));
@@ -59,8 +62,9 @@ export const answeredShareText = (
   share.closed < MIN_REQUESTS_FOR_PERCENTAGE ? availability.of(share) : availabilityText(share);
 
 /**
- * A side counts as serving reads only after it has answered at least this many of them, and
- * likewise for writes. Fewer answers could be due to chance, for example at the end of an election.
+ * The minimum number of answered reads (or writes) for a side of a partition to count as serving
+ * that kind of request. Fewer answers could be due to chance, for example at the end of an
+ * election.
  */
 export const MIN_ANSWERS_PER_KIND = 3;
 

@@ -97,12 +97,15 @@ export function findBuiltInCable({
 }
 
 /**
- * A Mumbai cable with at least this latency, in µs, counts as artificially slowed. Light in a real
- * fibre crosses the city in under a millisecond, while the built-in links take 15 ms or more.
+ * A fibre in Mumbai with at least this latency, in µs, counts as artificially slowed. Light in a
+ * real fibre crosses the city in under a millisecond, while the built-in fibres take 15 ms or more.
  */
 const MIN_SLOWED_LATENCY = 10_000;
 
-/** Roughly how many times longer Mumbai's built-in links take than real ones of their length. */
+/**
+ * Roughly how many times higher the latency of Mumbai's built-in fibres is than that of real fibres
+ * of the same length.
+ */
 const MUMBAI_SLOWDOWN = 25;
 
 /**

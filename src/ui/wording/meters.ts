@@ -38,8 +38,8 @@ type MeterTone = 'right' | 'refused' | 'stale' | 'agreed' | 'plain';
 export interface MeterBar {
   readonly name: string;
   /**
-   * If the bar stands for one side of a partition, this is that side's colour on the map. Otherwise
-   * it is undefined.
+   * The colour that the map uses for this bar's side of a partition. Undefined if the bar is not
+   * for a side.
    */
   readonly colour?: string;
   /** The bar's value from 0 to 1, or null if there is nothing to count. */
@@ -47,6 +47,7 @@ export interface MeterBar {
   readonly text: string;
 }
 
+/** What the availability meter or the consistency meter shows. */
 export interface MeterContent {
   readonly term: string;
   /**
@@ -67,8 +68,8 @@ export interface MeterContent {
    */
   readonly bars: readonly MeterBar[];
   /**
-   * True if the bars include answers with the outcome `agreed`. Such an answer matches the
-   * replicas' value, but that value lacks a lost write. The bars are then not drawn green.
+   * True if the bars include answers with the outcome `agreed`: answers that match the replicas'
+   * value after that value has lost a write. The bars are then not drawn green.
    */
   readonly isAfterLoss?: boolean;
   readonly notes: readonly string[];
@@ -268,7 +269,10 @@ function balanceText({ text }: MeteredRun, { least, most }: AmountRange): string
   return shouldBe({ amount: dashed(least, most) });
 }
 
-/** Explains a verdict that is not based on anomalies. Returns null for a plain pass. */
+/**
+ * Explains a verdict that is not based on anomalies. Returns null for a pass that needs no
+ * explanation.
+ */
 function explanationOf(run: MeteredRun, isScripted: boolean): string | null {
   const { words, scenario, metrics, mode } = run;
   const text = run.text.consistency;
@@ -329,8 +333,8 @@ export interface ConsistencyMeterContent extends MeterContent {
 }
 
 /**
- * Returns the checker's verdict for the meter. A pass is normally worded as a guarantee, and gets a
- * tick. If the balance is wrong, a pass keeps its plain wording and gets no tick.
+ * Returns the checker's verdict for the meter. A pass is normally reworded as a guarantee, and gets
+ * a tick. If the balance is wrong, a pass gets neither that wording nor the tick.
  */
 function consistencyVerdict(run: MeteredRun, { consistency }: Verdicts, isBalanceWrong: boolean) {
   if (consistency.grade !== 'good') return consistency;
@@ -403,9 +407,9 @@ export function consistencyMeter(
   const few = text.ofFew({ right: counts.answered, count: counts.closed });
   return {
     ...common,
-    // An answer with the outcome `agreed` lacks only writes that were already lost. It is not
-    // correct, but it still counts towards the percentage. So if there are such answers, use a
-    // label that does not call the answers "right".
+    // An answer with the outcome `agreed` lacks only writes that were already lost. Such an answer
+    // is not correct, but it still raises the percentage. So if there are any, use a `gloss` (the
+    // percentage's label) that does not call the answers "right".
     gloss: hasAgreed
       ? glossOf(run, Infinity, text.glossAfterLoss, few)
       : glossOf(run, counts.closed, text.gloss, few),

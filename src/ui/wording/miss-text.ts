@@ -9,6 +9,9 @@ import type { Messages } from '../text/en.ts';
 import { placeName } from '../text/names.ts';
 import type { CaptionedRun } from './caption-facts.ts';
 
+/**
+ * Explains why a replayed fault did not hit the leader or the request step that it was aimed at.
+ */
 export function missedTargetText(
   words: Messages,
   { intervention, misses, leader }: MissedIntervention,

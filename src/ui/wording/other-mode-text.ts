@@ -45,8 +45,9 @@ function answersText(
   if (availability.answered === 0) return text.none;
   const silent = sides.filter(({ answered }) => answered === 0);
   const rest = sumAvailability(sides.filter(({ answered }) => answered > 0));
-  // `isBySide` selects the wording that names the sides that got no answers. It has two conditions:
-  // - The other sides got answers to most requests, because that wording implies that they did.
+  // `isBySide` selects a sentence that names the partition's sides that got no answers. That
+  // sentence is used only if both of these hold:
+  // - Every other side got answers to most of its requests, as the sentence implies.
   // - Most failures are refusals. A client that reaches no replica does not count as refused.
   const isBySide =
     refused - down > rest.closed - rest.answered &&
@@ -61,8 +62,8 @@ function answersText(
 }
 
 /**
- * Returns the name of the other mode. If its run also differs from the displayed run in other
- * settings, those differences follow the name.
+ * Returns the name of the other mode. If the run in that mode differs from the displayed run in
+ * other settings too, the differences are appended to the name.
  */
 function nameWithDifferences(
   { other: text }: DashboardMessages,

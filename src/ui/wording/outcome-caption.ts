@@ -78,9 +78,9 @@ function weaknessOf(state: CaptionedRun): 'lag' | 'race' | 'localSerial' | null 
 }
 
 /**
- * Returns the cause of the anomalies that no fault explains, or null if there are no such
- * anomalies. An anomaly is considered only if it is in the time window. It must also have occurred
- * after the last change to the network or the replication mode.
+ * Returns the cause of the anomalies that no fault explains, or null if there are none. Only
+ * anomalies in the dashboard's time window count, and only those since the network or the
+ * replication mode last changed.
  */
 export function nonFaultAnomalyCause(state: CaptionedRun): ReturnType<typeof weaknessOf> {
   const { violations, periods, epoch } = state.summary;
@@ -105,8 +105,8 @@ function effectText({ caption }: Messages, state: CaptionedRun): string {
   if (availability.answered < availability.closed)
     return anomalies > 0 ? caption.unansweredAndWrong : caption.unanswered;
   if (anomalies === 0) return '';
-  // Check whether the anomalies are due only to replication lag. Looking at `example` is enough: if
-  // a fault had caused any anomaly, that anomaly would have been chosen as the example.
+  // Check whether all the anomalies are due to replication lag. Checking `example` is enough,
+  // because an anomaly caused by a fault would have been preferred as the example.
   const isLag = example?.violation?.cause.kind === 'lag' && nonFaultAnomalyCause(state) === 'lag';
   return isLag ? caption.lagGoesOn : caption.wrong;
 }
@@ -190,8 +190,8 @@ function repairedCaption(words: Messages, state: CaptionedRun): HeadlineAndLine 
     const isByConflict =
       !isConsensusMode(currentMode(state)) &&
       window.faults.every((kind) => /partition|cut|block|hold/.test(kind));
-    // The second line must explain the headline. It normally describes one lost write. But if
-    // conflicts caused several lost writes, naming that cause is more informative.
+    // The caption's second line normally describes one lost write as an example. If conflicts
+    // caused several lost writes, it names that cause instead, which explains the headline better.
     const isQuoted = example?.outcome === 'lostWrite' && (lostWrite === 1 || !isByConflict);
     const cause = isByConflict ? caption.lastWriteWins : free.joined;
     const isByClock =
@@ -230,11 +230,12 @@ function healthyNews(state: CaptionedRun) {
   const { kind, until } = state.summary.outcomes.window;
   const isPlain = hasPlainWallets(state.scenario);
   const isOwn = isPlain && example?.record?.byHand === true;
-  // Find the cause of the anomaly. None may have been recorded yet, because a write can be lost
-  // before any answer shows a violation. If the anomaly is in the user's own request, fall back to
-  // the known weakness of the replication mode.
+  // Find the cause of the anomaly. A write can be lost before any answer shows a violation, so no
+  // cause may be recorded yet. If the anomaly is in the user's own request, assume that the cause
+  // is the replication mode's known weakness.
   const cause = nonFaultAnomalyCause(state) ?? (isOwn && kind === 'run' ? weaknessOf(state) : null);
-  // Talk about the repair, unless the user has caused an anomaly since then.
+  // Make the caption about the repaired fault, unless the user has caused an anomaly since the
+  // repair.
   const isAboutRepair =
     isPlain && isRepaired(state) && !(isOwn && cause !== null && example.dueAt >= until!);
   return { cause, isOwn, isAboutRepair };
@@ -281,8 +282,8 @@ export function healthyCaption(words: Messages, state: CaptionedRun): HeadlineAn
     return [headline.anomalies, own ?? anomalyText(words, scenario, example)];
 
   const wallets = Object.keys(settings.initial).length;
-  // After a repair, say how the fault affected the requests. This applies only to runs without
-  // plain wallets, since `repairedCaption` above has already handled a repair in the others.
+  // After a fault is repaired, say how it affected the requests. Runs with simple wallet balances
+  // (`hasPlainWallets`) do not need this, because `repairedCaption` above has handled them.
   const price = isRepaired(state) ? faultImpactText(words, state) : '';
   const wrong = summary.outcomes.anomalies > 0 ? ` ${caption.wrong}` : '';
   const line = price ? price + wrong : idleLine(words, state);

@@ -20,7 +20,7 @@ export function windowLabel(
   if (kind === 'named' && startTime === 0 && endTime === null) return text.soFar;
   if (kind === 'named' || partial)
     return endTime === null ? text.since({ startTime }) : text.between({ startTime, endTime });
-  // If the window has both a cut and a partition, name only the cut. Cutting links one by one is a
+  // If the window has both a cut and a partition, name only the cut. Cutting fibres one by one is a
   // single fault, even if it becomes a partition partway through the window.
   const kinds = faults.includes('cut') ? faults.filter((fault) => fault !== 'partition') : faults;
   const names: Partial<Record<string, string>> = text.during;
@@ -42,8 +42,8 @@ export function windowLabelWithDuration(
 }
 
 /**
- * Formats the lost writes, such as "6 lost writes + 2 at risk". A write is only at risk, not lost,
- * while a live replica still holds it.
+ * Formats the lost writes, such as "6 lost writes + 2 at risk". A write that a live replica still
+ * holds counts as at risk rather than lost.
  */
 export function lossText(
   { outcomes: { count } }: OutcomeMessages,

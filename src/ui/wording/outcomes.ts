@@ -51,6 +51,7 @@ const GRADES: Readonly<Record<OutcomeVerdict, MetricGrade>> = {
   noAnswers: 'none',
 };
 
+/** A verdict's text, with the grade (good, partial, bad or none) that sets its colour. */
 export interface GradedText {
   readonly grade: MetricGrade;
   readonly text: string;
@@ -121,9 +122,9 @@ export function verdictsOf(
 }
 
 /**
- * A time window can be free of anomalies and still not be graded green. Returns the reason, for
- * example that no request was answered or that the settings give no guarantee. Returns null if
- * there is no such reason.
+ * Returns the reason why a time window without anomalies is still not graded `good`, or null if
+ * there is none. For example, no request may have been answered, or the settings may give no
+ * guarantee.
  */
 export function reasonForNeutralVerdict(metrics: Metrics, outcomes: Outcomes) {
   const { verdict, requests } = outcomes;

@@ -14,6 +14,7 @@ export const ballotText = (ballot: Ballot, nameOf: (replica: number) => string):
 
 export const isPaxosNote = (event: RunEvent): event is PaxosNote => event.kind.startsWith('paxos-');
 
+/** Returns the event log's sentence for a Paxos event. */
 export function paxosSentence(
   { inspectorText }: EventLogTextContext,
   parts: SentenceParts,

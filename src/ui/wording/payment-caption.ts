@@ -12,8 +12,8 @@ import type { CaptionedRun, HeadlineAndLine } from './caption-facts.ts';
 import { requestedAmountOf } from './phone-text.ts';
 
 /**
- * How long the caption is shown after the payment times out. It is shown for this long again after
- * a repair, because the repair may decide the payment's outcome.
+ * How long the caption is shown after the payment times out. The time starts again when a fault is
+ * repaired, because the repair may decide the payment's outcome.
  */
 const CAPTION_DURATION = 8 * SECOND;
 

@@ -40,12 +40,12 @@ export function judgedResultIcon(
 }
 
 /**
- * Returns the text and style of a phone's last answer. `ticket` is the result as the client itself
- * knows it. `shouldBe` is the correct balance, as shown by the consistency meter.
+ * Returns the text and style of a phone's last answer. `ticket` is the result as the client knows
+ * it.
  *
- * For a wrong answer, the text says what the balance should be. If possible, it gives the same
- * balance as the meter. Otherwise it gives the balance that was correct at the time of the answer,
- * in the past tense.
+ * For a wrong answer, the text gives the correct balance. If possible, that is `shouldBe`, the
+ * balance that the consistency meter shows. Otherwise it is the balance that was correct at the
+ * time of the answer, and the text is in the past tense.
  */
 export function phoneAnswer(
   words: Messages,

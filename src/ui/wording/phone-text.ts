@@ -35,6 +35,7 @@ export const amountOfChange = (change: Change | OverwriteRequest): number =>
 export const changeVerb = (change: Change): 'pay' | 'add' =>
   change.kind === 'pay' || (change.kind === 'act' && amountOfChange(change) > 0) ? 'pay' : 'add';
 
+/** Returns the verb that the UI uses for a write operation. */
 export const writeVerb = ({ op }: Pick<OperationRecord, 'op'>): 'pay' | 'add' | 'write' =>
   op.f === 'update' ? changeVerb(op.change) : 'write';
 
@@ -126,8 +127,8 @@ export function operationResultText(
     detail,
     refusedBy,
   });
-  // Use the flow's own wording for a multi-step payment, because its key holds payments rather than
-  // a balance.
+  // A flow (a multi-step payment) has its own wording, because its key holds payments rather than a
+  // balance.
   if (words.flowReply && isServed(operation))
     return { ...ticket('checked', '', ''), ...words.flowReply(operation) };
   switch (operation.outcome) {

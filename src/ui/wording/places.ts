@@ -10,8 +10,8 @@ export interface HostLookup {
   /** Returns the host id of the replica with this scenario-wide index (slot), or null if there is none. */
   readonly hostOfSlot: (slot: number) => string | null;
   /**
-   * Returns the host of the replica with index `id` within its service. `slot` identifies the
-   * service: it is the scenario-wide index of any replica in that service.
+   * Returns the host of a peer: a replica in the same service as the replica `slot`. `slot` is a
+   * scenario-wide index, while `id` is the peer's index within the service.
    */
   readonly hostOfPeer: (slot: number, id: number) => string | null;
   readonly hostName: (host: string | null) => string;

@@ -81,7 +81,7 @@ function ownFieldAt(path: string): keyof EditorMessages['ownFields'] | null {
 
 /**
  * Returns a readable name for the scenario field at `path`, for use in error messages. The name
- * combines the item, such as a link, with the field's label. If the field has no label, the result
+ * combines the item, such as a cable, with the field's label. If the field has no label, the result
  * is just the item, or failing that, the raw path.
  */
 function fieldName(context: ProblemTextContext, path: string, nameOf: NameOf): string {
@@ -138,6 +138,7 @@ function describeProblem(
   return problemText(context.problems, named, amountAt(path));
 }
 
+/** Describes a validation problem in the scenario that is being edited (`draft`). */
 export const draftProblemText = (
   context: ProblemTextContext,
   draft: Scenario,

@@ -40,8 +40,8 @@ function sidesOf(words: Messages, state: CaptionedRun): QuorumSide[] {
 }
 
 /**
- * Returns the quorum sizes R and W, provided that a side's number of replicas alone decides which
- * requests the side can answer. Otherwise returns null.
+ * Returns the quorum sizes R and W if they are all that matters: that is, if the number of replicas
+ * on a side of the partition decides which requests the side can answer. Otherwise returns null.
  */
 function plainQuorums(state: CaptionedRun) {
   const { scenario } = state;
@@ -88,9 +88,9 @@ function headlineOf(
   if (paying.length === 0) return naming(reading, headline.oneReads, headline.onlyReads);
   if (reading.length === 0) {
     const onlyOne = naming(paying, headline.onePays, headline.quorum);
-    // If a side that cannot pay has a write quorum, explain in the headline that it cannot read. A
-    // payment needs both a read and a write, so without that explanation the refusal would look
-    // like a bug.
+    // A payment needs both a read and a write. A side that has a write quorum can therefore still
+    // refuse payments, which would look like a bug. In that case the headline explains that the
+    // side cannot read.
     const silent = sides.filter(({ can }) => can === 'nothing');
     const hasWriteQuorum = silent[0]!.replicaCount >= writeQuorum;
     return hasWriteQuorum ? naming(silent, headline.cannotRead, onlyOne) : onlyOne;

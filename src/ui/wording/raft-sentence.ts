@@ -2,6 +2,7 @@ import { displayedDataOf } from '../../app/run/focus.ts';
 import type { RaftNote } from '../../engine/internal.ts';
 import type { SentenceParts, EventLogTextContext } from './parts.ts';
 
+/** Returns the event log's sentence for a Raft event. */
 export function raftSentence(
   { inspectorText, scenario }: EventLogTextContext,
   parts: SentenceParts,

@@ -72,9 +72,9 @@ import { unansweredPaymentCaption } from './payment-caption.ts';
 import type { FaultEffects } from '../../worker/shared/situation.ts';
 
 /**
- * For this long after a fault, the caption describes only the election. One election ends within
- * this time. If voting goes on for longer, elections are being repeated, and the caption also names
- * the faults that cause the repeats.
+ * For this long after a fault, the caption describes only the election. That is enough time for one
+ * election. If voting lasts longer, the faults are causing repeated elections, so the caption names
+ * the faults too.
  */
 const ELECTION_TIME = 4.5 * SECOND;
 /** The number of characters that fit in the line under a headline. */
@@ -85,6 +85,10 @@ const sentencesOf = (faults: readonly FaultDescription[]): string =>
 
 type CaptionState = CaptionedRun & Pick<State, 'guided' | 'rewinding' | 'seekStatus'>;
 
+/**
+ * Returns the caption to show now: the guided script's caption if there is one, and otherwise one
+ * that describes the run.
+ */
 export function captionText(
   words: Messages,
   state: CaptionState,
@@ -104,6 +108,7 @@ function freeText(words: Messages, state: CaptionState, namesOnlyFaults: boolean
   return hasPlainWallets(state.scenario) ? plainCaption(headline, line) : plainCaption(line);
 }
 
+/** Returns the headline and second line that describe the run's current situation. */
 export function captionOfRun(words: Messages, state: CaptionedRun): HeadlineAndLine {
   const own = hasPlainWallets(state.scenario) ? unansweredPaymentCaption(words, state) : null;
   const [headline, line] = own ?? situationCaption(words, state);
@@ -388,18 +393,17 @@ function crashCaption(words: Messages, state: CaptionedRun): HeadlineAndLine | n
   });
   const refusals = refusalsOf(state);
   if (refusals.every(Boolean)) {
-    // State the size of the missing quorum, unless fewer than half of the voters are up. That is
-    // obviously not a majority. With exactly half of them up, the user may need to be told why that
-    // is not enough.
+    // State the size of the missing quorum, unless fewer than half of the voters are up, which is
+    // obviously not a majority. With exactly half up, the user may not see why that is too few.
     const lost = votes && 2 * workingCount < totalReplicas ? null : lostQuorum(state);
     return [
       refusals.includes('writes') ? headline.onlyReads : headline.tooFew,
       lost ? `${line} ${shortage.needs(lost)}` : line,
     ];
   }
-  // Say that the service keeps working only if it is known to follow the quorum rules. Empty
-  // `refusals` are not enough: with an injected bug or a user-written protocol, they stay empty
-  // even if replicas do refuse.
+  // Say that the service keeps working only if it is known to follow the quorum rules. `refusals`
+  // alone cannot show this, because it reports no refusals for an injected bug or a user-written
+  // protocol, even if replicas do refuse.
   const goesOn = !refusals.some(Boolean) && followsQuorumRules(state.scenario, currentMode(state));
   const outage = goesOn && state.summary.outcomes.anomalies === 0 && leaderlessText(words, state);
   // Check whether the leader was paused. The map then shows two leaders, which the caption must

@@ -27,9 +27,9 @@ const hasCities = ({ sites }: Scenario): boolean =>
 export const COMPASS_DIRECTIONS = ['north', 'south', 'east', 'west'];
 
 /**
- * If `id` is a compass direction such as "north", returns the sites on the side of the partition
- * that has this id. On a country's map, such a side is named by listing its sites, because "north"
- * would suggest a whole territory.
+ * Returns the sites on the partition side `id`, if `id` is a compass direction such as "north". A
+ * country's map names such a side by listing its sites, because "north" would suggest a whole
+ * territory.
  */
 function sitesOfSide(scenario: Scenario, id: string): string[] | undefined {
   if (!COMPASS_DIRECTIONS.includes(id)) return undefined;
@@ -49,9 +49,9 @@ const MAX_NAMES = 5;
 type HostedSide = Pick<HostSide, 'name' | 'hosts'>;
 
 /**
- * Returns the id from which a side's display name is made. A side with only one site uses the
- * site's id rather than its own. Its own id may be a compass direction such as "north", which would
- * make the side sound larger than it is.
+ * Returns the id from which to derive the display name of a partition's side. For a side with only
+ * one site, this is the site's id. The side's own id may be a compass direction such as "north",
+ * which would make it sound larger than it is.
  */
 export function sideId({ hosts, cuts }: Scenario, side: HostedSide): string {
   const listed = cuts

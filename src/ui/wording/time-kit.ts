@@ -34,6 +34,9 @@ export function useTimelineText(): TimelineTextContext {
   return context;
 }
 
+/**
+ * Builds the context for the timeline's text from the loaded translations and the current scenario.
+ */
 export function useTimelineTextFromCatalogues({
   text,
   inspectorText,

@@ -27,6 +27,7 @@ const UNITS: Readonly<Record<string, DisplayUnit>> = {
   readShare: 'percent',
 };
 
+/** Returns the unit in which the UI shows the scenario field at `path`. */
 export function displayUnitOf(path: string): DisplayUnit {
   return UNITS[path.slice(path.lastIndexOf('.') + 1)] ?? 'none';
 }
@@ -37,6 +38,7 @@ export function formatInUnit(unit: DisplayUnit, value: number): string {
   return String(value / IN_FILE[unit]);
 }
 
+/** Converts a number from its display unit to the unit that files store. */
 export function fromDisplayUnit(unit: DisplayUnit, number: number): number {
   if (unit === 'none') return number;
   if (unit === 'percent') return Math.round((number / 100) * SHARES) / SHARES;

@@ -16,6 +16,10 @@ export async function loadFlowTextAndFormatters(language: Language) {
   return { format: { flightLabel, flowCaption }, text };
 }
 
+/**
+ * Returns whether the run needs the lazy-loaded text for flows (multi-step payments), summed
+ * values, queues or multiple services.
+ */
 export function needsFlowWords({ scenario, summary }: State): boolean {
   const { isFlow, isSumOfWrites } = displayedDataOf(scenario);
   const hasQueues =
@@ -51,9 +55,8 @@ export function latestFlowOf({ flows }: RunSummary): { client: string; id: numbe
 }
 
 /**
- * The UI follows the progress of one multi-step transaction at a time. Returns the client that made
- * that transaction. This is the client that started the latest transaction, unless the user has
- * picked another client since then.
+ * Returns the client whose flow (multi-step transaction) the UI is following. This is the client
+ * that started the latest flow, unless the user has picked another client since then.
  */
 export function tracedClientOf(
   summary: RunSummary,

@@ -23,6 +23,7 @@ const same = (a: readonly ReplicaFrame[], b: readonly ReplicaFrame[]): boolean =
     );
   });
 
+/** Returns the replicas' latest states, without re-rendering on every animation frame. */
 export function useReplicaFrames(app: App): readonly ReplicaFrame[] {
   const [shown, setShown] = useState(() => app.frame()?.replicas ?? NONE);
   useEffect(() => {

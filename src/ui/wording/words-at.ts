@@ -20,6 +20,10 @@ function valueKindAt({ services, clients, timeline }: Scenario, path: string): S
   return service && key !== undefined ? valueKindOfKey(service, key) : 'rupees';
 }
 
+/**
+ * Returns the editor's labels, worded for the kind of value (such as rupees or seats) at `path` in
+ * the scenario.
+ */
 export function editorMessagesAt(
   messages: EditorMessages,
   draft: Scenario,

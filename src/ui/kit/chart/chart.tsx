@@ -11,9 +11,9 @@ interface Point {
 }
 
 /**
- * The SVG path of each marker shape, relative to the marker's centre. The dot is an empty path, of
- * which only the round line cap is visible. A real circle would turn into an ellipse when the chart
- * is stretched, but a line cap stays round.
+ * The SVG path of each marker shape, relative to the marker's centre. `dot` is a zero-length path,
+ * which is drawn as just its round line cap. Unlike a circle, a line cap stays round when the chart
+ * is stretched.
  */
 const MARKERS = {
   dot: 'Z',

@@ -37,6 +37,7 @@ export type OutcomeMarkKind =
   | 'pending'
   | 'sent';
 
+/** Renders the SVG shapes of an `OutcomeMark`, without the enclosing `<svg>` element. */
 export function OutcomeMarkShape({ kind }: { readonly kind: OutcomeMarkKind }) {
   switch (kind) {
     case 'paid':
@@ -114,6 +115,7 @@ export function OutcomeMarkShape({ kind }: { readonly kind: OutcomeMarkKind }) {
   }
 }
 
+/** Renders the icon for a request's outcome, such as paid, stale or failed. */
 export function OutcomeMark({ kind }: { readonly kind: OutcomeMarkKind }) {
   return (
     <Icon width={24} height={24} className={`mark mark-${kind}`}>

@@ -9,7 +9,7 @@ import type { PanelId } from '../../../app/state/state.ts';
 export interface PanelStack {
   /** The panels that led to the current one, oldest first. */
   readonly previous: readonly PanelId[];
-  /** The panel that was just left with Back, or null. */
+  /** The panel that the user has just closed by pressing Back, or null. */
   readonly justClosed: PanelId | null;
 }
 

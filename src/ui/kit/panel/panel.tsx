@@ -23,6 +23,10 @@ export interface PanelProps {
  */
 export const PanelFrameContext = createContext<ComponentType<PanelProps> | null>(null);
 
+/**
+ * Renders a panel's title and content, in a dialog or in the frame that `PanelFrameContext`
+ * provides.
+ */
 export function Panel(props: PanelProps) {
   return createElement(use(PanelFrameContext) ?? Sheet, props);
 }

@@ -31,6 +31,7 @@ export interface PlacementOptions {
   readonly shrinksToFit?: boolean;
 }
 
+/** Converts `PlacementOptions` to the configuration that the Floating UI library takes. */
 export function floatingUiConfigOf(
   { preferredSides, gap = 0, margin = 4, shrinksToFit = false }: PlacementOptions,
   boundary: Boundary = 'clippingAncestors',

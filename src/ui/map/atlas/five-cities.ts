@@ -1,4 +1,7 @@
-/** Map layout for five cities. South India is crowded, so its replicas' value labels go over the sea. */
+/**
+ * Map layout for five cities. South India is crowded, so the signs (value labels) of its replicas
+ * go over the sea.
+ */
 import type { MapAtlas, SignPlacement } from './mumbai.ts';
 
 const spot = (side: SignPlacement['side'], dx: number, dy: number): SignPlacement => ({
@@ -10,7 +13,9 @@ const spot = (side: SignPlacement['side'], dx: number, dy: number): SignPlacemen
 export const FIVE_CITIES_LAYOUT: {
   readonly signs: MapAtlas['signs'];
   readonly pinOffsets: Readonly<Record<string, { readonly dx: number; readonly dy: number }>>;
-  /** Custom curvatures for links that would overlap each other if drawn with the default one. */
+  /**
+   * Custom curvatures for cables that would overlap each other if drawn with the default curvature.
+   */
   readonly curvatures: Readonly<Record<string, number>>;
 } = {
   signs: {

@@ -3,7 +3,7 @@
  * borders, and the layout of the built-in cities. This module is loaded only when a scenario needs
  * this map.
  *
- * The links are modelled routes, not real cables. The geometry (see public/NOTICE.txt) is
+ * The cables follow modelled routes, not real ones. The geometry (see public/NOTICE.txt) is
  * simplified to a resolution of about 3 km, but islands are kept whole.
  */
 import country from './india-outline.json' with { type: 'json' };
@@ -72,7 +72,8 @@ export const CITY_LAYOUTS: Readonly<Record<string, CityLayout>> = {
     pinOffset: always({ dx: -2.6, dy: 0.4 }),
   },
   hyderabad: {
-    // On wide screens the value label goes east: to the west it would cover the link to Mumbai.
+    // On wide screens the sign (value label) goes east. To the west it would cover the cable to
+    // Mumbai.
     sign: onPhones({ side: 'east', dx: 0.6, dy: 0.6 }, { side: 'west', dx: 0, dy: 0 }),
     hostFanAngle: always(270),
     pinOffset: always({ dx: 2.15, dy: -1.55 }),
@@ -84,11 +85,14 @@ export const CITY_LAYOUTS: Readonly<Record<string, CityLayout>> = {
   },
 };
 
-/** Map layout for scenarios with three cities and a bank beside each. It leaves room for six replicas' labels. */
+/**
+ * Map layout for scenarios with three cities and a bank beside each. It leaves room for the signs
+ * (value labels) of six replicas.
+ */
 export interface BankLayout {
   /**
    * The offset of each bank from its city, in drawing units. A bank is drawn far enough away that
-   * the user can cut its link to the city.
+   * the user can cut the cable between the two.
    */
   readonly offsetsFromCity: Readonly<
     Record<string, ByMapShape<{ readonly dx: number; readonly dy: number }>>
@@ -138,7 +142,7 @@ export const BANK_LAYOUT: BankLayout = {
   },
 };
 
-/** Curvature of each intercity link: sideways offset divided by length. */
+/** The curvature of each intercity cable: its sideways offset divided by its length. */
 export const CABLE_CURVATURES: Readonly<Record<string, number>> = {
   'mumbai-delhi': -0.14,
   'mumbai-bengaluru': 0.03,

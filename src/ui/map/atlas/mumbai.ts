@@ -1,6 +1,7 @@
 /**
- * The default map: host positions, link curvature and label placement. Links are modelled routes, not real cables. The
- * coastline (a separate file) is (c) OpenStreetMap contributors, ODbL-1.0.
+ * The default map: host positions, cable curvature and the placement of signs (the replicas' value
+ * labels). The cables follow modelled routes, not real ones. The coastline (a separate file) is (c)
+ * OpenStreetMap contributors, ODbL-1.0.
  */
 import coast from './mumbai-coast.json' with { type: 'json' };
 
@@ -9,8 +10,8 @@ const { lakes, rings } = coast;
 export type LonLat = readonly [lon: number, lat: number];
 
 /**
- * Where a replica's value label goes on the map: on which side of the replica's node, and with what
- * extra offset in drawing units.
+ * Where a replica's sign (its value label) goes on the map: on which side of the replica's node,
+ * and with what extra offset in drawing units.
  */
 export interface SignPlacement {
   readonly side: 'west' | 'east' | 'north' | 'south';
@@ -61,11 +62,14 @@ export interface MapAtlas {
     };
   }[];
   /**
-   * Some hosts have no network links of their own, and use the links of another map node. This maps
-   * each such host to that node.
+   * Some hosts have no cables of their own, and use the cables of another map node. This maps each
+   * such host to that node.
    */
   readonly attachedNodeByHost?: Readonly<Record<string, string>>;
-  /** Where each host's value label goes on the map. `presenter` is for presenter view, where labels are larger. */
+  /**
+   * Where each host's sign (its value label) goes on the map. `presenter` is for presenter view,
+   * where signs are larger.
+   */
   readonly signs: Readonly<
     Record<
       string,
@@ -175,7 +179,8 @@ export const MUMBAI_ATLAS: MapAtlas = {
       phone: west(-0.4, -0.25),
       presenter: { side: 'south', dx: 0.4, dy: 0.8 },
     },
-    // On phones, Vashi's label goes above its node. A label beside the node would take a quarter of the map's width.
+    // On phones, Vashi's sign goes above its node. A sign beside the node would take a quarter of
+    // the map's width.
     vashi: {
       wide: { side: 'east', dx: 0.4, dy: 0 },
       phone: { side: 'north', dx: -1.7, dy: -1.6 },
@@ -183,8 +188,8 @@ export const MUMBAI_ATLAS: MapAtlas = {
     },
   },
   clients: CLIENTS,
-  // When the map is only a short strip, four labels do not fit in one column. So the label of the
-  // replica at Nariman Point swaps sides with the pin of the client Asha.
+  // When the map is only a low strip, four signs do not fit in one column. So Nariman Point's sign
+  // swaps sides with the pin of the client Asha.
   strip: {
     signs: {
       'nariman-point': onStrip({ side: 'east', dx: 1.2, dy: 1.1 }),

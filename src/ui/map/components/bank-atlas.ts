@@ -38,6 +38,7 @@ function placements(
   };
 }
 
+/** Returns `atlas` with the predefined layout for banks applied. */
 export const withBankLayout = (
   atlas: AtlasWithSignMerging,
   scenario: Scenario,

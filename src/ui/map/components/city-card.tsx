@@ -1,6 +1,6 @@
 /**
- * When a city has several replicas, they share one label on the map. This popup lists those
- * replicas. It is a read-only preview until the user selects the label.
+ * When a city has several replicas, they share one sign (label) on the map. This popup lists those
+ * replicas. It is a read-only preview until the user selects the sign.
  */
 import { useRef, useState } from 'react';
 import type { SignModel } from '../render/map-model.ts';
@@ -45,8 +45,8 @@ interface CardProps {
 }
 
 /**
- * A read-only popup that lists a city's replicas while the city's label has the focus. It is hidden
- * from screen readers, because it repeats the label.
+ * A read-only popup that lists a city's replicas while the city's sign has the focus. It is hidden
+ * from screen readers, because it repeats the sign.
  */
 export function CityPreview({ box, replicas }: CardProps) {
   const card = useCardAt(box);
@@ -76,6 +76,7 @@ const withCloseFirst = (action: MapAction, close: () => void): MapAction => {
   };
 };
 
+/** A popup that lists the replicas in one city, and lets the user pick one. */
 export function CityCard({
   box,
   sign,
@@ -85,7 +86,10 @@ export function CityCard({
   onDone,
 }: CardProps & {
   readonly actionOf: (host: string) => MapAction | null;
-  /** Called when the user picks a replica in this popup. Acts like a tap on that replica's label on the map. */
+  /**
+   * Called when the user picks a replica in this popup. Acts like a tap on that replica's sign on
+   * the map.
+   */
   readonly onPickReplica: (host: string) => void;
   readonly onDone: () => void;
 }) {

@@ -1,6 +1,6 @@
 /**
- * Merges the map labels (signs) of a city's replicas into one label. The merged label shows a
- * status light per replica, and the value if the replicas agree.
+ * Merges the signs (map labels) of a city's replicas into one sign. The merged sign shows a status
+ * light per replica, and the value if the replicas agree.
  */
 import type { SignModel } from '../render/map-model.ts';
 import type { Messages } from '../../text/en.ts';
@@ -9,8 +9,8 @@ import { placeName, shortPlaceName } from '../../text/names.ts';
 type Cities = Readonly<Record<string, readonly string[]>>;
 
 /**
- * Replaces the labels of each city's hosts with one merged label, which goes where the label of the
- * city's first host would be.
+ * Replaces the signs (map labels) of each city's hosts with one merged sign. The merged sign takes
+ * the position of the first host's sign.
  */
 export function mergeCitySigns(
   words: Messages,
@@ -35,8 +35,8 @@ export function mergeCitySigns(
 }
 
 /**
- * Returns the text of a label that several replicas share: their common value, or "differ". The
- * result may include `widestValue`, a text that the label must be wide enough for.
+ * Returns the text of a merged sign: the replicas' common value, or "differ". The result may
+ * include `widestValue`, a text that the sign must be wide enough for.
  */
 function valueOf(
   { map }: Messages,
@@ -48,9 +48,9 @@ function valueOf(
   );
   const [first = replicas[0]!, ...others] = holding;
   const widest = first.widestValue === undefined ? {} : { widestValue: first.widestValue };
-  // Decide whether all the replicas can share one displayed value. Two different numbers count as
-  // alike if their replicas are on the same side of a partition, and are both stale or both fresh.
-  // Such numbers differ only briefly, while a write is being replicated.
+  // The sign shows a single value if all the replicas are alike. While a write is being replicated,
+  // numbers differ briefly. So replicas with different numbers still count as alike if they are on
+  // the same side of a partition, and are both stale or both fresh.
   const isNumber = (replica: SignModel): boolean =>
     replica.widestValue === undefined && /\d/.test(replica.value);
   const isAlike = (replica: SignModel): boolean =>
@@ -66,7 +66,7 @@ function valueOf(
 }
 
 /**
- * Returns the refusal text for a shared label if all its working replicas refuse requests, and
+ * Returns the refusal text for a merged sign if all its working replicas refuse requests, and
  * otherwise undefined.
  */
 function refusalOf(replicas: readonly SignModel[]): SignModel['refusalText'] {
@@ -99,8 +99,9 @@ function signOf(words: Messages, place: string, replicas: readonly SignModel[]):
     replicas.find(({ isCandidate }) => isCandidate) ??
     {};
   const [lamp = 'running'] = lamps;
-  // Choose which replica's value the shared label shows. Prefer replicas that store data (not payment coordinators) and
-  // that belong to the displayed service.
+  // Choose which replicas' values the merged sign shows. Prefer replicas that store data over those
+  // that coordinate a flow (a multi-stage payment). Among those, prefer replicas of the displayed
+  // service.
   const storing = replicas.filter(({ isFlow }) => !isFlow);
   const candidates = storing.length > 0 ? storing : replicas;
   const own = candidates.filter(({ isOtherService }) => !isOtherService);

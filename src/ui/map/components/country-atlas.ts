@@ -1,4 +1,7 @@
-/** Builds the map layout of a scenario across India. Hosts in one city fan out beside it and share a label. */
+/**
+ * Builds the atlas (map layout) of a scenario across India. Hosts in one city fan out beside it and
+ * share one sign (value label).
+ */
 import { polygonHull } from 'd3';
 import {
   NEIGHBOURING_LAND,
@@ -42,8 +45,8 @@ const OUTLINE = polygonHull(
 type Cities = Record<string, string[]>;
 
 /**
- * Groups hosts by city. Normally a host's site is its city. The exception is a site whose `region`
- * names another site, if that other site has no hosts of its own. The other site is then the city.
+ * Groups hosts by city. Normally a host's city is its site. But if the site's `region` is the id of
+ * a site without hosts, then that region is the city.
  */
 function citiesOf({ sites, hosts }: Scenario): Cities {
   const cities: Cities = {};
@@ -83,7 +86,7 @@ export function buildCountryAtlas(scenario: Scenario): AtlasWithSignMerging {
     ...scenario.hosts.map(({ id }) => id).filter((id) => racks[id] === undefined),
   ];
   /**
-   * Returns the id of the map node at which a site's links end. Normally this is the id of the
+   * Returns the id of the map node at which a site's cables end. Normally this is the id of the
    * site's first host. The site's own id is used if the site has no hosts, or if its hosts are
    * drawn as a single node.
    */
@@ -121,8 +124,8 @@ export function buildCountryAtlas(scenario: Scenario): AtlasWithSignMerging {
 }
 
 /**
- * Positions each place's label. A label with no predefined position goes on the side facing away from the country's
- * centre.
+ * Positions the sign (value label) of each place on the map. A sign with no predefined position
+ * goes on the side facing away from the country's centre.
  */
 function signsOf(
   places: readonly string[],
@@ -175,7 +178,7 @@ function cablesOf(
       : (CABLE_CURVATURES[beside?.id ?? id] ??
         (i % 2 === 0 ? DEFAULT_CURVATURE : -DEFAULT_CURVATURE));
     const bow = medium ? (usual < 0 ? -1 : 1) * SATELLITE_CURVATURE : usual;
-    // On a phone, bend satellite links more, so that they do not overlap hosts and clients.
+    // On a phone, bend satellite cables more, so that they do not overlap hosts and clients.
     const phone = medium ? 2.6 * bow : bow;
     return { fibre: id, a: nodeAt(a), b: nodeAt(b), curvature: { wide: bow, phone } };
   });

@@ -12,7 +12,10 @@ const ghost = lazyModule(() => import('./map-ghost.tsx'));
  */
 export const mapOverlaysModule = lazyModule(() => import('./plates.ts'));
 
-/** Loads a lazy module once `wanted` is truthy. A failed load is retried when `wanted` changes. */
+/**
+ * Loads a lazy module once `wanted` is truthy, and returns it, or null until it has loaded. A
+ * failed load is retried when `wanted` changes.
+ */
 export function useLazyMapPart<T>(
   file: LazyModule<T>,
   wanted: unknown,

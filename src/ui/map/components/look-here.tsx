@@ -3,7 +3,7 @@ import type { MapLayout } from '../render/layout.ts';
 import type { HighlightLayers } from './map-stage.tsx';
 import './look-here.css';
 
-/** Returns map layers that draw a ring around one host's label. */
+/** Returns map layers that draw a ring around one host's sign (its label on the map). */
 export const signHighlightLayers = (host: string): HighlightLayers => ({
   cableOverlay: () => null,
   signOverlay: (layout) => <HighlightRing layout={layout} host={host} />,

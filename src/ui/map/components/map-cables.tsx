@@ -12,7 +12,10 @@ interface CableProps {
   readonly layout: MapLayout;
   readonly curve: CableCurve;
   readonly cable: CableModel;
-  /** Where the user's drag crosses this link, from 0 to 1000 along its length. Null if it does not cross. */
+  /**
+   * Where the user's stroke (the line drawn to cut cables) crosses this cable, from 0 to 1000 along
+   * its length. Null if it does not cross.
+   */
   readonly strokeCrossing: number | null;
   readonly onPick: (fibre: string) => void;
 }
@@ -21,8 +24,8 @@ export const SCISSORS_PATH =
   'M-6.4 5a2.4 2.4 0 1 0 4.8 0a2.4 2.4 0 1 0-4.8 0M1.6 5a2.4 2.4 0 1 0 4.8 0a2.4 2.4 0 1 0-4.8 0M-2.6 3L4-7M2.6 3L-4-7';
 
 /**
- * Draws the scissors icon in the gap of a cut link. `cutPosition` and `gap` are in thousandths of
- * the link's length.
+ * Draws the scissors icon in the gap of a cut cable. `cutPosition` and `gap` are in thousandths of
+ * the cable's length.
  */
 function Cut({
   curve,
@@ -58,7 +61,7 @@ function Cut({
   );
 }
 
-/** Draws a satellite icon at the link's midpoint, crossed out while the link is down. */
+/** Draws a satellite icon at the cable's midpoint, crossed out while the connection is down. */
 function Satellite(props: { layout: MapLayout; curve: CableCurve; isDown: boolean }) {
   const { x, y } = pointOnCable(props.curve, 500);
   return (
@@ -76,15 +79,15 @@ function Satellite(props: { layout: MapLayout; curve: CableCurve; isDown: boolea
 }
 
 interface LinesProps extends Pick<CableProps, 'layout' | 'curve'> {
-  /** Where the link is cut, from 0 to 1000 along its length. */
+  /** Where the cable is cut, from 0 to 1000 along its length. */
   readonly cut: number | null;
   readonly asked: boolean;
   readonly medium: CableModel['medium'];
 }
 
 /**
- * Draws the lines of one link. It is memoised because the map re-renders whenever a replica's value
- * changes.
+ * Draws the lines of one cable. It is memoised because the map re-renders whenever a replica's
+ * value changes.
  */
 const Lines = memo(function Lines({ layout, curve, cut, asked, medium }: LinesProps) {
   const { unitPx, cableWidth } = layout;
@@ -147,7 +150,7 @@ function Cable({ layout, curve, cable, strokeCrossing, onPick }: CableProps) {
   );
 }
 
-/** Draws all network links, on top of the highlight that suggests which link to cut. */
+/** Draws all the cables, on top of the highlight that suggests which cable to cut. */
 export function MapCables({
   layout,
   cables,

@@ -34,7 +34,7 @@ export const CustomerFigure = memo(function CustomerFigure(
   props: Point & {
     readonly width: number;
     readonly outcome: ClientOutcome;
-    /** True if the outcome dates from before the latest fault or repair. */
+    /** True if the request ended before the last time that a fault started or was repaired. */
     readonly isOld?: boolean;
   },
 ) {

@@ -1,6 +1,7 @@
 /**
- * Draws the flag on a leader's map label, and a small tab with its title beside the label. Both are
- * hidden from screen readers, because the label's accessible name has the same information.
+ * Draws the flag on a leader's sign (its label on the map), and a small tab with its title beside
+ * the sign. Both are hidden from screen readers, because the sign's accessible name has the same
+ * information.
  */
 import { centreOf } from '../render/geometry.ts';
 import { leaderTitleVariants } from '../render/labels.ts';
@@ -10,7 +11,7 @@ import type { MapLayout, SignBox } from '../render/layout.ts';
 import type { SignModel } from '../render/map-model.ts';
 
 /**
- * Draws a flag in the header of a replica's label. A leader's flag is filled and a candidate's is
+ * Draws a flag in the header of a replica's sign. A leader's flag is filled and a candidate's is
  * hollow. If a leader cannot confirm writes, its flag is hollow and crossed out.
  */
 export function LeaderFlag({
@@ -33,14 +34,14 @@ export function LeaderFlag({
   );
 }
 
-/** How far a title tab extends behind the replica's label, in drawing units. */
+/** How far a title tab extends behind the replica's sign, in drawing units. */
 const TUCK = 0.5;
 
 /**
- * Draws the tabs that show the titles of leaders and candidates.
+ * Draws the tabs that show the titles of leaders and candidates beside their signs (map labels).
  *
- * Each replica's label is a button, and the tabs are deliberately not part of it. Assistive tools
- * click the centre of a button, and a tab would shift that centre.
+ * A sign is a button, and its tab is deliberately not part of that button. Assistive tools click
+ * the centre of a button, and a tab would shift that centre.
  */
 export function LeaderTitleTabs(props: {
   layout: MapLayout;
@@ -55,7 +56,8 @@ export function LeaderTitleTabs(props: {
     const board = layout.signs.find(({ host }) => host === sign.host)?.rect;
     if (!tab || !board) return null;
     const { x, y, width, height } = tab.rect;
-    // On the edge where the tab touches the replica's label, extend the tab behind the label.
+    // On the edge where the tab touches the replica's sign (`board`), extend the tab behind the
+    // sign.
     const left = x > board.x + board.width ? tuck : 0;
     const top = y > board.y + board.height && width <= board.width ? tuck : 0;
     const right = x + width < board.x ? tuck : 0;

@@ -5,8 +5,8 @@ import { animationStyle } from './motion.ts';
 import type { MapViewport } from './use-viewport.ts';
 
 /**
- * Shows the user how to cut links, with a looping animation of a swipe across the cables. If the
- * user prefers reduced motion, a dashed arrow is shown instead.
+ * Shows the user how to cut cables, with a looping animation of a swipe across them. If the user
+ * prefers reduced motion, a dashed arrow is shown instead.
  */
 export function CutGestureHint({
   viewport,

@@ -16,8 +16,8 @@ export function LagRing({ at, unitPx, lag }: { at: Point; unitPx: number; lag: n
 }
 
 /**
- * Draws a bar along a follower's map label that shows its replication lag. The bar leaves room for
- * the stale marker in the corner.
+ * Draws a bar along a follower's sign (map label) that shows its replication lag. The bar leaves
+ * room for the stale marker in the corner.
  */
 export function LagBar({
   box,
@@ -34,6 +34,7 @@ export function LagBar({
   return <path className="map-lag-bar" d={d} strokeWidth={0.26 * unitPx} />;
 }
 
+/** Draws the lines of status text on a replica's sign (its label on the map). */
 export function StatusLines({
   sign,
   x,

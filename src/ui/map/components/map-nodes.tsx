@@ -9,7 +9,7 @@ import { nodeRadius } from '../render/pins.ts';
  * each rack.
  *
  * A node may have no running replica, because the replica has crashed or because the node never had
- * one. Its links still carry other replicas' messages, so it is drawn as a small junction.
+ * one. Its cables still carry other replicas' messages, so it is drawn as a small junction.
  */
 export function MapNodes(props: {
   layout: MapLayout;

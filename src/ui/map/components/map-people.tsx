@@ -13,8 +13,8 @@ export interface PersonFigureProps {
 }
 
 /**
- * Draws the clients' pins on the map. A pin is a disc or a rounded square, matching the shape that
- * identifies the client in the client's own panel.
+ * Draws the clients' pins on the map. A pin is a disc or a rounded square. The client's panel uses
+ * the same shape, so that the user can match the two.
  */
 export function MapClientPins({
   layout,

@@ -15,8 +15,8 @@ import { textWidth } from '../render/text-width.ts';
 import { IMAGE_ROLE_PROPS } from './roles.ts';
 
 /**
- * One piece of the tooltip that is shown while the user drags to cut links. If `sideColour` is set,
- * the piece includes a dot in the colour of that side of the partition.
+ * One piece of the tooltip that is shown while the user drags to cut cables. If `sideColour` is
+ * set, the piece includes a dot in the colour of that side of the partition.
  */
 export interface CutTooltipPart {
   readonly text: string;
@@ -36,8 +36,8 @@ export function PartitionSideLabels(props: {
     if (!placed) return null;
     const { x, y, width } = placed.rect;
     const form = SIDE_LABEL_FORMS[placed.variant]!;
-    // After a repair, the label reports how many writes the side lost. If the label has room for
-    // only one line, that count replaces the side's name.
+    // After the partition heals, the label reports how many writes the side lost. If the label has
+    // room for only one line, that count replaces the side's name.
     const loss = chip.writesOutcome && !form.line && chip.statement?.brief;
     const names = loss ? [loss] : nameLinesOf(chip.name, form);
     const { statement } = chip;

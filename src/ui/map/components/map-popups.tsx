@@ -20,10 +20,16 @@ interface MapPopupsProps {
   readonly onDone: () => void;
 }
 
-/** The popup that lists a city's replicas. It is lazy-loaded, because only some maps group replicas under one label. */
+/**
+ * The popup that lists a city's replicas. It is lazy-loaded, because only some maps group replicas
+ * under one sign (label).
+ */
 const cards = lazyModule(() => import('./city-card.tsx'));
 
-/** Lazy-loads the popup that lists a city's replicas. If loading fails, selecting a map label retries it. */
+/**
+ * Lazy-loads the popup that lists a city's replicas. If loading fails, it is retried when the user
+ * picks a sign (a replica's label).
+ */
 function useCards(wanted: boolean, picked: string | null) {
   const [file, setFile] = useState(cards.getIfLoaded);
   useEffect(() => {

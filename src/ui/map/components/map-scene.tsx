@@ -22,8 +22,8 @@ export interface MapLayerStackProps {
   readonly labels: PlacedLabelsById;
   readonly isDrawingCut: boolean;
   /**
-   * The links that the user has dragged across while drawing a cut. Maps each link's id to the
-   * crossing point, from 0 to 1000 along the link.
+   * The cables that the user has dragged across while drawing a cut. Maps each cable's id to the
+   * crossing point, from 0 to 1000 along the cable.
    */
   readonly strokeCrossings: ReadonlyMap<string, number>;
   readonly dimmed: ReadonlySet<string>;
@@ -39,7 +39,10 @@ export interface MapLayerStackProps {
   readonly PersonFigure: ComponentProps<typeof MapClientPins>['Figure'];
   readonly tagLayerRef: (layer: SVGGElement | null) => void;
   readonly traffic: ReactNode;
-  /** Extra layers: `cableOverlay` above the cables and under the messages, `signOverlay` above the value labels. */
+  /**
+   * Extra layers. `cableOverlay` is drawn above the cables and under the messages. `signOverlay` is
+   * drawn above the signs (the replicas' labels).
+   */
   readonly cableOverlay: ReactNode;
   readonly signOverlay: ReactNode;
 }

@@ -97,7 +97,10 @@ const useFontWidth = (): number => {
   return ratio;
 };
 
-/** Maps the id of each cut link to the position of the cut, in thousandths of the link's length from end `a`. */
+/**
+ * Maps the id of each cut fibre to the position of the cut, in thousandths of its cable's length
+ * from end `a`.
+ */
 export const cutPositionsByFibre = (cables: readonly CableModel[]): ReadonlyMap<string, number> =>
   new Map(
     cables
@@ -107,7 +110,7 @@ export const cutPositionsByFibre = (cables: readonly CableModel[]): ReadonlyMap<
 
 const linksOf = ({ cables, sameSiteLinks }: MapLayout) => [...cables, ...sameSiteLinks];
 
-/** Returns the partition that would result if the links under the user's drag were also cut. */
+/** Returns the partition that would result if the cables under the user's drag were also cut. */
 export const previewCut = (
   layout: MapLayout,
   model: MapModel,
@@ -145,6 +148,10 @@ export const withJunctionsInSideLabels = (model: MapModel, layout: MapLayout): M
   return sideLabels === model.sideLabels ? model : { ...model, sideLabels };
 };
 
+/**
+ * Returns the replicas that share the sign (map label) at `host`, or undefined if that sign is not
+ * shared.
+ */
 export const replicasOfSign = (model: MapModel, host: string): readonly SignModel[] | undefined =>
   model.signs.find((sign) => sign.host === host)?.replicas;
 
@@ -165,9 +172,9 @@ export const unreachableHosts = (
   cut: ReadonlySet<string>,
   blockedFrom: (host: string) => readonly string[] = () => [],
 ): ReadonlySet<string> => {
-  // Ignore `focused` if it is not on this map. It may still name a host of the previous scenario,
-  // because only a pointer-leave event clears it, and a label that is unmounted fires no such
-  // event.
+  // `focused` may still name a host of the previous scenario. It is cleared only when the pointer
+  // leaves the host's sign, and an unmounted sign fires no such event. So ignore a host that is not
+  // on this map.
   if (focused === null || !(focused in layout.nodes)) return new Set();
   const parts = connectedComponents(Object.keys(layout.nodes), linksOf(layout), cut);
   return new Set([

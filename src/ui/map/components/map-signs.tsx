@@ -83,7 +83,7 @@ function Word({ box, value: text, availableWidth, centreY }: ValueProps) {
 
 /**
  * Draws the values of a city whose replicas are on two sides of a partition, with one row per side.
- * Only the upper row gets its own background, and the lower row keeps the label's colour.
+ * Only the upper row gets its own background, and the lower row keeps the sign's colour.
  */
 function Halves({
   box,
@@ -143,6 +143,7 @@ function NamePlate({ box, sign, unitPx }: { box: SignBox; sign: SignModel; unitP
   );
 }
 
+/** Draws one replica's sign: the label that shows its name, value and status. */
 export function ReplicaSign({
   box,
   sign,
@@ -159,7 +160,7 @@ export function ReplicaSign({
   const bottom = y + height;
   const right = x + width;
   const r = 0.38 * unitPx;
-  // Mark a stale replica by folding a corner of its label. The fold is not needed if the label
+  // Mark a stale replica by folding a corner of its sign. The fold is not needed if the sign
   // already has the colour of a partition side, or shows a refusal.
   const isFolded = sign.stale && !sign.detail && !sign.side && !sign.refusalText;
   const fold = isFolded ? 0.6 * unitPx : 0;
@@ -175,7 +176,7 @@ export function ReplicaSign({
   const availableWidth = width - box.paddingLeft - lampsWidth(lamps.length) * unitPx;
   const value = { box, availableWidth, centreY, value: sign.refusalText ?? sign.value };
   return (
-    // Hide the label from screen readers, because the enclosing button's accessible name has the
+    // Hide the sign from screen readers, because the enclosing button's accessible name has the
     // same information.
     <g
       aria-hidden="true"
@@ -234,6 +235,7 @@ export function ReplicaSign({
   );
 }
 
+/** Draws the signs (labels) of all replicas on the map. */
 export function MapSigns({
   layout,
   signs,
@@ -245,9 +247,7 @@ export function MapSigns({
   signs: readonly SignModel[];
   dimmed: ReadonlySet<string>;
   onFocusHost: (host: string | null) => void;
-  /**
-   * Called when a label is activated with the keyboard. If undefined, the labels are not buttons.
-   */
+  /** Called when a sign is activated with the keyboard. If undefined, the signs are not buttons. */
   onEnterHost: ((host: string) => void) | undefined;
 }) {
   const { unitPx } = layout;

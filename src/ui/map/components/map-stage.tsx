@@ -71,9 +71,9 @@ export interface MapStageProps {
   /** True while the map is scrolled out of view. Nothing is painted on the canvas then. */
   readonly isOutOfView?: boolean;
   /**
-   * The clients and places that play no part in the run. If this prop is set, the map starts out
-   * simplified: it hides these items, and the individual racks of cities that have no fault. They
-   * all appear when the user interacts with the map.
+   * The clients and nodes that play no part in the run. If this prop is set, the map starts out
+   * simplified. It hides these items, and also the racks of every city that has no fault.
+   * Everything appears when the user interacts with the map.
    */
   readonly collapsibleItems?: CollapsibleItems | undefined;
   readonly resetZoomLabel?: string;
@@ -84,7 +84,10 @@ export interface MapStageProps {
   /** Changing this value makes the canvas painter re-read its colours. */
   readonly theme?: string;
   readonly reducedMotion?: boolean;
-  /** Whether the user can drag across links to cut them (default true). False during a replay, for example. */
+  /**
+   * Whether the user can cut cables by drawing a line across them (default true). False during a
+   * replay, for example.
+   */
   readonly canDraw?: boolean;
   /** If true, a looping animation shows a drag across the cables that the user should cut. */
   readonly showsCutHint?: boolean;
@@ -95,25 +98,32 @@ export interface MapStageProps {
   readonly frameSource?: FrameSource;
   readonly followFrames?: SubscribeToFrames;
   /**
-   * Returns the sides of the partition that would result from cutting the given links. By default,
-   * the sides are the network's connected components, each named after its places.
+   * Returns the groups of hosts (the sides of the partition) that would result from cutting the
+   * given cables. By default, the groups are the network's connected components, each named after
+   * its places.
    */
   readonly groupsOf?: (cut: readonly string[]) => readonly PreviewGroup[];
-  /** Text of the tooltip shown while the user drags across links to cut them. Null hides the tooltip. */
+  /**
+   * Text of the tooltip shown while the user drags across cables to cut them. Null hides the
+   * tooltip.
+   */
   readonly cutTooltip?: (preview: CutPreview) => readonly CutTooltipPart[] | null;
   readonly onStrokeStart?: () => void;
   /**
-   * Called when the user finishes dragging across links to cut them. `fibres` lists the crossed links and is never
-   * empty. `where` gives each crossing point, from 0 at the link's end `a` to 1000 at its other end.
+   * Called when the user finishes a stroke (a drag that cuts cables). `fibres` has the ids of the
+   * crossed cables and is never empty. `where` gives each crossing point, from 0 at the cable's end
+   * `a` to 1000 at its other end.
    */
   readonly onStrokeEnd?: (fibres: readonly string[], where: readonly number[]) => void;
   readonly onStrokeCancel?: () => void;
   readonly onCable?: (fibre: string) => void;
-  /** Returns the action to offer when the user taps a network link. If omitted, a tap only calls `onCable`. */
+  /**
+   * Returns the action to offer when the user taps a cable. If omitted, a tap only calls `onCable`.
+   */
   readonly cableAction?: (fibre: string) => MapAction | null;
   /**
-   * Returns the action to offer when the user taps a replica's label. If there is no action, the
-   * tap only shows which hosts the replica can reach.
+   * Returns the action to offer when the user taps a replica's sign (its label). If there is no
+   * action, the tap only shows which hosts the replica can reach.
    */
   readonly signAction?: (host: string) => MapAction | null;
   readonly onSign?: (host: string) => void;
@@ -133,12 +143,19 @@ export interface MapStageProps {
 export interface TrafficProps {
   readonly layout: MapLayout;
   readonly signs: MapModel['signs'];
-  /** True if clients are drawn as figures. Unlike pins, figures show no initial that identifies the client. */
+  /**
+   * True if the clients need name labels. They do when they are drawn as human figures, because a
+   * figure, unlike a pin, does not show the client's initial.
+   */
   readonly needsNames: boolean;
   /** The SVG group in which text badges are drawn, above the messages and nodes. */
   readonly tagLayer: SVGGElement | null;
 }
 
+/**
+ * Extra content that highlights parts of the map, drawn above the cables and above the signs (the
+ * replicas' labels).
+ */
 export interface HighlightLayers {
   readonly cableOverlay: (layout: MapLayout) => ReactNode;
   readonly signOverlay: (layout: MapLayout) => ReactNode;
@@ -148,7 +165,7 @@ export interface MapLayers {
   readonly cableOverlay: (layout: MapLayout) => ReactNode;
   readonly signOverlay: (layout: MapLayout) => ReactNode;
   readonly topOverlay: (layout: MapLayout) => ReactNode;
-  /** The hosts that `host` cannot reach because of a `block` fault, as opposed to a cut link. */
+  /** The hosts that `host` cannot reach because of a `block` fault, as opposed to a cut cable. */
   readonly blockedPeersOf: (host: string) => readonly string[];
 }
 
@@ -185,9 +202,8 @@ function useCutting(
     ...strokeCallbacks(props, preview),
     onStart: () => {
       setPicked(null);
-      // Forget which label has the focus. A city's label stays focused after a tap, and a focused
-      // label shows a popup with the city's replicas. That popup would otherwise reappear over the
-      // new cut.
+      // Clear the focused sign (replica label). A city's sign stays focused after a tap, and shows
+      // a popup with the city's replicas. That popup would otherwise reappear over the new cut.
       setFocused(null);
       props.onStrokeStart?.();
     },
@@ -261,7 +277,8 @@ function usePicked(props: MapStageProps, model: MapModel, showDetails: (isShown:
     setPicked(kind === 'cable' && !props.cableAction?.(id) ? null : { kind, id });
     if (kind === 'cable') props.onCable?.(id);
     else if (kind === 'person') props.onPerson?.(id);
-    // Skip `onSign` for a label shared by several replicas: tapping that label opens a list of them.
+    // Skip `onSign` for a sign that several replicas share. Tapping such a sign opens a list of
+    // those replicas.
     else if (!replicasOfSign(model, id)) props.onSign?.(id);
     else showDetails(true);
   };
@@ -294,6 +311,7 @@ function useStagePainter(
   return { targets, probe };
 }
 
+/** Draws the interactive network map for a `MapModel`. */
 export function MapStage(props: MapStageProps) {
   const { reducedMotion = false, showsCutHint = false } = props;
   const stage = useRef<HTMLDivElement>(null);

@@ -29,6 +29,10 @@ export function useTagBoxes(layer: TagLayer, tags: readonly TagModel[]) {
   return tags.map(({ id }) => labels.get(`tag ${id}`));
 }
 
+/**
+ * Draws one tag (a small text label). If the point `from` is outside the tag, a line connects the
+ * two.
+ */
 export function TextTag(
   props: Omit<TagModel, 'on' | 'subject'> & { rect: Rect; from?: Point | null },
 ) {

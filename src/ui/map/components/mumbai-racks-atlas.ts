@@ -1,6 +1,7 @@
 /**
- * The map layout for the built-in Mumbai topology when a place has several replicas. As on the map
- * of India, the extra replicas are drawn beside their place and share its label.
+ * The atlas (map layout) for the built-in Mumbai topology when a site has several replicas. The
+ * extra replicas (racks) are drawn beside their site and share its sign (label), as on the map of
+ * India.
  */
 import type { Scenario } from '../../../engine/internal.ts';
 import { attachedNodesByHost, isBuiltInMumbaiTopology } from '../../wording/map-choice.ts';
@@ -9,8 +10,8 @@ import { mergeCitySigns } from './city-signs.ts';
 import type { AtlasWithSignMerging } from './use-atlas.ts';
 
 /**
- * The directions in which a place's second and third replica are drawn, in degrees anticlockwise
- * from east. They are chosen to avoid the place's cables.
+ * The directions in which a site's second and third replicas are drawn, in degrees anticlockwise
+ * from east. They are chosen to avoid the site's cables.
  */
 const ANGLES: Readonly<Record<string, readonly number[]>> = {
   'nariman-point': [270, 220],
@@ -19,7 +20,7 @@ const ANGLES: Readonly<Record<string, readonly number[]>> = {
   andheri: [100, 235],
   vashi: [300, 60],
 };
-/** The distance of the extra replicas from the place's first replica, in drawing units. */
+/** The distance from a site's first replica to its extra replicas (racks), in drawing units. */
 const RACK_DISTANCE = 1.15;
 
 /**

@@ -38,6 +38,9 @@ function placeOf(layout: MapLayout, { kind, id }: NonNullable<PickedMapElement>)
   return curve ? squareAround(pointOnCable(curve, visibleCablePosition(layout, curve)), 0) : null;
 }
 
+/**
+ * Renders the action menu for the cable, replica or client that the user has selected on the map.
+ */
 export function PickedElementMenu({
   layout,
   picked,

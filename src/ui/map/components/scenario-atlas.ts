@@ -29,6 +29,7 @@ export function buildAtlasWithoutLand(scenario: Scenario): MapAtlas {
   return { ...buildCityAtlas(scenario), landRings: [], lakes: [] };
 }
 
+/** Builds the atlas (map geometry and layout) for a scenario in Mumbai. */
 export function buildCityAtlas(scenario: Scenario): MapAtlas {
   const builtIn = mumbaiRacksAtlasOf(scenario);
   if (builtIn) return builtIn;
@@ -41,8 +42,8 @@ export function buildCityAtlas(scenario: Scenario): MapAtlas {
     const at = hosts[id] ?? [0, 0];
     if (isAtBuiltInPosition(id, at) && MUMBAI_ATLAS.signs[id]) return MUMBAI_ATLAS.signs[id];
     const { wide } = signPlacementBeside(at[0] <= middle);
-    // On a phone, put the label of a distant host below that host. Beside the host, the label would
-    // take a quarter of the map's width.
+    // On a phone, put the sign (label) of a distant host below that host. Beside the host, the sign
+    // would take a quarter of the map's width.
     return { wide, phone: offMapDistancesKm[id] === undefined ? wide : BELOW };
   };
   const nodeAt = (site: string): string =>
@@ -87,7 +88,8 @@ function cablesOf({ fibres }: Scenario, nodeAt: (site: string) => string): MapAt
 }
 
 /**
- * Returns a label placement to the west or east of a node, the same for wide screens and phones.
+ * Returns a placement for a sign (a replica's label) to the west or east of its node, the same for
+ * wide screens and phones.
  */
 export function signPlacementBeside(west: boolean): Record<'wide' | 'phone', SignPlacement> {
   const spot: SignPlacement = { side: west ? 'west' : 'east', dx: 0, dy: 0 };

@@ -2,8 +2,9 @@ import type { SignModel } from '../render/map-model.ts';
 import { LAMP_STEP } from '../render/sign-box.ts';
 
 /**
- * Draws a replica's status icon: a dot if it is running, a no-entry sign if it is refusing, a half
- * circle if it is read-only, two bars if it is paused, and a cross if it has crashed.
+ * Draws a replica's lamp (status icon): a dot if it is running, a no-entry symbol if it is refusing
+ * requests, a half circle if it is read-only, two bars if it is paused, and a cross if it has
+ * crashed.
  */
 export function StatusLamp({
   x,
@@ -57,8 +58,8 @@ export function StatusLamp({
 const SMALL_LAMP = 0.76;
 
 /**
- * Returns the status icons to show on a label. A city's label gets one icon per replica. A
- * simplified label gets no icons while all its replicas are healthy.
+ * Returns the lamps (status icons) to show on a sign (a replica's label). A city's sign gets one
+ * lamp per replica. A simplified sign gets none while all its replicas are healthy.
  */
 export function statusLampsOf({
   replicas,

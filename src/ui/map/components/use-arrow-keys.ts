@@ -25,9 +25,8 @@ export function useArrowKeys(stage: RefObject<HTMLElement | null>) {
   const visited = useRef<Element | null>(null);
   /**
    * True if the map got the focus from the keyboard. Only then do the arrow keys move the focus
-   * within the map. After a pointer press, the arrow keys remain the app's shortcuts. Presentation
-   * remotes send arrow keys, so a remote would otherwise stop working once the presenter clicked
-   * the map.
+   * within the map. After a click on the map, they must keep working as the app's shortcuts,
+   * because presentation remotes send arrow keys.
    */
   const isByKeyboard = useRef(false);
   const moveStop = (to: Element | null | undefined): void => {

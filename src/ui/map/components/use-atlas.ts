@@ -16,7 +16,10 @@ import { retryWithBackoff } from '../../kit/retry.ts';
 
 /** A map layout that may also merge the labels (signs) of several replicas into one. */
 export interface AtlasWithSignMerging extends MapAtlas {
-  /** Converts the per-host labels into those that this map shows, e.g. by merging all labels in a city into one. */
+  /**
+   * Converts the signs (labels) of the individual hosts into the signs that this map shows, for
+   * example by merging all those in one city.
+   */
   readonly mergeSigns?: (words: Messages, signs: readonly SignModel[]) => readonly SignModel[];
 }
 type AtlasOf = (scenario: Scenario) => AtlasWithSignMerging;
@@ -60,6 +63,7 @@ const atlasKeyOf = ({ services, clients, ...rest }: Scenario): string =>
     clients.filter(({ workload }) => workload === undefined),
   ]);
 
+/** Returns the scenario's atlas: the geometry and layout of its map. */
 export function useAtlas(scenario: Scenario): AtlasWithSignMerging {
   const map = isBuiltInMumbaiTopology(scenario) ? home : mapFor(scenario);
   const whole = map.getIfLoaded();

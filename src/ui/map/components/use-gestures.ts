@@ -13,8 +13,9 @@ import { usePageScroll } from './use-page-scroll.ts';
 import { usePanZoom } from './use-view-moves.ts';
 
 /**
- * Returns how far to pan so that `target`, a focused label or cable, comes into view. Returns null
- * if `target` is already visible, or if it got the focus from a pointer rather than the keyboard.
+ * Returns how far to pan so that `target`, a focused cable or sign (replica label), comes into
+ * view. Returns null if `target` is already visible, or if it got the focus from a pointer rather
+ * than the keyboard.
  */
 const panToReveal = (layout: MapLayout, target: Element): Point | null => {
   const part = target.closest<HTMLElement | SVGElement>('[data-host], [data-fibre]');

@@ -44,8 +44,8 @@ const useSettledView = (view: MapViewTransform): MapViewTransform => {
 };
 
 /**
- * Places the map's labels. `layout` is the layout that is actually drawn. It can differ from the
- * viewport's layout, because details such as idle clients may be hidden.
+ * Places the map's labels. Pass the `layout` that is actually drawn, which can differ from the
+ * viewport's own layout by hiding details such as idle clients.
  */
 export function useLabels(
   { unzoomedLayout, view }: MapViewport,

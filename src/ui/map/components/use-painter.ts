@@ -1,6 +1,6 @@
 /**
  * Paints two things on canvases: the messages in flight, and the line that the user draws to cut
- * links. The painter has its own animation loop, to avoid a React render per frame.
+ * cables. The painter has its own animation loop, to avoid a React render per frame.
  *
  * The loop stops shortly after the last change, so that an idle page does no work. It restarts when
  * React renders the map, or when `followFrames` reports a change. A frame is not repainted if its
@@ -41,6 +41,7 @@ export type FrameSource = (now?: number) => PainterFrame | null;
 /** Subscribes `listener` to changes in the frame source. Returns a function that unsubscribes. */
 export type SubscribeToFrames = (listener: () => void) => () => void;
 
+/** Refs to the elements that the canvas painter draws on or positions. */
 export interface PainterTargets {
   readonly messagesRef: RefObject<HTMLCanvasElement | null>;
   readonly trailRef: RefObject<HTMLCanvasElement | null>;
@@ -71,9 +72,9 @@ interface PainterInput {
 
 const MAX_DENSITY = 2;
 /**
- * Painting a message's label needs a canvas as large as the whole map, whereas a smaller canvas is
- * normally enough. After a label, the canvas stays large for this long, so that it is not resized
- * for every label.
+ * How long the canvas keeps its full size after a message's label was painted. Labels need a canvas
+ * as large as the map, while messages alone need a smaller one. The delay avoids a resize for every
+ * label.
  */
 const FULL_CANVAS_MS = 3000;
 const MAX_MESSAGE_LABELS = { wide: 3, phone: 2 } as const;
@@ -242,6 +243,7 @@ const createPainter = (
   return { paint, invalidate, forget };
 };
 
+/** Runs the animation loop that paints the messages in flight and the user's cut line. */
 export const useCanvasPainter = (
   targets: PainterTargets,
   probe: RefObject<HTMLElement | null>,
@@ -262,9 +264,9 @@ export const useCanvasPainter = (
     const mine = createPainter(targets, probe, latest);
     let handle: number | null = null;
     let restsAt: number | null = null;
-    // `restedMs` is the total time for which the loop was stopped, and is subtracted from the
-    // painter's clock. The crosses that mark lost messages expire by that clock. If the clock ran
-    // on during a pause, the crosses would vanish as soon as the loop restarted.
+    // The painter's clock must not advance while the loop is stopped, so `restedMs`, the total
+    // stopped time, is subtracted from it. Otherwise the crosses that mark lost messages would
+    // expire during a pause, and vanish as soon as the loop restarted.
     let restedMs = 0;
     let restingSince: number | null = null;
     const tick = (now: number): void => {

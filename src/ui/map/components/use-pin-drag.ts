@@ -26,7 +26,10 @@ export interface PinDragHandlers {
   /** True once dragging is enabled and its code has loaded. */
   readonly ready: boolean;
   readonly cancel: () => void;
-  /** Each handler returns true if it consumed the event, so that the map does not also start cutting links. */
+  /**
+   * Each handler returns true if it consumed the event, so that the map does not also start cutting
+   * cables.
+   */
   readonly onPointerDown: ConsumingHandler;
   readonly onPointerMove: ConsumingHandler;
   readonly onPointerUp: ConsumingHandler;

@@ -99,8 +99,8 @@ const signUnder = (target: EventTarget): string | null =>
     : null;
 
 /**
- * Handles a tap. The tap goes to the replica's label under the pointer or, if there is no label, to
- * the nearest cable. It is ignored if it has already selected a message in flight.
+ * Handles a tap. The tap goes to the sign (replica label) under the pointer or, if there is none,
+ * to the nearest cable. A tap that has already selected a message in flight is ignored.
  */
 const tap = (
   { layout, onTap, onTapSign }: StrokeOptions,
@@ -186,7 +186,8 @@ export const useCutGesture = (options: StrokeOptions): CutGesture => {
       return;
     }
     const fresh = marksNow(held);
-    // If the drag crossed only links that are already cut, report those links so that the UI can tell the user.
+    // If the drag crossed only cables that are already cut, report those cables so that the UI can
+    // tell the user.
     const final = fresh.length > 0 ? fresh : marksNow(held, options.layout.cables);
     finish();
     if (final.length > 0) options.onEnd(final);

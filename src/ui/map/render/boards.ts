@@ -1,6 +1,7 @@
 /**
- * Positions the boards: the labels that show each replica's name and value. This module describes
- * each board's candidate positions and costs, and `placeBoxes` picks the best.
+ * Positions the replicas' labels, which show each replica's name and value and are called `boards`
+ * here. This module lists each label's candidate positions and their costs, and `placeBoxes` picks
+ * the best.
  */
 import {
   containsRect,
@@ -25,8 +26,8 @@ export type NetworkLayout = Omit<MapLayout, 'signs' | 'lands' | 'lakes' | 'sameS
 const LONG_CABLE = 2.5;
 
 /**
- * Returns a position for each board. The `rect` that is passed in for a board is its preferred
- * position, as given by the map's atlas.
+ * Returns a position for each replica's label in `boards`. Each `rect` that is passed in is the
+ * label's preferred position, as given by the map's atlas.
  */
 export function placeReplicaLabels(
   network: NetworkLayout,

@@ -1,4 +1,7 @@
-/** A network link drawn as a sampled curve. Positions on it are in thousandths of its length from end `a`. */
+/**
+ * The geometry of a cable (a network connection on the map), as a sampled curve. Positions on it
+ * are in thousandths of its length from end `a`.
+ */
 import { distance, lerpPoint, nearestOnSegment } from './geometry.ts';
 import type { Point } from './geometry.ts';
 
@@ -115,8 +118,8 @@ export const cableSection = (curve: CableCurve, from: number, to: number): Point
 };
 
 /**
- * Returns the unit by which the marks of a cut on this cable are sized, in pixels. On a short cable
- * the result is less than `unit`, so that the marks do not hide the cable.
+ * Returns the base size, in pixels, of the marks that show a cut on this cable. It is `unit`, or
+ * less on a short cable, so that the marks do not hide the cable.
  */
 export const cutMarkSizePx = ({ length }: CableCurve, unit: number): number =>
   Math.max(0.55 * unit, Math.min(unit, length / 8));

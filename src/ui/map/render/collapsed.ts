@@ -41,7 +41,7 @@ export function findCollapsibleItems(
 
 /**
  * Returns a copy of the layout in which the given `nodes` and `clients` are hidden. Each hidden
- * node is merged into the node at the other end of its link. Nothing else moves.
+ * node is merged into the node at the other end of its cable. Nothing else moves.
  */
 export function collapsedLayout(
   layout: MapLayout,

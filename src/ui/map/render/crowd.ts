@@ -38,15 +38,18 @@ export const MIN_TARGET_PX = 24;
  * `MIN_TARGET_PX` wide.
  */
 const FIGURE_CELL = { width: 1.55, height: 2.05 };
-/** The number of dots per column on a phone. Such a column is as high as a replica's label. */
+/**
+ * The number of dots per column on a phone. Such a column is as high as a replica's sign (its
+ * label).
+ */
 const DOTS_BESIDE_SIGN = 3;
 /** A block of dots is about this many times as wide as it is high. */
 const BLOCK_ASPECT = 2.5;
 
 /**
- * Chooses the shape of the block for `count` customers. Customers must be equally large at all
- * places on the map. Their size is therefore based on `mostAtOnePlace`, the largest number of
- * customers at any place, rather than on `count`.
+ * Chooses how to arrange the `count` customers of one place on the map. All places must draw their
+ * customers at the same size, so that size depends on `mostAtOnePlace`, the customer count of the
+ * busiest place.
  */
 export function chooseCrowdLayout(
   { kind, unitPx }: Pick<MapLayout, 'kind' | 'unitPx'>,

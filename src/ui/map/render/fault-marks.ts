@@ -5,7 +5,7 @@ import type { Point } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
 
 /**
- * The radius of the storm, in drawing units. The storm is a marker that users drag over links to
+ * The radius of the storm, in drawing units. The storm is a marker that users drag over cables to
  * make them lose messages.
  */
 const STORM_UNITS = 5;
@@ -14,9 +14,11 @@ const STORM_SHARE = 0.16;
 /** Distance of a "blocked" or "held" icon from the receiving node, in thousandths of the path's length. */
 export const RECEIVER_OFFSET_PER_MILLE = 300;
 
+/** Returns the radius in pixels of the storm, the area of the map in which cables lose messages. */
 export const stormRadius = ({ unitPx, width, height }: MapLayout): number =>
   Math.min(STORM_UNITS * unitPx, STORM_SHARE * Math.min(width, height));
 
+/** Returns the ids of the fibres whose cables pass through a circle on the map. */
 export const fibresInCircle = (layout: MapLayout, middle: Point, radius: number): string[] =>
   layout.cables
     .filter((cable) => nearestPointOnCable(cable, middle).distance <= radius)
@@ -61,8 +63,8 @@ export const chevronPath = (
 };
 
 /**
- * Returns the SVG path of the symbol at a faulty link's receiver: a cross if messages are blocked,
- * and two bars if they are held back.
+ * Returns the SVG path of the symbol that shows where messages are stopped, near their receiver: a
+ * cross if they are blocked, and two bars if they are held back.
  */
 export const stopMarkPath = (
   route: CableCurve,

@@ -16,7 +16,10 @@ export interface FixedSizeMarker {
   readonly anchor: Point;
   /** The marker's bounds in pixels, relative to its anchor. */
   readonly rect: Rect;
-  /** True for a replica's value label, which can move to another side of its node if it does not fit. */
+  /**
+   * True for a sign (a replica's value label), which can move to another side of its node if it
+   * does not fit.
+   */
   readonly movable?: boolean;
   /** True if the map's overlaid controls are allowed to cover this marker. */
   readonly mayBeCovered?: boolean;
@@ -29,8 +32,8 @@ export interface MapFit {
 }
 
 /**
- * Limits how much the network may shrink to make room for value labels. The network keeps at least
- * this fraction of its size.
+ * The network may shrink to make room for signs (the replicas' labels), but only to this fraction
+ * of its size.
  */
 const MIN_SCALE_FOR_SIGNS = 0.55;
 /** Factors by which to shrink the drawn network, tried in order until no overlaid control covers a marker. */

@@ -30,5 +30,6 @@ export function splitValueText(value: string): readonly ValuePiece[] {
   });
 }
 
+/** Returns the width of a value's text in cells. A cell is the width of one digit. */
 export const countCellsInValue = (value: string): number =>
   splitValueText(value).reduce((sum, { cellCount }) => sum + cellCount, 0);

@@ -1,5 +1,6 @@
 import type { CutPreview } from './map-model.ts';
 
+/** One side of the partition that would result from the cut that the user is drawing. */
 export type PreviewGroup = CutPreview['groups'][number];
 
 interface Edge {
@@ -49,7 +50,10 @@ export const defaultPreviewGroups = (
   }));
 };
 
-/** Assigns each ungrouped map node, such as a cable junction, to the partition side that it is connected to. */
+/**
+ * Adds each junction (a map node that is in no group) to the group that it is connected to. Each
+ * group is one side of a partition.
+ */
 export const withJunctions = <G extends { readonly hosts: readonly string[] }>(
   groups: readonly G[],
   nodes: readonly string[],

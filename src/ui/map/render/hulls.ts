@@ -21,6 +21,7 @@ export interface Hull {
 /** A hull's margin around its nodes, in drawing units. */
 export const HULL_RADIUS = { wide: 2, phone: 1.35, least: 0.6 };
 
+/** Returns the hull of each side of a partition: the coloured area behind that side's nodes. */
 export function hullsOf(
   { nodes, cables, kind, unitPx }: MapLayout,
   sides: readonly HullSide[],
@@ -51,7 +52,7 @@ export function hullsOf(
       isInsidePolygon(node, polygon) ||
       polygon.some((p, i) => nearestOnSegment(node, polygon.at(i - 1)!, p).distance < radius);
     // If the convex hull would cover a node of another side, use only the area along this side's
-    // own links.
+    // own cables.
     return polygon.length === 0 || foreign.some(covers)
       ? { sideColour, radius, polygon: [], lines }
       : { sideColour, radius, polygon, lines: [] };

@@ -140,13 +140,13 @@ function titleRequest(
   );
 }
 
-/** The positions to try for a tag on a link, best first, in thousandths of the link's length. */
+/** The positions to try for a tag on a cable, best first, in thousandths of the cable's length. */
 const ON_LINK = [500, 420, 580, 340, 660, 260, 740];
 
 /**
- * Builds the placement request for a control, or for a block of customers, at the place `id`. The
- * preferred position is next to the place's board, on the side facing away from the node. If the
- * place has no board, the preferred position is beside the node.
+ * Builds the request to position a control, or a block of customers, at the map node `id`. The
+ * preferred position is next to that node's replica label (in `boards`), on the side facing away
+ * from the node. If there is no such label, the preferred position is beside the node.
  *
  * `block` is the size of the block of customers. It is undefined for a control.
  */
@@ -231,9 +231,9 @@ function tagRequest(
     return { ...common, subject: [marker], near, corners: cornersBeside(marker, 2), extraCost };
   }
   const pointsOf = ({ points }: typeof cable) => points.map((at) => squareAround(at, 0));
-  // A tag should be closer to its own link than to any of the `rivals`. Count another link as a
-  // rival only if both links are long, because near a short link no position would satisfy the
-  // rule. In that case the tag's connector line shows which link is meant.
+  // A tag should be closer to its own cable than to any of the `rivals`. No position near a short
+  // cable would satisfy this rule, so another cable is a rival only if both cables are long.
+  // Otherwise the tag's connector line shows which cable is meant.
   const isLong = ({ length }: typeof cable) => length > 4 * layout.unitPx;
   const rivals = layout.cables.filter((other) => other !== cable && isLong(other) && isLong(cable));
   return {
@@ -265,8 +265,9 @@ function placeNameRequest(layout: MapLayout, boards: ReplicaBoxes, { node, name 
 }
 
 /**
- * Places all labels and returns their positions. `plates` is a lazy-loaded module. While it is
- * null, the labels of a partition's sides and the vote counters are left out.
+ * Places all labels and returns their positions. `plates` is the lazy-loaded module that positions
+ * the labels of a partition's sides and the vote counters. While it is null, those labels are left
+ * out.
  */
 export function placeLabels(
   layout: MapLayout,

@@ -33,31 +33,34 @@ export interface ViewportSize {
   readonly fontScale?: number;
 }
 
-/** The text of a replica's value label on the map. It determines the label's size. */
+/** The text of a sign (a replica's label on the map). It determines the sign's size. */
 export interface SignText {
   readonly host: string;
   readonly name: string;
   readonly shortName: string;
   readonly value: string;
-  /** Number of replicas that share this value label, each with a status light. Defaults to 1. */
+  /** The number of replicas that share this sign, each with a status light. Defaults to 1. */
   readonly replicaCount?: number;
   readonly isNameOnly?: boolean;
   readonly showsAge?: boolean;
-  /** An extra line of text in the replica's label on the map. The label is made wide enough for it. */
+  /** An extra line of text on the sign. The sign is made wide enough for it. */
   readonly note?: string;
   readonly mayLead?: boolean;
   /**
-   * Set if the label ends with status lines. `lines` is the number of those lines, and `widestText`
+   * Set if the sign ends with status lines. `lines` is the number of those lines, and `widestText`
    * is the longest text to reserve space for.
    */
   readonly status?: { readonly lines: number; readonly widestText: string };
 }
 
-/** The position and font sizes of a replica's label, in pixels. */
+/** The position and font sizes of a sign (a replica's label), in pixels. */
 export interface SignBox {
   readonly host: string;
   readonly rect: Rect;
-  /** The place name to print on the label: the full name or its abbreviation, depending on the layout. */
+  /**
+   * The place name to print on the sign: the full name or its abbreviation, depending on the
+   * layout.
+   */
   readonly name: string;
   readonly headerHeight: number;
   readonly nameSize: number;
@@ -89,6 +92,10 @@ export interface ClientPinPosition {
   readonly pin: Point;
 }
 
+/**
+ * The pixel positions and sizes of everything that is fixed on the map: land, nodes, cables, signs
+ * and pins.
+ */
 export interface MapLayout extends ViewportSize {
   readonly kind: LayoutKind;
   /** The drawing unit in pixels: the root font size on wide screens, a little less on phone screens. */
@@ -101,7 +108,10 @@ export interface MapLayout extends ViewportSize {
   readonly clients: readonly ClientPinPosition[];
   readonly lands: readonly LandShape[];
   readonly lakes: readonly ShoreOutline[];
-  /** Ids of the nodes that are drawn slightly away from their site's position, because several nodes share that site. */
+  /**
+   * The ids of the nodes that are drawn slightly off their true position, because they share a site
+   * with other nodes.
+   */
   readonly offsetNodeIds: readonly string[];
   /** For each node that is collapsed and so not drawn, the node that represents it. */
   readonly collapsedInto?: Readonly<Record<string, string>>;
@@ -175,7 +185,10 @@ const LOW_UNITS = 35;
 
 type Spotted = readonly { readonly sign: SignSize; readonly defaultSpot: SignPlacement }[];
 
-/** Returns a map projection that fits the network and its labels in the viewport. The coastline may not fit. */
+/**
+ * Returns a map projection that fits the network and its signs in the viewport. The coastline may
+ * not fit.
+ */
 const fitProjection = (
   atlas: MapAtlas,
   signs: Spotted,
@@ -282,12 +295,12 @@ const landShapes = (
 };
 
 /**
- * The minimum length at which a link between two places can still be seen and cut, in drawing
+ * The minimum length at which a cable between two places can still be seen and cut, in drawing
  * units.
  */
 const MIN_LINK_LENGTH = 2;
 
-/** Like `fitProjection`, but shows the country's whole outline if the links stay long enough. */
+/** Like `fitProjection`, but shows the country's whole outline if the cables stay long enough. */
 const fitOutline: typeof fitProjection = (atlas, signs, bent, viewport) => {
   const { outline, hosts, hostOffsets = {} } = atlas;
   if (outline) {
@@ -372,8 +385,8 @@ function arrange(
     network,
     spotted.map(({ sign, defaultSpot }) => {
       const rect = signRect(nodes[sign.text.host]!, defaultSpot, sign, unitPx);
-      // Keep the label's preferred position inside the viewport. In a narrow viewport, not all
-      // labels fit beside the network.
+      // Keep the sign's preferred position inside the viewport. In a narrow viewport, not all signs
+      // fit beside the network.
       const x = Math.max(0.35 * unitPx, Math.min(size.width - 0.35 * unitPx - rect.width, rect.x));
       return { host: sign.text.host, rect: { ...rect, x } };
     }),
@@ -408,8 +421,8 @@ export const layOutMap = (
     ...(low && drawn.shortScreen),
     ...(low && size.height < STRIP_ASPECT_RATIO * size.width && drawn.strip),
   };
-  // If the browser's font is enlarged by `fontScale`, enlarge the drawing unit too. Compute the
-  // unit for a viewport that is smaller by that factor, and then multiply the unit by the factor.
+  // Scale the drawing unit with the browser's font size (`fontScale`), as page zoom would: compute
+  // the unit for a viewport that is `fontScale` times smaller, and then multiply it by `fontScale`.
   const { fontScale = 1 } = size;
   const normalized = { width: size.width / fontScale, height: size.height / fontScale };
   const unit = fontScale * unitFor(kind, normalized, presenter);
@@ -431,8 +444,8 @@ export const layOutMap = (
   const { project, layout } = best;
   return {
     ...layout,
-    // Place the clients' pins again, because on a crowded map a replica's label may now cover a
-    // pin. Moving the pin is easier than moving the label, because the pin is smaller.
+    // Place the clients' pins again, because on a crowded map a sign may now cover a pin. The pin
+    // is smaller than the sign, and so is easier to move.
     clients: placePins(layout),
     ...landShapes(atlas, size, project),
     sameSiteLinks: Object.entries(atlas.attachedNodeByHost ?? {}).map(([a, b]) => ({

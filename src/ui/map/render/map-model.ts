@@ -26,7 +26,7 @@ export interface SignModel {
   readonly value: string;
   readonly statusLight: ReplicaLampState;
   /**
-   * Set to simplify the label to the name alone, or to the name and value. A simplified label has
+   * Set to simplify the sign to the name alone, or to the name and value. A simplified sign has
    * status lights only if something is wrong.
    */
   readonly detail?: 'name' | 'value';
@@ -40,34 +40,37 @@ export interface SignModel {
    */
   readonly side?: SideColour;
   /**
-   * Set if this label is shared by a city's replicas, and those replicas are on two sides of a
-   * partition. It holds one text per side, and replaces `value`.
+   * One text per side of a partition, shown instead of `value`. It is set if a city's replicas
+   * share this sign and are on two different sides.
    */
   readonly valuesBySide?: readonly { readonly side: SideColour; readonly text: string }[];
   readonly isLeader: boolean;
-  /** True while the replica is asking for votes. Its label then shows a hollow flag. */
+  /** True while the replica is asking for votes. Its sign then shows a hollow flag. */
   readonly isCandidate?: boolean;
   readonly leaderBadgeText?: string;
   /** The warning text for a leader that cannot get writes confirmed. Undefined otherwise. */
   readonly cannotConfirm?: string;
   /**
-   * True if the replica can become leader. A label that shows only the name then reserves space for
+   * True if the replica can become leader. A sign that shows only the name then reserves space for
    * the leader's flag.
    */
   readonly mayLead?: boolean;
-  /** The replicas at one site that share this value label. Each gets a status light. Undefined for a single replica. */
+  /**
+   * The replicas at one site that share this sign. Each gets a status light. Undefined for a single
+   * replica.
+   */
   readonly replicas?: readonly SignModel[];
-  /** If set, the label is sized to fit this text instead of `value`. */
+  /** If set, the sign is sized to fit this text instead of `value`. */
   readonly widestValue?: string;
   /** The value's age as text, or '' if there is no value yet. Undefined if ages are not shown. */
   readonly ageText?: string;
   /** A short caption, such as the owner's name, shown instead of `ageText`. */
   readonly note?: string;
-  /** The replica's role and lag, shown at the bottom of its label. */
+  /** The replica's role and lag, shown at the bottom of its sign. */
   readonly status?: StatusLines & {
-    /** A one-line version of the status, for a map with many labels. */
+    /** A one-line version of the status, for a map with many signs. */
     readonly brief?: StatusLines;
-    /** When several replicas share a map label, the status with the highest rank is shown. */
+    /** When several replicas share a sign, the status with the highest priority is shown. */
     readonly priority: number;
     /** The follower's replication lag as a gauge level from 0 to 1. Absent if it is not behind. */
     readonly lag?: number;
@@ -76,14 +79,20 @@ export interface SignModel {
   readonly isRivalPrimary?: boolean;
   /** True if this replica belongs to a service other than the one being displayed. */
   readonly isOtherService?: boolean;
-  /** True if `value` counts the multi-step payments still in progress, instead of showing a stored value. */
+  /**
+   * True if `value` is the number of flows (multi-step payments) still in progress, rather than a
+   * stored value.
+   */
   readonly isFlow?: boolean;
   /** A warning text, set only if the service being displayed cannot reach this host. */
   readonly unreachableWarning?: string;
   /** The number that `value` shows. */
   readonly amount?: number;
   readonly isNegative?: boolean;
-  /** True if the replica is missing an acknowledged write. Drawn as a folded corner on a plain label. */
+  /**
+   * True if the replica is missing an acknowledged write. An uncoloured sign shows this as a folded
+   * corner.
+   */
   readonly stale: boolean;
   readonly ariaLabel: string;
   /** True if the hovered or focused replica cannot reach this replica. */
@@ -97,7 +106,7 @@ export interface CableModel {
   /** Position of the cut, in thousandths of the cable's length from end `a`. */
   readonly cutPosition: number;
   readonly label: string;
-  /** The faults injected on this link, as keywords for CSS. */
+  /** The faults injected on this cable, as keywords for CSS. */
   readonly faultKeywords?: string;
   readonly medium?: 'satellite';
 }
@@ -112,7 +121,7 @@ export interface ClientPinModel {
   readonly side?: SideColour;
 }
 
-/** A named place on the map that has no replica label. */
+/** A named place on the map that has no sign (replica label). */
 export interface PlaceModel {
   readonly node: string;
   readonly name: string;
@@ -122,13 +131,13 @@ export interface PlaceModel {
 export interface TagShape {
   readonly id: string;
   /**
-   * The kind of element that the tag is attached to: a replica's label ('board'), a node, a
-   * client's pin, a link or a message. A tag on a 'place' holds a control or a block of customers.
+   * What the tag is attached to. 'board' is a replica's sign, 'pin' is a client's marker, and
+   * 'link' is a cable. 'place' is for a tag that holds a control or a block of customers.
    */
   readonly on: 'board' | 'node' | 'pin' | 'link' | 'message' | 'place';
-  /** The id of the host, client or link that the tag is attached to. */
+  /** The id of the host, client or cable that the tag is attached to. */
   readonly subject: string;
-  /** The tag's position on its link, in thousandths of the link's length. */
+  /** The tag's position on its cable, in thousandths of the cable's length. */
   readonly position?: number;
   readonly text: string;
   /** The size of a block of customers, in drawing units. */
@@ -172,8 +181,8 @@ export interface SideLabelModel {
   /** What this side of the partition can do, in full and brief form. Null if there is nothing to show. */
   readonly statement: LabelVariants | null;
   /**
-   * The longest possible `statement`. Space is reserved for it, so that the label does not move when the text changes.
-   * Null if the label is only a name and a size.
+   * The longest possible `statement`. Space is reserved for it, so that the label does not move
+   * when the text changes. Null if the label shows only the side's name and replica count.
    */
   readonly widestStatement: LabelVariants | null;
   /** After the partition has been repaired, whether this side's writes were lost or kept. */
@@ -191,13 +200,16 @@ export interface MessageDotModel {
    * really travelled.
    */
   readonly prominence: 'hero' | 'related' | 'sampled' | 'background';
-  /** Position on a link (per mille from end a) or on a client's access link (0 = client, 1000 = site). */
+  /**
+   * The message's position, from 0 to 1000. On a fibre, 0 is end `a`. On the line between a client
+   * and its site, 0 is the client.
+   */
   readonly at:
     | { readonly fibre: string; readonly positionPerMille: number }
     | { readonly client: string; readonly positionPerMille: number };
   readonly direction: 1 | -1;
   readonly isDropped: boolean;
-  /** For a sampled message that will be lost, the position on its link at which that happens. */
+  /** For a sampled message that will be lost, the position on its cable at which that happens. */
   readonly dropPosition?: number;
   readonly label: string | null;
   /** The protocol's name for the message. Undefined if the map does not show message names. */
@@ -231,16 +243,15 @@ export interface BallotModel extends CounterModel {
 export interface MapModel {
   readonly signs: readonly SignModel[];
   /**
-   * The replication lag of each map node, from 0 to 1. The replicas' labels (`signs`) have the lag
-   * too, but a small map omits some of those labels. This field covers the nodes that have no
-   * label.
+   * The replication lag of each map node, from 0 to 1. The lag is also in `signs`, but a small map
+   * has nodes without a sign.
    */
   readonly lags?: Readonly<Record<string, number>>;
   readonly cables: readonly CableModel[];
   readonly clients: readonly ClientPinModel[];
   /** The hosts that have a replica of any service. By default, every node does. */
   readonly replicaHosts?: readonly string[];
-  /** The places that have a client but no value label. */
+  /** The places that have a client but no sign. */
   readonly places?: readonly PlaceModel[];
   readonly sideLabels: readonly SideLabelModel[];
   /**

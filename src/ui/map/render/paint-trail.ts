@@ -13,7 +13,7 @@ const tooth = (n: number): number => {
 
 const TOOTH_EVERY = 9;
 
-/** Paints the line that the user drags to cut links, styled as a tear in paper. */
+/** Paints the line that the user draws to cut cables, styled as a tear in paper. */
 export const paintCutLine = (
   ctx: PaintContext,
   line: readonly Point[],

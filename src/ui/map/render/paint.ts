@@ -63,12 +63,12 @@ const DEAD_RADIUS = 0.5;
  */
 const STOPS_SHORT = 2.15;
 /**
- * Sampled messages are not drawn on links shorter than this many drawing units, because they would
- * hide the link.
+ * A sampled message (an example of the background traffic) is not drawn on a cable shorter than
+ * this many drawing units, because it would hide the cable.
  */
 const MIN_LINK_FOR_SAMPLED = 3;
 /**
- * Like `MIN_LINK_FOR_SAMPLED`, but for a sampled message that gets lost. The link must be longer,
+ * Like `MIN_LINK_FOR_SAMPLED`, but for a sampled message that gets lost. The cable must be longer,
  * because it also needs room for the mark that shows the fault.
  */
 const MIN_LINK_FOR_SAMPLED_LOST = 7;

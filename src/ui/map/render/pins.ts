@@ -32,9 +32,9 @@ export function nodeRadius(layout: Nodes, node: string, isCity: boolean): number
 }
 
 /**
- * Returns the space that each node occupies. When a city's racks are collapsed, the city is drawn
- * as a large disc. The space for that disc is reserved at all times, so that nothing moves when the
- * racks collapse.
+ * Returns the space that each node occupies. A city can be collapsed into one large disc that
+ * stands for all its racks. The space for that disc is always reserved, so that nothing moves when
+ * the city collapses.
  */
 export function nodeBoxes(layout: Nodes & Pick<MapLayout, 'collapsedInto'>): Rect[] {
   const { cables, offsetNodeIds, collapsedInto = {} } = layout;
@@ -49,8 +49,8 @@ export function nodeBoxes(layout: Nodes & Pick<MapLayout, 'collapsedInto'>): Rec
 }
 
 /**
- * Returns the centre of a client's button, which covers both its marker (`pin`) and its location on
- * the map (`foot`).
+ * Returns the centre of a client's button. The button spans both the client's marker (`pin`) and
+ * the dot at its true location (`foot`).
  */
 export function pinButtonCentre(foot: Point, pin: Point, unit: number): Point {
   const dot = PIN_FOOT_RADIUS * unit;
@@ -62,7 +62,7 @@ export function pinButtonCentre(foot: Point, pin: Point, unit: number): Point {
 
 /**
  * Returns a position for each client's pin. A pin moves from its current position if an overlay, a
- * node or a replica's label covers it.
+ * node or a sign (a replica's label) covers it.
  */
 export function placePins(
   layout: Scale & Nodes & Pick<MapLayout, 'width' | 'height' | 'overlays' | 'clients' | 'signs'>,

@@ -35,7 +35,7 @@ export interface PlacementArea extends Size {
   readonly obstacles: readonly Rect[];
   /** Areas that a box should cover only if no other position is free. */
   readonly avoid?: readonly Rect[];
-  /** Links and other lines. Crossing a line adds to a position's cost. */
+  /** Cables and other lines. Crossing a line adds to a position's cost. */
   readonly lines?: readonly (readonly Point[])[];
 }
 
@@ -134,8 +134,9 @@ function gapTo(things: readonly Rect[], rect: Rect, most = Infinity): number {
   const bottom = rect.y + rect.height;
   let least = most;
   for (const thing of things) {
-    // Skip a thing if its distance along one axis alone is at least the smallest gap so far. A link
-    // consists of many points, and this check saves computing a square root for most of them.
+    // Skip a rectangle if its horizontal or vertical distance alone is no less than the smallest
+    // gap so far. A cable is passed as many small rectangles, and this check saves a square root
+    // for most of them.
     if (thing.x - right >= least || rect.x - thing.x - thing.width >= least) continue;
     if (thing.y - bottom >= least || rect.y - thing.y - thing.height >= least) continue;
     least = Math.min(least, gapBetween(thing, rect));
@@ -168,8 +169,8 @@ export const cornersBeside =
 const plainRect = ({ x, y, width, height }: Rect): Rect => ({ x, y, width, height });
 
 /**
- * Builds the cost function for a map. The function is curried, and its last step returns the cost
- * of placing a request's box at `rect`. `others` are the boxes that are already placed.
+ * Builds the curried cost function for a map. Once it has all its arguments, it returns the cost of
+ * placing a request's box at `rect`. `others` are the boxes that are already placed.
  *
  * To save time, the calculation stops as soon as the cost reaches `limit`. The result is then at
  * least `limit`, but not exact.

@@ -45,9 +45,9 @@ interface ChipForm {
 }
 
 /**
- * Returns the minimum font size for numbers, which is larger on a wide map. A map that is wide but
- * low has a small drawing unit, and would get small numbers. But it has enough room for numbers
- * that are legible from a distance.
+ * Returns the minimum font size for numbers: 14 px on a wide map, and `otherwise` on a narrow one.
+ * A wide map of little height would get small numbers from its small drawing unit, although it has
+ * room for larger, more legible ones.
  */
 const minNumberFontSize = ({ width }: MapLayout, otherwise: number): number =>
   width >= 600 ? 14 : otherwise;
@@ -112,8 +112,8 @@ const middleOf = (points: readonly Point[]): Point => ({
 /** Maximum distance in drawing units from a side's label to one of the side's nodes or value labels. */
 const CHIP_REACH = 5;
 /**
- * The cost of a label that crosses a link. The label has no background, so the link would make its
- * text illegible. The cost is so high that any shorter form of the label is preferred to a
+ * The cost of a label that crosses a cable. The label has no background, so the cable would make
+ * its text illegible. The cost is so high that any shorter form of the label is preferred to a
  * crossing.
  */
 const LINK_CROSSING_COST = 5000;
@@ -121,8 +121,8 @@ const LINK_CROSSING_COST = 5000;
 const CITY_WIDTH = 4;
 
 /**
- * Returns two tests for the position of a side's label:
- * - whether the label lies inside the convex hull of the side's links
+ * Returns two tests for the position of the label of a partition's side:
+ * - whether the label lies inside the convex hull of the side's cables
  * - whether the label avoids the edge of the side's coloured area
  */
 function hullTests({ cables, kind, unitPx }: MapLayout, hosts: readonly string[]) {
@@ -139,8 +139,8 @@ function hullTests({ cables, kind, unitPx }: MapLayout, hosts: readonly string[]
 }
 
 /**
- * Returns true if `spot` is directly beside the label of a replica that belongs to a different side
- * of the partition. If this side's label were put there, it would seem to describe that replica.
+ * Returns true if `spot`, a candidate position for one side's label, is directly beside the sign of
+ * a replica on another side of the partition. A label there would seem to describe that replica.
  */
 const isBesideOtherSide = ({ signs, unitPx }: MapLayout, chip: ChipShape, spot: Rect): boolean =>
   signs.some(
@@ -175,8 +175,8 @@ export function sideLabelRequest(
     things.filter(({ host }) => chip.hosts.includes(host) === isOwn).map(({ rect }) => rect);
   const subject = side(true);
   // A side's label normally keeps away from the nodes of other sides. That is impossible if the
-  // side is just a cut-off rack, which is drawn among the other nodes of its city. So for a rack,
-  // keep away only from the nodes outside that city (`isApart`).
+  // side is just one rack that has been cut off, because the rack is drawn among the other nodes of
+  // its city. In that case, keep away only from nodes outside that city (`isApart`).
   const isRack = chip.hosts.every((host) => layout.offsetNodeIds.includes(host));
   const isApart = (rect: Rect): boolean =>
     subject.every((own) => gapBetween(own, rect) > CITY_WIDTH * unitPx);
@@ -239,6 +239,7 @@ const COUNTER_REACH = 6;
  */
 const RING_REACH = { node: 0.9, city: 1.6 };
 
+/** Builds the request to place a vote or quorum counter near its host. */
 export function counterLabelRequest(layout: MapLayout, counter: CounterModel): LabelRequest | null {
   const node = layout.nodes[counter.host];
   if (!node) return null;

@@ -1,9 +1,14 @@
 /**
- * Lays out a violation diagram: one row per client, and one column per start or end time. Arrows in the margins show
- * the conflicting constraints on the order of operations.
+ * Lays out the diagram that proves a consistency violation. It has one row per client, and one
+ * column per start or end time of an operation. Arrows in the margins show the conflicting
+ * constraints on the order of operations.
  */
 import { textWidth } from './text-width.ts';
 
+/**
+ * One operation in the diagram that proves a consistency violation, drawn as a bar from its start
+ * to its end.
+ */
 export interface ProofBar {
   readonly row: number;
   readonly text: string;
@@ -14,7 +19,10 @@ export interface ProofBar {
 }
 
 export interface ProofArrow {
-  /** The arrow says that operation `from` must come before `to`. Both are indices into the diagram's operation bars. */
+  /**
+   * The arrow says that the operation `fromBar` must come before the operation `toBar`. Both are
+   * indices into the diagram's `bars`.
+   */
   readonly fromBar: number;
   readonly toBar: number;
   readonly relation: 'after' | 'before';

@@ -35,7 +35,7 @@ export interface SignMetrics {
   readonly minWidth: number;
 }
 
-/** Dimensions, in drawing units, of the label that shows a replica's name and value. */
+/** The dimensions of a sign (the label with a replica's name and value), in drawing units. */
 const MEASURES = {
   wide: {
     nameSize: 0.94,
@@ -78,7 +78,7 @@ const MEASURES = {
     paddingLeft: 0.5,
     minWidth: 7.6,
   },
-  // For presenter view with several maps side by side, or with many labels.
+  // For presenter view with several maps side by side, or with many signs.
   part: {
     nameSize: 1.42,
     valueSize: 1.42,
@@ -91,28 +91,31 @@ const MEASURES = {
 
 /**
  * The smallest font size of a value, in drawing units. A long value is drawn in a smaller font,
- * down to this size, so that the label around it does not have to grow or move.
+ * down to this size, so that its sign does not have to grow or move.
  */
 const MIN_VALUE_SIZE = { wide: 1.42, phone: 1 };
 /**
- * A map with more labels than this uses the smaller label size. So does a map whose labels have
- * extra lines.
+ * A map with more signs than this uses the smaller sign size. So does a map whose signs have extra
+ * lines.
  */
 const MAX_LARGE_SIGNS = 5;
-/** A map whose width or height is less than this, in pixels, also uses the smaller label size. */
+/** A map whose width or height is less than this, in pixels, also uses the smaller sign size. */
 const SMALL_MAP = { width: 350, height: 270 };
 
 /**
  * Returns the font size of a replica's name. It is at least 10.5 px, to stay legible when a crowded
- * map shrinks its labels.
+ * map shrinks its signs.
  */
 const nameSizeOf = (m: SignMetrics, unit: number): number => Math.max(10.5, m.nameSize * unit);
 
 /**
- * Returns the width of a label's status lights, in drawing units. Several lights are arranged in
- * two staggered rows.
+ * Returns the width of the lamps (status lights) on a sign, in drawing units. Several lamps are
+ * arranged in two staggered rows.
  */
 export const lampsWidth = (lamps: number): number => 1.35 + (lamps - 1) * LAMP_STEP;
+/**
+ * The horizontal distance between neighbouring lamps (status lights) on a sign, in drawing units.
+ */
 export const LAMP_STEP = 0.36;
 
 export interface SignSize {
@@ -122,6 +125,7 @@ export interface SignSize {
   readonly height: number;
 }
 
+/** Chooses the font sizes and dimensions for all signs (replica labels) on a map. */
 export function signMetricsFor(
   kind: LayoutKind,
   presenter: PresenterScale,
@@ -171,6 +175,10 @@ export const signSize = (
   };
 };
 
+/**
+ * Returns the preferred bounds of a sign (replica label), on the side of its node that `spot`
+ * gives.
+ */
 export const signRect = (node: Point, spot: SignPlacement, sign: SignSize, unit: number): Rect => {
   const { width, height } = sign;
   const x = node.x + spot.dx * unit;
@@ -216,7 +224,7 @@ export const signBox = (
 });
 
 /**
- * Returns the bounds of a label's focus ring. The ring is 5 px outside the label, or closer if the
+ * Returns the bounds of a sign's focus ring. The ring is 5 px outside the sign, or closer if the
  * edge of the map would cut it off.
  */
 export function focusRingOf(rect: Rect, { width, height }: Size): Rect {
@@ -229,8 +237,8 @@ export function focusRingOf(rect: Rect, { width, height }: Size): Rect {
 }
 
 /**
- * Returns a small square at the centre of a replica's map button. Assistive tools click there, so
- * nothing may cover it.
+ * Returns a small square at the centre of the button that spans a replica's sign (`board`) and its
+ * node. Assistive tools click there, so nothing may cover it.
  */
 export function signButtonCentreRect(
   board: Rect,

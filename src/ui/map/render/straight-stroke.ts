@@ -1,4 +1,4 @@
-/** Finds a straight line across the map that cuts the links of a predefined partition. */
+/** Finds a straight line across the map that cuts the cables of a predefined partition. */
 import { pointOnCable } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
 import { distance, lerpPoint, nearestOnSegment } from './geometry.ts';
@@ -51,7 +51,10 @@ const candidateLines = (wanted: readonly CableCurve[], overshoot: number): Line[
   );
 };
 
-/** Scores a straight cut across the map. Higher is better: far from all nodes and from the ends of links. */
+/**
+ * Scores a straight cut across the map. The score is higher the further the line is from all nodes
+ * and from the ends of the cables.
+ */
 const clearance = (line: Line, marks: readonly CableCutMark[], nodes: readonly Point[]): number =>
   Math.min(
     ...nodes.map((node) => nearestOnSegment(node, line[0], line[1]).distance),
@@ -59,9 +62,9 @@ const clearance = (line: Line, marks: readonly CableCutMark[], nodes: readonly P
   );
 
 /**
- * Finds a straight line across the map that crosses exactly the links `fibres` and stays far from
- * nodes. The line extends `overshoot` px beyond the outermost of those links. Returns null if there
- * is no such line.
+ * Finds a straight line across the map that crosses exactly the cables with the ids `fibres`, and
+ * stays far from nodes. The line extends `overshoot` px beyond the outermost of those cables.
+ * Returns null if there is no such line.
  */
 export const findStraightCutLine = (
   cables: readonly CableCurve[],
@@ -74,9 +77,8 @@ export const findStraightCutLine = (
   let bestClearance = -1;
   for (const line of candidateLines(wanted, overshoot)) {
     const marks = cutsOfStroke(line, cables, nodes, 'finger');
-    // Require the line to really cross every link. A line that merely ends near a link is not
-    // enough. It may cut that link on a touch screen, where the snap distance is larger, but it
-    // would not do so with a mouse.
+    // Require the line to really cross every wanted cable. A line that only ends near a cable may
+    // cut it on a touch screen, where the snap distance is larger, but not with a mouse.
     const exact =
       marks.length === wanted.length &&
       wanted.every((cable) => cableCrossings(line, cable).length % 2 === 1);

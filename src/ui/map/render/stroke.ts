@@ -10,6 +10,7 @@ import { nearestPointOnCable, perMilleAt } from './cable-curve.ts';
 import { distance, isInsidePolygon, lerpPoint, segmentCrossing } from './geometry.ts';
 import type { Point } from './geometry.ts';
 
+/** The point at which the user's line cuts one cable. */
 export interface CableCutMark {
   readonly fibre: string;
   /** Where the cable is cut, in whole thousandths of its length from its endpoint `a`. */
@@ -20,7 +21,10 @@ export interface CableCutMark {
 export const CUT_SNAP_PX = { mouse: 12, finger: 22 } as const;
 /** The line counts as a closed loop if it ends within this many pixels of its start. */
 const CLOSING = { mouse: 18, finger: 30 } as const;
-/** Minimum distance of a cut from a node, in thousandths of the link's length, so that both severed ends are visible. */
+/**
+ * The minimum distance of a cut from a node, in thousandths of the cable's length, so that both
+ * severed ends are visible.
+ */
 const END_MARGIN = 70;
 
 export type PointerKind = keyof typeof CUT_SNAP_PX;
@@ -28,7 +32,10 @@ export type PointerKind = keyof typeof CUT_SNAP_PX;
 const inner = (where: number): number =>
   Math.round(Math.min(1000 - END_MARGIN, Math.max(END_MARGIN, where)));
 
-/** Returns where the drawn `line` crosses a link, in drawing order, as positions along the link from 0 to 1000. */
+/**
+ * Returns where the drawn `line` crosses a cable, in drawing order, as positions along the cable
+ * from 0 to 1000.
+ */
 export const cableCrossings = (line: readonly Point[], cable: CableCurve): number[] => {
   const found: number[] = [];
   for (let i = 0; i + 1 < line.length; i += 1) {
@@ -121,9 +128,9 @@ export const cutsOfStroke = (
 };
 
 /**
- * Keeps a city in one piece when the user cuts it off. A line that cuts all of a city's links to
- * other cities may also cross the short links between the city and its own racks. This function
- * returns `marks` without the cuts on those rack links.
+ * Keeps a city in one piece when the user cuts it off. A line that cuts all of a city's cables to
+ * other cities may also cross the short cables between the city and its own racks. Returns `marks`
+ * without the cuts on those short cables.
  */
 export const withoutRackLinkCuts = (
   marks: readonly CableCutMark[],

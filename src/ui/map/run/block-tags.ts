@@ -3,7 +3,10 @@ import type { SignModel } from '../render/map-model.ts';
 import type { BlockMessages } from '../../text/blocks/en.ts';
 import type { ReplicaBadge } from './data-tags.ts';
 
-/** Builds a badge for each replica's label on the map, showing its vote count, its chain height or "Byzantine". */
+/**
+ * Builds a badge for each sign (a replica's label on the map), showing the replica's vote count,
+ * its chain height or "Byzantine".
+ */
 export function blockTags(
   text: BlockMessages,
   { blockTree }: RunSummary,
@@ -23,8 +26,8 @@ export function blockTags(
       : tally
         ? (['wait', text.votes(tally)] as const)
         : (['plain', text.height(blockTree.blocks[tip]!.height)] as const);
-    // On a small map, there may be no room for the badge beside the replica's label. So the badge's
-    // text includes the name of the replica's place.
+    // On a small map, there may be no room for the badge beside the replica's sign. So the badge's
+    // text names the replica.
     const label = isSmall ? text.lies(sign.shortName) : fullText;
     return [{ id: `blocks ${sign.host}`, host, tone, text: label, fullText }];
   });

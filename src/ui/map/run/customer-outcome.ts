@@ -39,9 +39,8 @@ export function createCustomerOutcomeLookup({
     const phone = summary.phones.find(({ client: owner }) => owner === id);
     if (phone && isCurrentButWrong(phone, summary.expectedBalance)) return 'agreed';
     const drawn = DRAWN_AS[last.outcome];
-    // In a multi-step payment (`summary.flows`), a client that times out keeps polling for the
-    // outcome, and is in `pending` meanwhile. This client is no longer in `pending`, so it has
-    // received an answer.
+    // In a flow (a multi-step payment), a client that times out stays in `pending` and polls until
+    // it learns the outcome. This client has left `pending`, so it has received an answer.
     if (drawn === 'unknown' && summary.flows && !last.isRead) return 'answered';
     return last.isDeclined && (drawn === 'right' || drawn === 'answered') ? 'declined' : drawn;
   };

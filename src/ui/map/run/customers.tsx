@@ -76,9 +76,8 @@ function usePlaces(layout: MapLayout) {
 
 /**
  * Returns a function that builds the props of a customer's element. Normally the element is a
- * button that opens the diagram of a request in a panel. Panels cannot open in an embedded app. In
- * a comparison, they open only for the first run. Where no panel can open, the element is a plain
- * image.
+ * button that opens a panel explaining one request. But an embedded app has no panels, and in a
+ * comparison only the first run has them. Without panels, the element is a plain image.
  */
 function useExplaining() {
   const { app, mainApp = app } = useShell();
@@ -120,8 +119,8 @@ function targetAround(block: Rect, map: Size): Rect {
 }
 
 /**
- * When a whole block of customers is one button, pressing it opens the diagram of just one
- * customer's request. The customer is chosen by outcome, in this order of preference.
+ * A whole block of customers can be a single button, which opens the diagram of one customer's
+ * request. That customer is chosen by outcome, in this order of preference.
  */
 const OUTCOME_PRIORITY: readonly ClientOutcome[] = ['wrong', 'refused', 'unknown', 'agreed'];
 

@@ -1,4 +1,7 @@
-/** Badges beside the map's replica labels: partial sums, overdrafts, overdue calls, circuit breakers, money in flight. */
+/**
+ * Builds the badges beside the signs (the replicas' labels on the map): partial sums, overdrafts,
+ * overdue calls, circuit breakers and money in flight.
+ */
 import type { Scenario } from '../../../engine/internal.ts';
 import { displayedDataOf } from '../../../app/run/focus.ts';
 import type { RunSummary } from '../../../app/state/state.ts';
@@ -58,8 +61,8 @@ function linkTags(
 }
 
 /**
- * Returns whether the map is crowded, because it shows multi-step payments or several replicas
- * share one label.
+ * Returns whether the map is crowded, because it shows flows (multi-step payments) or several
+ * replicas share one sign (label).
  */
 export const isMapCrowded = (scenario: Scenario, signs: readonly SignModel[]): boolean =>
   displayedDataOf(scenario).isFlow || signs.some(({ replicas }) => replicas);
@@ -77,7 +80,7 @@ function queueTags(
   });
 }
 
-/** Returns the longest request queue among the hosts that a map label represents. */
+/** Returns the longest request queue among the hosts that share a sign (a label on the map). */
 export const longestQueueOfSign = (
   sign: SignModel,
   { hosts }: Scenario,
@@ -88,8 +91,8 @@ export const longestQueueOfSign = (
   );
 
 /**
- * Returns the hosts that a map label represents. If some of them run the displayed service, only
- * those are returned.
+ * Returns the hosts that a sign represents. If some of them run the displayed service, only those
+ * are returned.
  */
 function hostsBehind(sign: SignModel): readonly SignModel[] {
   const all = sign.replicas ?? [sign];
@@ -116,8 +119,8 @@ function refusalTags(
 }
 
 /**
- * Builds the map labels that track money during multi-step payments: each bank's change in balance, and any amount that
- * is in transit, missing or surplus.
+ * Builds the badges that track money during flows (multi-step payments): each bank's change in
+ * balance, and any amount that is in transit, missing or surplus.
  */
 function moneyTags(
   { text, scenario }: FlowTextContext,
@@ -137,7 +140,7 @@ function moneyTags(
   for (const [host, { serviceId, key, valueKind, value }] of Object.entries(serviceSigns)) {
     if (valueKind === 'unfinished' || value === null || tags.has(serviceId)) continue;
     // Give the service a badge that shows how much its value has changed since the start. To save
-    // space, a small map shows these badges only for money, and only while no link has a fault.
+    // space, a small map shows these badges only for money, and only while no fibre has a fault.
     if (isSmall && (valueKind !== 'rupees' || Object.keys(faults.fibres).length > 0)) continue;
     const change = value - (scenario.services[serviceId]?.initial[key] ?? 0);
     if (change !== 0)
@@ -180,8 +183,9 @@ function sumTags(
         : [map.keysBelowZero(keys.length, isMoney), map.keysBelowZero(keys.length, false)];
       return [tag(`below ${host}`, host, 'bad', full, short)];
     }),
-    // Add a badge to each replica that is missing writes. Skip the badges if another service's
-    // transactions update the key, because every replica would then get the same badge.
+    // Add a badge to each replica that is missing writes. Skip the badges if the key is updated by
+    // another service's flows (multi-step payments), because every replica would then get the same
+    // badge.
     ...Object.entries(isBehindFlows ? {} : missingAmountByHost).map(([host, amount]) =>
       tag(
         `lacks ${host}`,

@@ -9,6 +9,10 @@ const line = (from: Point | undefined, to: Point | undefined): string =>
     ? `M${from.x.toFixed(1)} ${from.y.toFixed(1)}L${to.x.toFixed(1)} ${to.y.toFixed(1)}`
     : '';
 
+/**
+ * Draws the activity of flows (multi-step payments) as lines on the map: recent client requests and
+ * overdue calls between services.
+ */
 export function FlowLines(props: {
   readonly layout: MapLayout;
   readonly spots: ReadonlyMap<number, Point | undefined>;

@@ -46,7 +46,8 @@ export const createFrameSubscriber =
 /**
  * Returns true for a message that is shown even while protocol messages are hidden. Such a message
  * carries a write to another replica, or belongs to one of the user's requests. Anti-entropy
- * messages usually carry writes only after a repair, so they are shown only then.
+ * messages (class 'repair') usually carry writes only after a partition has healed, so they are
+ * shown only then.
  */
 const isWorthShowing = (
   { messageClass, prominence }: FlightFrame,
@@ -95,8 +96,8 @@ export function createFrameSource(
     const sampleMs = isSmooth && now - movedAt < MOVING_MS ? now - paintedAt : playedMs;
     paintedAt = now ?? 0;
     const cutNow = Object.keys(summary.cutPositions).length + summary.faults.blocked.length;
-    // Clear the crosses that mark lost messages after a seek, a replay or a repair. Leftover
-    // crosses would make the links look cut.
+    // Clear the crosses that mark lost messages after a seek or a replay, or when a cut is
+    // repaired. Leftover crosses would make the cables look cut.
     const isSought = frame.time < last || (!playing && playedMs > SEEK_MS) || state.mode !== mode;
     mode = state.mode;
     if (isSought || cutNow < cuts) {
@@ -132,9 +133,9 @@ export function createFrameSource(
     const sampled = isSampled
       ? sample.advance(sampleMs, { ...frame, flights }, scenario, summary, !playing)
       : [];
-    // Choose the messages to draw at their exact positions. While the run plays with a sample,
-    // leave out the votes, because the sample already includes them. Votes are recognized by a
-    // `serves` of 0, which means that they belong to no request.
+    // Choose the messages to draw at their exact positions. While a slowed-down sample of the
+    // messages is playing, leave out the votes, because the sample already includes them. A vote
+    // belongs to no request, so its `serves` is 0.
     const exact = isSampled && playing ? flights.filter(({ serves }) => serves !== 0) : flights;
     // Paint no messages while a lesson or demo is paused, so that the map is easy to read or to put
     // on a slide. Keep them if a panel is open beside the map, because the panel can explain them.

@@ -79,6 +79,7 @@ const ENTRIES = Object.entries(SELECTORS).map(
   ([group, marks]) => [group as Group, Object.entries(marks) as [Mark, string][]] as const,
 );
 
+/** Returns the legend's marks that are currently drawn on the map. */
 export const legendMarksOnMap = (map: Element): Mark[] =>
   ENTRIES.flatMap(([, marks]) => marks)
     .filter(([, selector]) =>

@@ -98,7 +98,7 @@ export function buildMapModel(
   // them.
   const words =
     storyMap && !inLesson(state) ? withPlainMapWording(messages, waitsForQuorum(state)) : messages;
-  // Show no value labels until the run has loaded: their values would be wrong.
+  // Show no signs (replica labels) until the run has loaded, because their values would be wrong.
   const visibleSigns =
     state.seekStatus === 'blank'
       ? []
@@ -169,7 +169,10 @@ export function buildMapModel(
   };
 }
 
-/** Leaves out the shards that hold nothing and that no client uses under the current strategy. */
+/**
+ * Removes the signs of idle shards: those that hold no data and that no client uses under the
+ * current sharding strategy.
+ */
 function withoutIdleShards(all: readonly SignModel[], scenario: Scenario): readonly SignModel[] {
   const services = Object.entries(scenario.services);
   const used = services.filter(([id]) => !isIdleShard(scenario, id));
@@ -178,12 +181,15 @@ function withoutIdleShards(all: readonly SignModel[], scenario: Scenario): reado
   return all.filter((sign) => (sign.replicas ?? [sign]).some(({ host }) => busy.includes(host)));
 }
 
-/** Maximum number of value labels for one service on a phone or in presenter view. More would overlap. */
+/**
+ * The maximum number of signs for one service on a phone or in presenter view. More would overlap.
+ */
 const MAX_LARGE_SIGNS = 7;
 
 /**
- * If the map has too many replica labels, keeps only the important ones. A label is important if
- * its host is a leader, is crashed or paused, or serves a client that the user controls.
+ * If the map has too many signs (replica labels), keeps only the important ones. A sign is
+ * important if its host is a leader, is crashed or paused, or serves a client that the user
+ * controls.
  */
 function fewEnough(
   all: readonly SignModel[],
@@ -218,7 +224,7 @@ const lampOf = (
 };
 
 /**
- * Describes how a host's replica refuses requests: which requests it refuses, which word its label
+ * Describes how a host's replica refuses requests: which requests it refuses, which word its sign
  * shows, and whether its clients are left waiting.
  */
 function refusalAt(state: MapState, host: string, slot: number) {
@@ -369,7 +375,7 @@ function cable(words: Messages, state: MapState, fibre: Scenario['fibres'][numbe
   };
 }
 
-/** Returns the places that have a client but are not named by any replica's label. */
+/** Returns the places that have a client but whose name is not on any of the `shown` signs. */
 function unnamedPlaces(
   words: Messages,
   { clients, hosts }: Scenario,
@@ -417,7 +423,7 @@ const ballots = (words: Messages, { summary }: MapState): BallotModel[] =>
     },
   );
 
-/** Returns the sides of the partition that would result if the links in `cut` were cut. */
+/** Returns the sides of the partition that would result from cutting the fibres in `cut`. */
 export function previewSidesOfCut(scenario: Scenario, cut: readonly string[]): PreviewGroup[] {
   return partitionSidesFor(scenario, cut, mainService(scenario).mode).map(
     ({ name, hosts, sideColour }) => ({

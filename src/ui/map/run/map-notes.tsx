@@ -50,6 +50,7 @@ export function useLegend(opener: RefObject<HTMLElement | null>) {
   return { legend, isOpen, toggle: () => setOpen(!isOpen) };
 }
 
+/** Renders the Faults button and the legend button in a corner of the map. */
 export function MapTools() {
   const words = useMessages();
   const offersFaults = useScreen(({ storyMap }) => !storyMap || storyMap.offersFaults);

@@ -49,9 +49,9 @@ const loadPolicyChart = () => import('../../policy/policy-chart.tsx');
 const loadServiceSigns = () => import('./service-signs.ts');
 
 /**
- * Returns whether to show the policy chart. The chart shows when each rule of a service's adaptive
- * policy was active. It is left out if every rule forces a failover or changes the voting members,
- * because the map already shows the effect of such rules.
+ * Returns whether to show the chart of when each rule of a service's adaptive policy was active.
+ * The map already shows the effect of rules that force a failover or change the voting members. If
+ * the policy has only such rules, the chart is left out.
  */
 const hasPolicyChart = ({ summary, scenario }: State): boolean =>
   summary.policyChanges !== undefined &&
@@ -161,6 +161,7 @@ interface LiveMapProps {
   ) => Partial<MapStageProps>;
 }
 
+/** Renders the interactive map of the current run. */
 export function LiveMap({ runName, figure }: LiveMapProps) {
   const { app, words, screen } = useShell();
   const { actions } = app;

@@ -15,8 +15,9 @@ import { ReplicaWritesView } from '../../writes/writes.tsx';
 import './mechanism-place.css';
 
 /**
- * Shows a diagram of the protocol or of the recent writes below the map. Systems and lessons do not
- * use this, because their layouts have their own place for the diagram.
+ * Shows a diagram of the protocol or of the recent writes below the map. Lessons and systems
+ * (scenarios modelled on real services) do not use this component, because they show the diagram
+ * elsewhere.
  */
 export function DiagramBelowMap() {
   const { system } = useShell();

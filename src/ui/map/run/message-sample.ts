@@ -1,10 +1,10 @@
 /**
- * Shows a slowed-down sample of the run's messages. At normal speed a message crosses its link
+ * Shows a slowed-down sample of the run's messages. At normal speed a message crosses its fibre
  * within a frame or two, which is too fast to see.
  *
- * Each link has two lanes, one per direction, and each lane holds at most one message. A free lane
- * picks one of the messages that are really in flight on its link. That message's hop across the
- * link is then replayed over one to two seconds. So every message shown is real, but most messages
+ * Each fibre has two lanes, one per direction, and each lane holds at most one message. A free lane
+ * picks one of the messages that are really in flight on its fibre. That message's hop across the
+ * fibre is then replayed over one to two seconds. So every message shown is real, but most messages
  * are not shown.
  */
 import type { Scenario } from '../../../engine/internal.ts';
@@ -16,23 +16,23 @@ import { matchesHostPair } from '../../wording/host-pairs.ts';
 import { SHAPE_BY_MESSAGE_CLASS } from './dots.ts';
 
 /**
- * Returns how long a sampled message takes to cross its link, in ms of playback time. The duration
- * varies by message, so that the links do not animate in sync.
+ * Returns how long a sampled message takes to cross its fibre, in ms of playback time. The duration
+ * varies by message, so that the fibres do not animate in sync.
  */
 const hopDurationMs = ({ id }: FlightFrame): number => 1200 + ((id * 619) % 800);
 /**
- * For this long after a message has crossed a link, the lane accepts only writes. Otherwise
+ * For this long after a message has crossed a fibre, its lane accepts only writes. Otherwise
  * heartbeats would always occupy the lane, and writes would not be shown.
  */
 const REST_MS = 700;
 
 /**
- * Returns how much of its hop a message has already completed when it is first drawn, in ms. A head
- * start is needed when the sample is first filled while the run is paused. The messages do not move
- * then, so without one they would all stay at the start of their links.
+ * Returns how much of its hop a message has already completed when it is first drawn in a paused
+ * run, in ms. Messages do not move while the run is paused, so without a head start they would all
+ * sit at their senders.
  *
- * Most messages start partway along the link. A lost message that was sent from the link's end `a`
- * starts at the point where it is lost.
+ * Most messages start partway along their fibre. A lost message that was sent from the fibre's end
+ * `a` starts at the point where it is lost.
  */
 const headStart = (flight: FlightFrame): number =>
   flight.isDropped && flight.direction === 1
@@ -51,12 +51,11 @@ const hostsBySlot = ({ services }: Scenario): string[] =>
 type Network = Pick<RunSummary, 'cutPositions' | 'faults'>;
 
 /**
- * Returns the position on the link at which a message is lost. Returns null if the message is not
+ * Returns the position on the fibre at which a message is lost. Returns null if the message is not
  * lost, and undefined if it should not be sampled at all.
  *
- * A blocked message needs special handling. The engine lets it travel all the way, and drops it at
- * the receiver. But the map draws the block as a mark on a link, so the message is shown as lost at
- * that mark.
+ * The engine drops a blocked message only at its receiver. But the map draws the block as a mark
+ * partway along a fibre, so such a message is shown as lost at that mark.
  */
 function lossOf(
   flight: FlightFrame,
@@ -95,6 +94,7 @@ function leavesDownSite(
   return there.length > 0 && there.every(({ up }) => !up);
 }
 
+/** Picks a few of the messages in flight, and replays them slowly enough to be seen on the map. */
 export class MessageSampler {
   private readonly sampleByLane = new Map<number, SampledMessage>();
   private now = 0;
@@ -119,9 +119,9 @@ export class MessageSampler {
     const { sampleByLane } = this;
     const { fibres } = scenario;
     this.now += ms;
-    // `isStill` is true for the first picture after a paused run was opened or its playhead was
-    // moved. In that picture, the messages start partway along their links, or they would be hidden
-    // under their senders.
+    // `isStill` is true for the first frame after a paused run was opened or its playhead was
+    // moved. In that frame, messages start partway along their fibres, so that their senders do not
+    // hide them.
     const isStill = this.isBeforeFirstAdvance && isPaused;
     this.isBeforeFirstAdvance = false;
     const crossesCut = ({ isDropped, fibre }: FlightFrame): boolean =>
@@ -132,9 +132,8 @@ export class MessageSampler {
       // their real positions.
       if (isStill && !flight.isDropped && flight.prominence !== 'background') continue;
       const lane = flight.direction * (flight.fibre + 1);
-      // A lane is one direction of a link, so `-lane` is the opposite direction. In a paused
-      // picture, show a message in flight in only one of the two, because two messages would
-      // overlap in the middle.
+      // `-lane` is the opposite direction of the same fibre. While the run is paused, show a moving
+      // message in only one direction, because two would overlap in the middle.
       if (isStill && !flight.isDropped && sampleByLane.get(-lane)?.lostAt === null) continue;
       const held = sampleByLane.get(lane);
       // `isHeld` is true if the lane already shows this message. Its entry is still updated,

@@ -26,6 +26,7 @@ export function UserClientFigure({ client, at, radius }: PersonFigureProps) {
   return <CustomerFigure {...at} width={1.5 * radius} outcome={outcome} isOld={isOld} />;
 }
 
+/** Draws the name of each client beside its figure on the map. */
 export function CustomerNames({ layout }: { readonly layout: MapLayout }) {
   const words = useMessages();
   const tags = layout.clients.map(({ client }) => ({

@@ -22,6 +22,7 @@ const signalsText = (
     .filter(Boolean)
     .join(', ');
 
+/** Builds the badges that show each replica's consistency level under an adaptive policy. */
 export function policyTags(
   words: Messages,
   state: Pick<State, 'scenario' | 'summary' | 'mode'>,

@@ -1,4 +1,7 @@
-/** Adds a replica's role (primary or follower) and its replication lag to its value label on the map. */
+/**
+ * Adds a replica's role (primary or follower) and its replication lag to its sign (its label on the
+ * map).
+ */
 import type { ReplicationLag } from '../../../engine/internal.ts';
 import type { Messages } from '../../text/en.ts';
 import type { SignModel } from '../render/map-model.ts';
@@ -45,8 +48,8 @@ function briefOf(words: Words, now: ReplicationRole): string {
 }
 
 /**
- * When several replicas share a map label, the label describes the replica with the highest rank.
- * The primary ranks highest, followed by the follower that lags most.
+ * When several replicas share a sign, the sign describes the replica with the highest rank. The
+ * primary ranks highest, followed by the follower that lags most.
  */
 function rankOf(now: ReplicationRole): number {
   if (now.role === 'down') return -1;
@@ -59,9 +62,12 @@ const widest = (texts: readonly string[]): string =>
 const spoken = (lines: readonly string[]): string =>
   lines.map((line) => line && `, ${line}`).join('');
 
-/** If more than this many replica labels show a status, the statuses are shortened to keep the map visible. */
+/**
+ * If more than this many signs show a status, the statuses are shortened to keep the map visible.
+ */
 const MAX_FULL_STATUSES = 4;
 
+/** Shortens the status on every sign (replica label) if too many signs show one. */
 export const withBriefStatus = (signs: readonly SignModel[]): readonly SignModel[] =>
   signs.filter(({ status }) => status).length <= MAX_FULL_STATUSES
     ? signs
@@ -75,7 +81,10 @@ export const withBriefStatus = (signs: readonly SignModel[]): readonly SignModel
         }),
       }));
 
-/** Saves space on a small map: hides a follower's replication lag if its label already shows the age of its data. */
+/**
+ * Saves space on a small map: hides a follower's replication lag if its sign already shows the age
+ * of its data.
+ */
 export function withoutLagIfAgeShown(sign: SignModel): SignModel {
   const { status, ageText, isLeader } = sign;
   if (!status || ageText === undefined || isLeader) return sign;
@@ -85,7 +94,9 @@ export function withoutLagIfAgeShown(sign: SignModel): SignModel {
   };
 }
 
-/** The roles with the longest text. Map labels are sized to fit these, so that their width never changes. */
+/**
+ * The roles with the longest text. Signs are sized to fit these, so that their width never changes.
+ */
 const LONGEST: readonly ReplicationRole[] = [
   { role: 'follower', lag: { time: 10_000_000, entries: 1000 } },
   { role: 'follower', lag: null },

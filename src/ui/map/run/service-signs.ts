@@ -1,4 +1,7 @@
-/** Adapts a host's map label to the service it runs, e.g. to show unfinished payments or an account's owner. */
+/**
+ * Adapts a host's sign (its label on the map) to the service that it runs, for example to show
+ * unfinished payments or an account's owner.
+ */
 import type { Scenario } from '../../../engine/internal.ts';
 import { shardsOf, displayedDataOf } from '../../../app/run/focus.ts';
 import type { RunSummary } from '../../../app/state/state.ts';
@@ -11,12 +14,12 @@ import { placeName, shortPlaceName } from '../../text/names.ts';
 import { keyOwnerName } from '../../wording/flow-text.ts';
 import type { FlowTextContext } from '../../wording/flow-text.ts';
 
-/** Placeholder text that gives a replica's compact map label a constant width. */
+/** Placeholder text that gives a compact sign a constant width. */
 const WIDEST_VALUE = '0'.repeat(7);
 
 /**
- * Returns true if the displayed service coordinates multi-step transactions, and `host` cannot
- * reach any replica of that service because links are cut.
+ * Returns true if the displayed service coordinates flows (multi-step transactions), and cut fibres
+ * keep `host` from reaching any replica of that service.
  */
 function isCutOff(scenario: Scenario, { cutPositions }: RunSummary, host: string): boolean {
   const { isFlow, settings } = displayedDataOf(scenario);
@@ -28,7 +31,10 @@ function isCutOff(scenario: Scenario, { cutPositions }: RunSummary, host: string
   return isFlow && reached!.length === 1;
 }
 
-/** Adapts a replica's map label to its kind of service. `short` is true if there is no room for a second line. */
+/**
+ * Adapts a replica's sign (map label) to its kind of service. `short` is true if there is no room
+ * for a second line.
+ */
 export function adaptSignToService(
   flowContext: FlowTextContext,
   summary: RunSummary,
@@ -50,7 +56,8 @@ export function adaptSignToService(
   if (!own) {
     if (!focus.isSumOfWrites || focus.valueKind !== 'rupees') return sign;
     const note = keyOwnerName(flowContext, focus.key);
-    // Staleness is not measured for keys that multi-step payments update, so never mark their values as stale.
+    // Staleness is not measured for keys that flows (multi-step payments) update, so never mark
+    // their values as stale.
     const stale = sign.stale && !focus.isBehindFlows;
     return described({ ...sign, stale, ...(!short && { note }) }, `${sign.value}, ${note}`);
   }
@@ -62,9 +69,9 @@ export function adaptSignToService(
   const value = own.value === null ? '—' : format(own.value);
   const base = { ...rest, value, stale: false, isNegative: (own.value ?? 0) < 0 };
   if (own.valueKind !== 'unfinished') {
-    // Label an unused shard as "no replica", because a value of 0 would be read as "sold out". Do
-    // not do so if services call each other (`summary.flows`). A service that has no clients may
-    // then still be used by another service.
+    // Show "no replica" for a shard that no client uses, because a value of 0 would be read as
+    // "sold out". Skip this if the scenario has flows (calls between services), because another
+    // service may then use the shard.
     if (own.value !== null && !summary.flows && isIdleShard(scenario, own.serviceId)) {
       const { noCopy } = words.map;
       return described(

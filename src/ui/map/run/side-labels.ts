@@ -32,9 +32,9 @@ const liveOn = (
   );
 
 /**
- * Colours each replica's label by its side of the partition. The colours are applied only while a
- * side refuses requests, or while two sides hold different values. The colours can therefore remain
- * just after the repair, until the values agree again.
+ * Colours each sign (replica label) by its side of the partition, but only while a side refuses
+ * requests or two sides hold different values. After the partition heals, the colours stay until
+ * the values agree again.
  */
 export function withSideColours(
   signs: readonly SignModel[],
@@ -204,8 +204,8 @@ export function freePlaySideLabels(
 }
 
 /**
- * Builds the sides' labels for guided play, which also say what each side can do. After a repair
- * that lost writes, they say which writes were lost.
+ * Builds the sides' labels for guided play, which also say what each side can do. If writes were
+ * lost when the partition healed, the labels say which ones.
  *
  * `isSilent` hides text that would give away the answer to a prediction. `waits` is true if
  * replicas without a quorum make requests wait instead of refusing them.
@@ -264,8 +264,8 @@ function countsOf(
     return { replicaCountText: map.ofVotes(votes), shortCountText: `${votes.have}/${votes.total}` };
   // A service with one voter is primary-backup, so say whether this side has the primary instead of counting votes.
   const { hasPrimary, primary, noPrimary, noPrimaryBrief } = map.replication;
-  // Check the replicas' roles if they are known. Having the only voter is not enough, because that
-  // voter is not a primary while it is still preparing to take over.
+  // Use the replicas' roles if they are known. A side can contain the only voter and still have no
+  // primary, while that voter is preparing to take over.
   const isLed = replication
     ? hosts.some((host) => replication[host]?.role === 'primary')
     : votes.have > 0;

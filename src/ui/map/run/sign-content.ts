@@ -1,10 +1,13 @@
-/** Builds the text that a replica's label on the map shows below its name. */
+/** Builds the text that a sign (a replica's label on the map) shows below the replica's name. */
 import type { State } from '../../../app/state/state.ts';
 import type { Messages } from '../../text/en.ts';
 import { displayValueText, replicaLabelValueText } from '../../kit/value-text.ts';
 import type { SignModel } from '../render/map-model.ts';
 
-/** Dummy text that sets the width of a replica's value label, so that the width does not depend on what clients write. */
+/**
+ * Dummy text that sets the width of a sign, so that the width does not depend on what clients
+ * write.
+ */
 const WIDEST_VALUE = '0'.repeat(6);
 
 interface ReplicaValue {
@@ -29,7 +32,8 @@ export function signContentOf(
     ? replicaLabelValueText(words, whole, sees)
     : words.map.answer({ amount: sees });
   const readStatus = readStatuses[slot];
-  // True if the replica is up but would refuse a read. Its label then says "Wait" instead of a value.
+  // True if the replica is up but would refuse a read. Its sign then says "Wait" instead of a
+  // value.
   const isDark = readStatus === null && !isDown;
   const isAged = readStatuses.some((status) => status?.age !== undefined);
   const ageText =
@@ -50,7 +54,9 @@ export function signContentOf(
   };
 }
 
-/** Returns the content of a label that shows an election term instead of a value. */
+/**
+ * Returns the content of a sign (a replica's label) that shows an election term instead of a value.
+ */
 export const signContentForTerm = (value: string) => ({
   value,
   spokenValue: value,

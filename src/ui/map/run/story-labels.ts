@@ -40,8 +40,8 @@ export function withLeaderName(sign: SignModel, name: string | null): SignModel 
 export const MAX_STORY_DETAILS = 3;
 
 /**
- * Simplifies the replicas' labels for a story. A label keeps its value only if the story uses that
- * value. Any other label shows just the place's name.
+ * Simplifies the signs (replica labels) for a story (a lesson or demo). A sign keeps its value only
+ * if the story uses that value. Any other sign shows just the place's name.
  */
 export function simplifySignsForStory(
   { map }: Messages,

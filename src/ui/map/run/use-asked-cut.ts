@@ -13,6 +13,10 @@ import type { CableModel, MapModel } from '../render/map-model.ts';
 export const promptedCut = (state: Pick<State, 'guided' | 'scenario'>) =>
   currentPrompt(state) === 'cut' ? state.scenario.cuts[0] : undefined;
 
+/**
+ * Lets the user make the cut that the guided introduction asks for, by selecting its cables one at
+ * a time.
+ */
 export function usePromptedCut() {
   const { app, screen, words } = useShell();
   const cut = useApp(promptedCut);

@@ -6,13 +6,13 @@ import { useApp, useScreen } from '../../kit/context.ts';
 import { shownPhones } from '../../kit/screen.ts';
 
 /**
- * Returns the idle clients and places, which the map may hide. A playground client is idle if it
- * has done nothing and has no phone on screen. A place is idle if all its clients are.
+ * Returns the idle clients and places, which the map may hide. A client is idle if it has done
+ * nothing and has no phone on screen. A place is idle if all its clients are.
  *
  * Returns undefined if the map must show everything, for example to mark a fault between two hosts.
  *
- * A story (a lesson or demo) chooses its own clients and places. In a story both lists are
- * therefore empty, and the map hides only racks.
+ * Returns empty lists during a story (a lesson or demo), which chooses for itself which clients and
+ * places to show. The map then hides only racks.
  */
 export function useIdleMapItems({
   places = [],

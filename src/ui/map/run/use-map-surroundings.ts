@@ -4,6 +4,10 @@ import type { Rect } from '../render/geometry.ts';
 import { layoutKindFor } from '../render/layout.ts';
 import { fontScaleOf } from '../components/use-viewport-size.ts';
 
+/**
+ * How the page constrains the map: whether the map needs the phone layout, and which of its areas
+ * are covered by overlays.
+ */
 export interface MapSurroundings {
   readonly isPhoneLayout: boolean;
   readonly reservedAreas: readonly Rect[];
