@@ -94,7 +94,7 @@ export class OutcomeCounter {
   readonly balances = new BalanceTally();
   readonly lastRequests = new LastRequests();
   faults: FaultTimeline;
-  private readonly keySubset: KeySubset | undefined;
+  readonly keySubset: KeySubset | undefined;
   readonly wholeRun: WindowTally;
   readonly seconds = new SecondsTally();
   /** A cache of the tallies of recently read windows, with the most recently used last. */
@@ -240,6 +240,18 @@ export function outcomeCounterFor(simulation: Simulation, keySubset?: KeySubset)
   if (!counters.get(world)?.advance(simulation, requests, keySubset))
     counters.set(world, new OutcomeCounter(simulation, keySubset));
   return counters.get(world)!;
+}
+
+/**
+ * Returns the run's cached counter if it has counted up to exactly the simulation's time, and null
+ * otherwise. Unlike `outcomeCounterFor`, this never moves the counter to another time, which could
+ * force its main user to count the whole run again.
+ */
+export function upToDateCounterOf(simulation: Simulation): OutcomeCounter | null {
+  const { requests, now } = simulation;
+  const counter = counters.get(requests.measurer.world);
+  if (counter?.judge.source.now !== now) return null;
+  return counter.advance(simulation, requests, counter.keySubset) ? counter : null;
 }
 
 /**

@@ -4,6 +4,7 @@
  */
 import type { FaultTimeline } from '../analysis/fault-timeline.ts';
 import { createRequestJudge } from '../analysis/judge-of.ts';
+import { upToDateCounterOf } from '../analysis/outcomes.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { isAnomaly } from '../measure/outcomes/judge.ts';
 import type { RequestJudge } from '../measure/outcomes/judge.ts';
@@ -155,7 +156,11 @@ function latestElectionSpan(simulation: Simulation, service: string): TimeSpan |
 
 export function chooseDiagramSubject(simulation: Simulation, query: DiagramQuery): DiagramSubject {
   const { now, manualOperations, moments } = simulation;
-  const { judge, timeline } = createRequestJudge(simulation);
+  // A new judge has to index every violation of the run, so reuse the live metrics' judge if possible.
+  const counter = upToDateCounterOf(simulation);
+  const { judge, timeline } = counter
+    ? { judge: counter.judge, timeline: counter.faults }
+    : createRequestJudge(simulation);
   const { from, until = now, about, service, shows = [] } = query;
   const subject = (
     requests: readonly OperationRecord[],
