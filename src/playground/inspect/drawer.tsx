@@ -12,10 +12,14 @@ import { InspectHeader } from './headline.tsx';
 import { inspectStoreOf } from './state.ts';
 import type { InspectViewProps } from './view-props.ts';
 import { useInspectViews } from './use-views.ts';
+import { whyTab } from './why/tab.ts';
 import { LazyPanel } from '../../ui/kit/panel/lazy-panel.tsx';
 import '../../ui/kit/panel/panel.css';
 import '../../ui/kit/panel/inside.css';
 import './drawer.css';
+
+/** What the drawer needs before it can render, if it opens on its default view. */
+export const FIRST_PARTS = [loadInspectText, whyTab.views[0].load];
 
 export function InspectDrawer() {
   const text = usePanelChunk(loadInspectText);

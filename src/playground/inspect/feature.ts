@@ -12,6 +12,7 @@ export const feature: Feature = {
       ofOneRun: true,
       modeless: true,
       preload: 'unmetered',
+      firstParts: async () => (await import('./drawer.tsx')).FIRST_PARTS,
       load: async () => (await import('./drawer.tsx')).InspectDrawer,
     },
   ],

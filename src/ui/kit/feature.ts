@@ -201,6 +201,11 @@ export interface PanelRecord extends PanelDescriptor {
    * `'unmetered'`, and is then not downloaded in advance if the user is saving data.
    */
   readonly preload?: true | 'unmetered';
+  /**
+   * Returns the loaders of what the panel shows first, such as its text. They are preloaded with the
+   * panel, which can then draw itself in a single render.
+   */
+  readonly firstParts?: () => Promise<readonly ChunkLoader<unknown>[]>;
   readonly load: () => Promise<ComponentType>;
 }
 

@@ -2,6 +2,7 @@ import type { Language } from '../text/load.ts';
 import { loadViolationHighlight } from '../proof/use-moment.ts';
 import { mapOverlaysModule, mapPopupsModule } from '../map/components/lazy-parts.tsx';
 import { preload } from '../kit/lazy.ts';
+import type { ChunkLoader } from '../kit/lazy.ts';
 import { loadPlacement } from '../kit/popup/use-placement.ts';
 import { runCaptionsModule } from '../caption/caption.tsx';
 import { loadDashboardView } from '../meters/dashboard-place.tsx';
@@ -25,12 +26,11 @@ export async function preloadCommonPanels(language: Language): Promise<void> {
     verdictModule.load(),
     loadPlacement(),
   ]);
-  const panels = allPanels()
-    .filter(
-      (panel) =>
-        panel.preload === true || (panel.preload === 'unmetered' && !isMeteredConnection()),
-    )
-    .map((panel) => panelLoader(panel.id));
+  const panels = allPanels().filter(
+    (panel) => panel.preload === true || (panel.preload === 'unmetered' && !isMeteredConnection()),
+  );
+  const preloadAll = (loaders: readonly ChunkLoader<unknown>[] = []) =>
+    Promise.all(loaders.map((load) => preload(load, language)));
   const parts = [
     loadPanelMessages,
     loadProofMessages,
@@ -42,6 +42,7 @@ export async function preloadCommonPanels(language: Language): Promise<void> {
   await Promise.all([
     mapPopupsModule.load(),
     noticesModule.load(),
-    ...[...panels, ...parts].map((load) => preload<unknown>(load, language)),
+    preloadAll([...panels.map(({ id }) => panelLoader(id)), ...parts]),
+    ...panels.map(({ firstParts }) => firstParts?.().then(preloadAll)),
   ]);
 }
