@@ -90,12 +90,13 @@ class Library {
         index(loadSearchEntries?.(language) ?? []),
       ),
     );
-    // Index the generic entries for pages last, so that a feature's own entry for the same page
-    // takes precedence.
+    // `pageEntries` has generic entries for the app's pages. Index them last: the first entry with
+    // a given key is kept, and a feature may offer its own entry for a page.
     await index(pageEntries(language));
     this.progress.setState(({ languages }) => ({ languages: languages + 1 }));
     return entries;
   }
 }
 
+/** The app's single search index, together with the entries that have been loaded into it. */
 export const searchLibrary = new Library();

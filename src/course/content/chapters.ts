@@ -3,6 +3,7 @@
  * a page can find the next item without loading the lessons.
  */
 
+/** One required entry of the course, such as a lesson or a set of practice questions. */
 export interface CourseItem {
   readonly kind: 'lesson' | 'scene' | 'system' | 'databases' | 'practice' | 'interview';
   /** The id of the lesson, scene or system. For a `practice` item, it is the id of the chapter. */
@@ -156,13 +157,14 @@ export type CourseChapter = (typeof CHAPTERS)[number];
 export const COURSE_PATH: readonly CourseItem[] = CHAPTERS.flatMap(({ items }) => items);
 
 /**
- * Returns the storage key for the learner's progress on an item. Lessons and scenes use their bare
- * id, because users' browsers already hold progress under those keys. Other items get their kind as
- * a prefix.
+ * Returns the storage key for the learner's progress on an item. The key is `kind-id`, except for
+ * lessons and scenes. Their key is the id alone, because users' browsers have already stored
+ * progress under it.
  */
 export const courseItemKey = ({ kind, id }: ChapterItem): string =>
   kind === 'lesson' || kind === 'scene' ? id : `${kind}-${id}`;
 
+/** Returns the item's index in `COURSE_PATH`, or -1 if it is not there. */
 export const indexInCourse = (item: ChapterItem): number =>
   COURSE_PATH.findIndex((candidate) => courseItemKey(candidate) === courseItemKey(item));
 

@@ -2,7 +2,10 @@ import type { MeasuredResult, PublishedResult } from '../model.ts';
 
 const WIDTH = 132;
 const MIDDLE = WIDTH / 2;
-/** The gauge's width, as a multiple of the tolerance band around the published value. */
+/**
+ * The width of the gauge's scale. The published value has a tolerance band around it, and the scale
+ * is this many times as wide as that band.
+ */
 const REACH = 5;
 
 /**

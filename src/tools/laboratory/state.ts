@@ -6,6 +6,7 @@ import type { Experiment, ExperimentFit, MeasuredResult, CustomQuorumSystem } fr
 import { perApp } from '../../app/state/per-app.ts';
 import { createTaskRunner, type PageTaskRunner } from '../../worker/tasks/client.ts';
 
+/** The id of the experiment whose parameters the user chooses. */
 export const CUSTOM_EXPERIMENT = 'own';
 
 export interface ExperimentProgress {
@@ -22,6 +23,7 @@ interface Measuring {
   readonly hasFailed: boolean;
 }
 
+/** Runs the experiments from published papers, and stores their progress and results. */
 export interface Laboratory {
   readonly store: StoreApi<Measuring>;
   /** Runs the experiment from the start, discarding earlier results. */
@@ -60,8 +62,8 @@ export function createLaboratory(runner = createTaskRunner()): Laboratory {
 }
 
 /**
- * Compares an experiment with its paper. Returns how many figures match (`n`), the total (`total`), and how many are
- * undecided (`open`).
+ * Compares an experiment's results with those in its paper. Returns how many match (`n`), how many
+ * need more runs to be judged (`open`), and the `total`.
  */
 export function countMatchingResults(
   { published }: Experiment,
@@ -74,4 +76,5 @@ export function countMatchingResults(
   return { n: count('fits'), total: published.length, open: count('open') };
 }
 
+/** Returns the app's `Laboratory`, which is created on first use. */
 export const laboratoryOf = perApp((_, runner?: PageTaskRunner) => createLaboratory(runner));

@@ -8,7 +8,10 @@ const REPORT_EVERY_MS = 250;
  */
 const BACKOFF_FACTOR = 10;
 
-/** Yields the estimates so far from time to time, and always after the last run. */
+/**
+ * Performs all runs of an experiment. Yields the current estimates periodically, and once more
+ * after the last run.
+ */
 export function* measureExperiment(
   idOrSystem: string | CustomQuorumSystem,
 ): Generator<{ readonly runs: number; readonly measured: readonly MeasuredResult[] }> {

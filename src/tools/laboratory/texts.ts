@@ -49,8 +49,9 @@ export function experimentRowLabel(
 const digitsOf = (value: number): number => (String(value).split('.')[1] ?? '').length;
 
 /**
- * Returns the number of decimal places for a measured value: as many as in the paper's value
- * (`printed`), plus one for a percentage.
+ * Returns the number of decimal places with which to show a measured value. `printed` is the value
+ * in the paper, if any. The result matches its precision, with one more decimal place for a
+ * percentage.
  */
 function digits({ unit }: Shown, printed: number | null): number {
   if (unit === 'versions') return 0;

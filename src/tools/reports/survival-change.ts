@@ -76,6 +76,10 @@ export function changeEffectText(
   );
 }
 
+/**
+ * Returns the text to show when no change of layout is proposed: either `goal` is already met, or
+ * no change was found that meets it.
+ */
 export function noLayoutChangeText(
   { text }: SurvivalWording,
   rows: SurvivalTable,

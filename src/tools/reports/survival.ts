@@ -30,6 +30,7 @@ import type { SurvivalMessages } from '../test-layout/text/survival/en.ts';
 import { el, table } from './report.ts';
 import type { ReportElement } from './report.ts';
 
+/** The texts and display names for the table of the failures that a layout survives. */
 export interface SurvivalWording {
   readonly text: SurvivalMessages;
   /** Returns the display name of a site or a machine. */
@@ -122,8 +123,8 @@ function whereOf(w: SurvivalWording, family: FailureFamily, outcome: FailureOutc
 }
 
 /**
- * `harm` describes the row's worst outcome. If that outcome occurs only under some leaders, this
- * adds a condition such as "if Mumbai leads". The condition names every leader under which some
+ * Adds a condition such as "if Mumbai leads" to `harm`, the description of a row's worst outcome,
+ * if that outcome depends on who the leader is. The condition names every leader under which some
  * failure has the same effect.
  */
 function withLeader(
@@ -340,9 +341,9 @@ function lostCell({ lost }: SurvivalMessages, row: SurvivalRow): Cell {
     .filter(({ failure }) => failure.kind !== 'cut-off-and-lost')
     .sort((a, b) => b.lossWindow - a.lossWindow);
   const cutFirst = losing.find(({ failure }) => failure.kind === 'cut-off-and-lost');
-  // Find the worst case of writes that were lost without being destroyed with a site, such as in a
-  // split brain. It is reported separately, because the replication lag does not limit such losses
-  // as it limits the others.
+  // Writes can be lost in two ways: destroyed together with a site, or otherwise, such as in a
+  // split brain. Find the worst case of the second kind. It is reported separately, because only
+  // the first kind is limited by the replication lag.
   const [other] = losing
     .filter((outcome) => outcome.lostWrites > outcome.destroyedWrites)
     .sort((a, b) => b.lostWrites - a.lostWrites);
@@ -370,6 +371,10 @@ export const failureText = (w: SurvivalWording, { failure }: FailureOutcome): st
 export const failureCaseText = (w: SurvivalWording, outcome: FailureOutcome): string =>
   `${formatSimTime(outcome.replay.at)}: ${failureText(w, outcome)} · ${w.text.heads[2]}: ${outcome.lostWrites}`;
 
+/**
+ * Returns the texts of one row of the survival table: how many failures were tried, and the row's
+ * three cells.
+ */
 export function survivalRowText(w: SurvivalWording, row: SurvivalRow) {
   const { text } = w;
   const { outcomes, total, coversAllData } = row;
@@ -403,6 +408,7 @@ export function survivalRowText(w: SurvivalWording, row: SurvivalRow) {
   return { tried: tried.filter(Boolean).join(', '), cells };
 }
 
+/** Builds the report elements for the summary of what a layout survives. */
 export function summaryElements(summary: SurvivalSummary): ReportElement[] {
   const { wording, headline, reason, change, title, bySite } = summary;
   const { text } = wording;

@@ -4,9 +4,9 @@ import { incidentTab } from './open-run/incident-tab/tab.ts';
 const title = { en: 'Test a layout', 'hi-Latn': 'Layout test kijiye', hi: 'Layout टेस्ट कीजिए' };
 
 /**
- * The page "Test a layout". It is registered under two URLs, one for each kind of input: a table of
- * round-trip times, and the run that is open on the map. Both URLs have been published, so they
- * must not change.
+ * The page "Test a layout". It has two URLs, one for each kind of input: `decide` for a table of
+ * round-trip times, and `operate` for the run that is open on the map. Both URLs have been
+ * published, so they must not change.
  */
 export const feature: Feature = {
   pages: [

@@ -12,8 +12,8 @@ import { DATABASE_IDS } from '../../content/answers/databases.ts';
 import { isConceptTerm, indexTermsOfText } from './terms.ts';
 
 /**
- * Concepts that occur in questions about any aspect of running a database. They are weak evidence
- * that the app covers a question.
+ * Concepts that are so common, such as "replica" and "error", that almost any question about
+ * databases has one. They are therefore only weak evidence that the app covers a question.
  */
 const EVERYDAY_TERMS = new Set(
   indexTermsOfText(
@@ -35,8 +35,8 @@ interface Evidence {
   /** For each search result, best first, the terms of the question that the result contains. */
   readonly matched: readonly (readonly string[])[];
   /**
-   * Returns true if the term is a concept. Also returns true if it occurs in the title or an
-   * alternative wording of any search entry.
+   * Returns true if the term is a concept, or occurs in the title or an alternative wording of some
+   * search entry.
    */
   readonly isKnown: (term: string) => boolean;
   readonly hasSymptom: boolean;
@@ -64,10 +64,9 @@ export function isQuestionCovered(evidence: Evidence): boolean {
   const { words, terms, matched, isKnown, hasSymptom, hasOtherSubject } = evidence;
   const matchedCount =
     max(matched.slice(0, TOP_MATCH_COUNT), (matchedTerms) => matchedTerms.length) ?? 0;
-  // The question is covered if a top result contains all of its terms, and those terms represent
-  // the question well. They do if one of them is a concept, or if there are at least half as many
-  // terms as words. Without this condition, a long question with just one or two terms could match
-  // by chance.
+  // The question is covered if one top result contains all of its terms. But a long question may
+  // consist mostly of ignored words, and its one or two terms could match by chance. So also
+  // require that one term is a concept, or that there are at least half as many terms as words.
   const isMostlyTerms = terms.some(isConceptTerm) || 2 * terms.length >= words.length;
   if (matchedCount === terms.length && isMostlyTerms && !hasOtherSubject) return matchedCount > 0;
   const isHindi = words.some((word) => HINDI_WORD.test(word));

@@ -33,9 +33,9 @@ const MAX_HITS = 8;
 /** The maximum number of results for a question that the app does not cover. */
 const MAX_UNCOVERED_HITS = 3;
 /**
- * The bonus for an entry that explains the question's symptom, as a fraction of the best BM25
- * score. A symptom consists of signs, such as "something was saved" and "it is not seen". The entry
- * gets this bonus once for each sign.
+ * The score bonus for an entry that explains the symptom in the question, as a fraction of the best
+ * BM25 score. The bonus is given once per sign. A sign is one observation within a symptom, such as
+ * "something was saved" or "it is not seen".
  */
 const SHARE_PER_SIGN = 0.4;
 /** If the question names a database, that database is listed within this many top results. */
@@ -43,8 +43,8 @@ const NAMED_DATABASE_PLACE = 3;
 /** If a lesson step fits the question, its lesson is listed within this many top results. */
 const FITTING_STEP_PLACE = 3;
 /**
- * If all of a question's terms are concepts, the question must have at least this many to be
- * matched to an individual lesson step.
+ * A concept is a term from the synonym table in concepts.ts. A question that has only concepts
+ * needs at least this many of them to match an individual lesson step.
  */
 const MIN_CONCEPTS_FOR_STEP = 5;
 /** The minimum number of words for a question to count as a quotation from a step of a lesson. */
@@ -89,7 +89,10 @@ interface Document {
    * words with single spaces.
    */
   readonly names: readonly string[];
-  /** The index terms of the entry's own text, followed by the terms of each of its parts. */
+  /**
+   * One set of index terms per passage. The first passage is the entry's own text, and the others
+   * are its parts, such as a lesson's steps.
+   */
   readonly passages: readonly ReadonlySet<string>[];
   /**
    * The normalized text of each part that is a step of a lesson, with a space before every word.
@@ -175,7 +178,10 @@ function fittingStep(
 
 export class SearchIndex {
   private readonly documents: Document[] = [];
-  /** The terms of all titles, aliases and wordings. */
+  /**
+   * The index terms that occur in any entry's title, aliases or alternative wordings. They stand
+   * for the subjects that the app covers.
+   */
   private readonly subjects = new Set<string>();
   private readonly spelling = new SpellingCorrector(SYMPTOM_CUE_WORDS);
   private readonly index = new MiniSearch<Record<string, string | number>>({
@@ -269,8 +275,8 @@ export class SearchIndex {
     const listed = step
       ? distinct(scored.toSpliced(FITTING_STEP_PLACE - 1, 0, step.document))
       : scored;
-    // If the question names a database, move that database's entry towards the top. Only the few
-    // other entries in `ahead` may stay before it.
+    // `databases` holds the entries of the databases that the question names. Move them up, so that
+    // only the few results in `ahead` can precede them.
     const others = listed.filter(({ key }) => databases.every((database) => database.key !== key));
     const ahead = others.slice(0, Math.max(1, NAMED_DATABASE_PLACE - distinct(databases).length));
     const first = listed.filter(

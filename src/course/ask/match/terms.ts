@@ -96,6 +96,7 @@ const CONCEPT_PHRASES = Object.entries(CONCEPT_SYNONYMS).flatMap(([concept, syno
     .map((phrase) => [phrase, termOfConcept(concept)] as const),
 );
 
+/** Every word of every concept and of its synonyms. */
 export const CONCEPT_WORDS = CONCEPT_PHRASES.flatMap(([phrase]) => splitSearchWords(phrase));
 
 /**
@@ -109,8 +110,8 @@ const PHRASES = new Map(
 );
 const MAX_PHRASE_WORDS = 5;
 /**
- * Maps the first stem of each phrase to the stems that can come second. This shows quickly that
- * most words do not start a phrase.
+ * Maps the first stem of each phrase to the stems that can come second. Most words start no phrase,
+ * and one lookup here rules them out.
  */
 const SECOND_STEMS = new Map<string, Set<string>>();
 for (const phrase of PHRASES.keys()) {
@@ -120,8 +121,8 @@ for (const phrase of PHRASES.keys()) {
 
 const STOP_STEMS = new Set(stemsOf(STOP_WORDS));
 /**
- * The stop words, unstemmed. They are checked separately because a stop word may have the same stem
- * as a concept, as “case” and CAS do.
+ * The stop words, unstemmed. Words are compared with these exactly, because a stem can be
+ * ambiguous: the stop word “case” has the same stem as the concept CAS.
  */
 const EXACT_STOP_WORDS = new Set(splitSearchWords(STOP_WORDS));
 

@@ -98,7 +98,8 @@ export function findSymptomExplanations(question: TokenizedQuestion): Map<string
   const evidence = new Map<string, number>();
   for (const [signs, entries] of SYMPTOMS) {
     if (!signs.every((sign) => shown.has(sign))) continue;
-    // A symptom with a single sign is very specific, so weigh it like a symptom with two signs.
+    // `strength` is normally the symptom's number of signs. A sign that is a symptom by itself is
+    // very specific, so count it as two.
     const strength = Math.max(2, signs.length);
     for (const [place, key] of entries.entries())
       evidence.set(key, Math.max(evidence.get(key) ?? 0, strength * DECAY ** place));

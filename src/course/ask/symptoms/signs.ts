@@ -76,6 +76,7 @@ export const SYMPTOM_SIGNS = {
   job: 'cron, cronjob, scheduler, scheduled, singleton',
 } as const;
 
+/** The name of one observation that a question can report, such as `saved` or `unseen`. */
 export type SymptomSign = keyof typeof SYMPTOM_SIGNS;
 
 /**

@@ -46,9 +46,9 @@ const withBug = (path: string, bug: string, ...assertions: ReadingCondition[]) =
 export const BUG_SCENES = {
   'vote-not-persisted': {
     service: fixedElectionTimeouts({ [NARIMAN_POINT]: 0.5, vashi: 1.3 }, 4),
-    // Switch off PreVote. The bug shows only if the replica Vashi becomes a candidate in a term in
-    // which the replica BKC has already voted. With PreVote, Vashi would learn of that term from
-    // BKC first, and so could not stand in it.
+    // Switch off PreVote, which would hide the bug. The bug shows only if Vashi becomes a candidate
+    // in a term in which BKC has already voted. With PreVote, Vashi would first learn from BKC that
+    // this term has begun, and would not become a candidate in it.
     off: safeguardsToDisableForBug('vote-not-persisted'),
     shows: ['elections', 'defeats'],
     deeper: 'election',
@@ -116,8 +116,8 @@ export const BUG_SCENES = {
   'commit-old-term-by-counting': {
     service: {
       ...fixedElectionTimeouts({ [NARIMAN_POINT]: 0.3, andheri: 0.5 }, 4),
-      // Send one entry per message, so that the old entry arrives before the new leader's no-op and
-      // not together with it.
+      // Send one log entry per message. The bug needs an entry of an old term to reach the
+      // followers on its own, before the no-op entry that starts the new leader's term.
       'raft.maxEntries': 1,
     },
     // With these timings, Asha's retry reaches the re-elected leader just before the leader commits
@@ -202,8 +202,8 @@ export const BUG_SCENES = {
     ],
   },
   'lease-with-drifting-clock': {
-    // Use a large clock drift and long timeouts. The old leader then relies on its expired lease
-    // for long enough that a payment and a read can happen.
+    // Use a large clock drift and long timeouts. The old leader then wrongly trusts its expired
+    // lease for long enough to fit in a payment and a read.
     settings: { 'hosts.andheri.clockDrift': -300_000 },
     service: {
       'raft.driftBound': 300_000,
@@ -248,8 +248,9 @@ export const BUG_SCENES = {
     shows: ['verdict'],
     deeper: 'two-leaders',
     steps: [
-      // In the simulator, a membership change reaches every running replica, even across a
-      // partition. The southern replicas must miss the change, so crash them while it is made.
+      // The scene needs the replicas in `SOUTH_HOSTS` to miss the membership change. A partition is
+      // not enough, because the simulator delivers such a change to every running replica. So crash
+      // them while the change is made.
       mapOnlyStep(
         3.4,
         [

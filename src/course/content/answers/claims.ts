@@ -1,6 +1,7 @@
 /**
- * Builders for the assertions of scenes (short scripted runs). A step's assertions must hold for
- * its caption to be true. A `reading` is the name of a metric of the run, such as `bkc.term`.
+ * Builders for the assertions in scenes (short scripted runs). An assertion is a condition that
+ * must hold for a step's caption to be true. It tests a `reading`, which is a named value measured
+ * from the run, such as `bkc.term`.
  */
 import type { ReadingCondition, ReadingValue } from '../../../formats/lesson/types.ts';
 

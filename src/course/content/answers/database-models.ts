@@ -39,8 +39,8 @@ interface DatabaseModel {
    */
   readonly leaderWith?: 'majority';
   /**
-   * Set if the scene's first step shows two concurrent payments instead of the partition. The
-   * second step plays the rest of the run.
+   * How the scene opens. With `race`, its first step shows two concurrent payments instead of the
+   * partition, and its second step plays the rest of the run.
    */
   readonly opens?: 'race';
   readonly scene: SceneScript;
@@ -166,8 +166,9 @@ export const DATABASE_MODELS = {
       deeper: 'two-leaders',
       steps: [
         CUT,
-        // Simulate a primary that stops accepting writes, by making every replica a voter. The old
-        // primary then reaches too few voters to confirm a write.
+        // Raft has no setting that makes a primary stop accepting writes, so simulate one by making
+        // every replica a voter. The old primary is on the minority side, and then reaches too few
+        // voters to confirm a write.
         scriptStep(
           7.7,
           [
@@ -224,4 +225,5 @@ export const DATABASE_MODELS = {
   },
 } as const satisfies Readonly<Record<string, DatabaseModel>>;
 
+/** The id of a simulated setup that imitates a setting of a real database. */
 export type DatabaseModelId = keyof typeof DATABASE_MODELS;

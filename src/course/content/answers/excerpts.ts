@@ -297,8 +297,9 @@ export function lessonOfExcerpt(id: string, { deeper, picks }: LessonExcerpt): L
       .findLast((step) => 'mechanism' in step)?.mechanism;
     return {
       caption: caption!,
-      // Restart each step with its own complete run. The step cannot simply continue from the
-      // previous one, because the excerpt may skip steps whose interventions the run needs.
+      // Give each step a complete run of its own, and restart it. Continuing from the previous step
+      // would not work: the excerpt may skip steps of the lesson, and the run still needs the
+      // interventions of those steps.
       restart: true,
       run: {
         scenario,

@@ -36,8 +36,10 @@ const SCENES = {
   ...LESSON_EXCERPTS,
 };
 
+/** The id of a scene, which is a short scripted run. */
 export type SceneId = keyof typeof SCENES;
 
+/** What an answer explains. */
 export type AnswerSubject =
   | { readonly question: QuestionId }
   | { readonly safeguard: SafeguardId }
@@ -105,6 +107,7 @@ export const findAnswerByLessonId = (lessonId: string): Answer | undefined =>
  */
 const lessons = new Map<Answer, Lesson>();
 
+/** Returns the lesson that plays the answer's scene. */
 export function lessonOfAnswer(source: Answer): Lesson {
   const id = lessonIdOfAnswer(source);
   const scene = sceneOfAnswer(source);

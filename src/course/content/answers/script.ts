@@ -35,6 +35,7 @@ export interface SceneSetup {
   readonly off?: readonly SafeguardId[];
 }
 
+/** One step of a scene, as it is written in the scene's script. */
 export interface StepScript {
   readonly interventions?: Interventions;
   readonly until?: number;
@@ -50,6 +51,7 @@ export interface StepScript {
   readonly mechanism?: LessonStep['mechanism'];
 }
 
+/** A scene as it is written: its setup, its diagram options and its steps. */
 export interface SceneScript extends SceneSetup {
   /**
    * The name of the scenario. The default is Mumbai. Scenes about latency use India instead,

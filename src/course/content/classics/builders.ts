@@ -41,6 +41,10 @@ export const readFromRegister = (client: string): LessonIntervention => ({
   request: { kind: 'check', key: KEY },
 });
 
+/**
+ * Returns the settings of a client that uses the register at `host`. `accessMillis` is the latency
+ * between the two.
+ */
 export const clientOfRegister = (id: string, host: string, accessMillis: number) => ({
   id,
   site: host,
@@ -52,8 +56,8 @@ export const clientOfRegister = (id: string, host: string, accessMillis: number)
 });
 
 /**
- * Returns a network link with a latency of about `millis`. The latency varies by 0.2 ms, which is
- * too little to reorder a scene's events.
+ * Returns a fibre (a network connection between two sites) with a latency of about `millis`. The
+ * latency varies by 0.2 ms, which is too little to reorder a scene's events.
  */
 export const fibreBetween = (a: string, b: string, millis: number): Fibre =>
   uniformLatencyFibre(`${a}-${b}`, a, b, ms(millis) - 100, ms(millis) + 100);
@@ -79,6 +83,10 @@ export const ORIGINAL_RAFT_SETTINGS = { preVote: false, checkQuorum: false };
 
 type Starts = Record<string, { elapsed?: number; timeout?: number }>;
 
+/**
+ * Returns the Mumbai scenario with `ORIGINAL_RAFT_SETTINGS`. `start` has the initial election
+ * timers, by host.
+ */
 export const raftInMumbai = (name: string, { start }: { readonly start: Starts }): Scenario => ({
   ...mumbai,
   name,

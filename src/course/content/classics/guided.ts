@@ -11,8 +11,8 @@ const SUFFIX = '-guided';
 const ACTION = { gate: 'press' } as const;
 
 /**
- * Returns the step fields that ask for a prediction. The step's original caption, `result`, gives
- * away the outcome, so it is shown only after the step has played.
+ * Returns the fields that add a bet (a prediction question) to a step. `result` is the step's
+ * original caption. It gives away the outcome, so it is shown only after the step has played.
  */
 const prediction = (
   result: string,
@@ -77,6 +77,7 @@ const CHANGES: Readonly<Record<string, Readonly<Record<string, LessonStep>>>> = 
   proof: { read: prediction('read', REGISTER) },
 };
 
+/** Returns the id of a classic scene's guided version. */
 export const guidedSceneId = (scene: string): string => `${scene}${SUFFIX}`;
 
 /** The versions of the classic scenes that add prediction questions. */
@@ -89,8 +90,8 @@ export const GUIDED_SCENES: readonly Lesson[] = CLASSIC_SCENES.filter(({ id }) =
 );
 
 /**
- * Returns the course item that the lesson belongs to. A scene's guided and plain versions count as
- * the same item.
+ * Returns the course item for a lesson. The guided version of a scene maps to the same item as the
+ * original scene.
  */
 export const itemOfLesson = ({ id }: Lesson): CourseItem => ({
   kind: 'lesson',

@@ -57,9 +57,9 @@ const scenario: Scenario = {
 };
 
 /**
- * A write that reaches replicas 2 and 3 late. The delay is very long for the sake of the diagram.
- * With a shorter delay, the arrows of the two late messages would touch replica 2's line, and would
- * look as if they had been delivered there.
+ * A write that reaches replicas 2 and 3 late. The delay is this long only to keep the diagram
+ * clear. With a shorter delay, the two late messages would be drawn touching replica 2's line, as
+ * if they had already been delivered to it.
  */
 const slowWrite = [
   ...REPLICAS.slice(1).map((replica) =>

@@ -1,8 +1,8 @@
 /**
- * Defines the dials. A dial is the set of controls of one interactive figure. Each control is
+ * Defines the dials. A dial is an interactive figure with adjustable parameters. Each parameter is
  * called an axis, and a position is one value for every axis.
  *
- * `runs.ts` turns a position into simulation runs. The page that shows a figure needs only the
+ * `runs.ts` turns a position into simulation runs. The page that shows a dial needs only the
  * definitions here.
  */
 
@@ -13,7 +13,7 @@ type Axes = Readonly<Record<string, readonly (string | number)[]>>;
 type PositionOn<Own extends Axes> = { readonly [Axis in keyof Own]: Own[Axis][number] };
 
 /**
- * Defines a dial. `stops` are the positions that best illustrate the figure's topic. The figure
+ * Defines a dial. `stops` are preset positions that illustrate the dial's topic well. The dial
  * opens at the first stop, and a presenter's remote control steps through the stops. A printout
  * shows the stop at index `printed`.
  */
@@ -76,15 +76,18 @@ export const DIALS = {
 
 /** The id of a dial, which is an interactive figure whose parameters the reader adjusts. */
 export type DialId = keyof typeof DIALS;
-/** One value for each parameter of the interactive figure `Id`. */
+/** A position of the dial `Id`: one value for each of its axes (parameters). */
 export type DialPosition<Id extends DialId> = (typeof DIALS)[Id]['stops'][number];
-/** The parameter values of any interactive figure, keyed by parameter name. */
+/** A position of any dial: its parameter values, keyed by parameter name. */
 export type AnyDialPosition = PositionOn<Axes>;
 
-/** Returns the adjustable parameters of an interactive figure, each with its possible values. */
+/** Returns the axes (adjustable parameters) of a dial, each with its possible values. */
 export const dialAxes = (id: DialId): Axes => DIALS[id].axes;
 
-/** Returns a string that identifies the position among the dial's positions. */
+/**
+ * Returns a key that is unique to this position of the dial. It consists of the position's values,
+ * joined by spaces.
+ */
 export const dialPositionKey = (id: DialId, position: AnyDialPosition): string =>
   Object.keys(dialAxes(id))
     .map((axis) => position[axis])

@@ -1,6 +1,6 @@
 /**
- * Defines the simulation runs behind the interactive figures. A figure's controls are called a
- * dial, and each position of the dial has its own runs. This file hard-codes no outcomes: they all
+ * Defines the simulation runs behind the dials (interactive figures). Each position of a dial,
+ * meaning each combination of its parameter values, has its own runs. No outcome is hard-coded: all
  * come from simulating the runs.
  */
 import {
@@ -64,9 +64,9 @@ const paysOrReads = (client: string, amount: number) =>
   amount > 0 ? lessonPayment(client, amount) : lessonRead(client);
 
 /**
- * Builds a run in which Ravi pays and then Asha reads. To choose the time of her read, the payment
- * is first simulated alone. She reads just after the payment is confirmed. `earliest` can postpone
- * the read: it gets the result of that first simulation, and returns the earliest time allowed.
+ * Builds a run in which Ravi pays, and Asha reads just after his payment is confirmed. To find that
+ * time, the payment is first simulated alone. The optional `earliest` can postpone the read: given
+ * the result of simulating the payment, it returns the earliest time for the read.
  */
 function readAfterPayment(
   buildRun: ReturnType<typeof runBuilder>,
@@ -165,8 +165,8 @@ const RUNS: { [Id in DialId]: (position: DialPosition<Id>) => DialRun[] } = {
     runBuilder(STRICT_QUORUM_SCENARIO, 'tunable', { readRepair })(
       280,
       afterMs(14, RAVI_PAYS),
-      // Slow down two links only after the payment has read the balance, so that only its write is
-      // delayed.
+      // A payment first reads the balance and then writes it. Slow down two fibres (network
+      // connections) between these phases, so that only the write is delayed.
       ...['bkc', 'nariman-point'].flatMap((host) => {
         const path = `fibres.vashi-${host}.extra`;
         return [

@@ -77,8 +77,8 @@ const FIVE = inRow(
 
 /**
  * A chain of five replicas, with the client Ravi at one end and the client Asha at the other.
- * Messages travel slowly towards Asha, and quickly towards Ravi. So Ravi's write creeps along the
- * chain, while Asha's read reaches every replica before the write has crossed one more link.
+ * Messages travel slowly towards Asha, and quickly towards Ravi. So Asha's read reaches every
+ * replica in less time than Ravi's write needs for a single hop.
  */
 export const ASYMMETRIC_LATENCY_SCENARIO: Scenario = {
   ...FIVE,

@@ -272,7 +272,8 @@ export const alwaysAnswerLesson: Lesson = {
 };
 
 /**
- * The app's opening demo as a classroom lesson, with a prediction question before each key event.
+ * The app's first-visit introduction as a classroom lesson, with a prediction question before each
+ * key event.
  */
 export const introLesson: Lesson = {
   version: 1,

@@ -3,9 +3,9 @@ import type { LessonStep } from '../../../formats/lesson/types.ts';
 import { LESSON_START_TIME } from '../../../formats/lesson/builders.ts';
 
 /**
- * Returns the fields for a lesson's concluding step. The step restarts the run with the given
- * interventions, and shows the run's final state. The restart is needed because the learner may
- * have changed the run in the preceding exercise, and the caption would then no longer match it.
+ * Returns the fields for a lesson's concluding step, which shows the final state of a run with the
+ * given interventions. The step restarts the run, because the learner may have changed it in the
+ * preceding exercise. The step's caption would not match such a changed run.
  */
 export const finishedRunStep = (
   { interventions, duration = 0 }: Pick<LessonStep, 'interventions' | 'duration'>,

@@ -191,7 +191,7 @@ const CITIES = [
 ];
 const CABLE = ['mumbai-delhi'];
 
-/** The smallest system that shows the CAP theorem: two replicas and one link. */
+/** The smallest system that shows the CAP theorem: two replicas, connected by one fibre. */
 const twoCities: Scenario = {
   version: 1,
   name: 'two-cities',

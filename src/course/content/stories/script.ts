@@ -22,15 +22,18 @@ import {
 } from '../../../whiteboard/model.ts';
 import type { BoardSettings } from '../../../whiteboard/model.ts';
 
-/** One step on the whiteboard, such as sending a request or delivering a message. */
+/**
+ * One action on the whiteboard, such as sending a request or delivering a message. A lesson step
+ * consists of one or more moves.
+ */
 export interface StoryMove {
   readonly interventions: readonly LessonIntervention[];
   /** The delivery of the reply, which follows shortly after the interventions. */
   readonly reply?: LessonIntervention;
   /**
-   * The time of the move. Set only for a move that fires a timer, because such a move must wait for
-   * the timer's deadline. Whiteboard steps begin at fixed intervals, so the value is the deadline
-   * rounded up to the start of a step.
+   * The time of the move. Set only for a move that fires a timer, because it must wait for the
+   * timer's deadline. Moves on the whiteboard begin at fixed intervals, so the value is the
+   * deadline rounded up to the next such time.
    */
   readonly at?: Micros;
 }
@@ -43,6 +46,7 @@ export interface StoryScript {
   readonly steps: Readonly<Record<string, readonly [readonly StoryMove[], ...ReadingCondition[]]>>;
 }
 
+/** Returns a whiteboard move that consists of the given interventions. */
 export const storyMove = (...interventions: LessonIntervention[]): StoryMove => ({ interventions });
 
 /**

@@ -16,8 +16,8 @@ import type { SiteTable, SurvivalWording } from '../survival.ts';
 import { siteName, siteNames, writeP99Text } from './text.ts';
 
 /**
- * Returns the outcome for each site that has clients. `calm` holds the level's results without any
- * failure.
+ * Returns how one consistency level performs at each site that has clients. `calm` holds that
+ * level's results without any failure.
  */
 export function siteOutcomesOf(plan: GridPlan, { survival }: LevelAssessment, calm: CellSummary) {
   const { decision } = plan;
@@ -40,8 +40,9 @@ export function siteOutcomesOf(plan: GridPlan, { survival }: LevelAssessment, ca
 }
 
 /**
- * Lists the kinds of failure that stop a site's writes, naming each kind once. "A site and a
- * machine" is left out if the loss of just a site, or of just a machine, already stops them.
+ * Lists the kinds of failure that stop a site's writes, naming each kind once. The combined failure
+ * `site-and-machine` is left out if the loss of just a site, or of just a machine, is enough to
+ * stop the writes.
  */
 function stopsText(
   { bySite }: DecideMessages,

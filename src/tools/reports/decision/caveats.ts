@@ -15,7 +15,8 @@ import type { MeasuredGrid, DecisionNote } from './text.ts';
 
 /**
  * Returns warnings about consistency levels that confirm a write while only one data centre has it.
- * Such a level gets a warning if it is recommended, or if this weakness is why it was ruled out.
+ * Losing that data centre would lose the write. A level gets a warning only if it is recommended,
+ * or was ruled out for this reason.
  */
 export const siteLossWarnings = ({ plan, recommendation }: MeasuredGrid): DecisionNote[] =>
   recommendation.standings

@@ -71,9 +71,10 @@ function levelData(plan: GridPlan, standing: LevelAssessment, row: readonly Cell
         site: decision.sites[site]!.id,
         durable: !sitesWithUnreplicatedWrites.includes(site),
         destroyedWrites,
-        // The recovery point objective (RPO) is the loss window, but it must be a finite number.
-        // The window is infinite if writes are never replicated out of the lost site. All writes so
-        // far are then lost, so report the time from the start of the run to the failure.
+        // The recovery point objective (RPO) is `lossWindow`, the period whose writes were lost.
+        // That window is infinite if writes are never replicated out of the lost site, but the RPO
+        // must be finite. All earlier writes are lost in that case, so report the time from the
+        // start of the run to the failure.
         rpoMs: (loss?.lossWindow === Infinity ? loss.replay.at : (loss?.lossWindow ?? 0)) / 1000,
         rtoMs: loss?.writing === 'continues' ? loss.resumesAfter / 1000 : null,
       };

@@ -34,8 +34,8 @@ const isMisread = ({ kind, parameters }: DecisionNote): boolean =>
 
 /**
  * Given a warning about an imprecise round-trip time, returns the factor by which the real time
- * could exceed the value that was used. The factor is 2 for a time that was estimated or given as a
- * range. (A range's upper end is at most twice its midpoint.)
+ * could exceed the simulated one. For an estimated time, the factor is 2. It is also 2 for a range,
+ * whose upper end is at most twice its midpoint.
  */
 function marginOf({ kind, parameters }: DecisionNote): number {
   const { there, back, within, ms } = parameters;

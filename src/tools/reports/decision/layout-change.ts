@@ -40,8 +40,8 @@ function savingText(text: DecideMessages, { yearlySaving: { low, value, high } }
 }
 
 /**
- * Says whether the change pays for itself. The answer may depend on how many hours a year a site is
- * lost. In that case the text gives the break-even number of hours, and does not advise against the
+ * Says whether the change of layout pays for itself. If that depends on how many hours a year a
+ * site is lost, the text gives the break-even number of hours instead of advising against the
  * change.
  */
 function paybackText(text: DecideMessages, today: DecisionInput, change: LayoutChange): string {
@@ -80,8 +80,8 @@ function priceText(
 }
 
 /**
- * Formats the range of round-trip times between the added witness site, which is the last site, and
- * the other sites.
+ * Formats the range of round-trip times between the witness and the other sites. The witness is the
+ * site that the change adds, and is always last in the list.
  */
 export function witnessRoundTripsText(
   text: DecideMessages,
@@ -93,6 +93,10 @@ export function witnessRoundTripsText(
   return from === to ? from : text.range({ from, to });
 }
 
+/**
+ * Returns the effect and cost of the proposed change of layout (`result`), and its assumptions
+ * (`note`). Returns null if no change is proposed.
+ */
 export function layoutChangeText(text: DecideMessages, outcome: MeasuredGrid) {
   const { plan: today, change, recommendation } = outcome;
   if (!change) return null;

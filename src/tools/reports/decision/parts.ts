@@ -166,9 +166,14 @@ export function loadTestTable(
   return { head: [text.steps.level, messages.ceiling, messages.p99, messages.busiest], rows };
 }
 
+/**
+ * Returns the label that says where a price comes from: the user, an assumption, or the Reserve
+ * Bank of India. `isUsual` means that the price equals its default.
+ */
 export const priceSourceLabel = (text: DecideMessages, name: string, isUsual: boolean) =>
   name === 'latePenalty' && isUsual ? text.rupees.rbi : inputSourceLabel(text, !isUsual);
 
+/** Returns a label, a formatted value and a source for each price in the cost estimate. */
 export const priceLines = (text: DecideMessages, { prices }: DecisionInput) =>
   (Object.keys(DEFAULT_PRICES) as (keyof Prices)[]).map((name) => ({
     label: text.rupees.prices[name],

@@ -39,6 +39,7 @@ import { decisionSummary } from './summary.ts';
 import { safetyRequirementText, recommendationText, recommendationStepNotes } from './verdict.ts';
 import type { DecisionNote, MeasuredGrid } from './text.ts';
 
+/** What the report needs in addition to the simulation results. */
 export interface ReportExtras {
   readonly language: Language;
   readonly date: Date;

@@ -26,8 +26,9 @@ function capacityText(
   const { shortfall, maxRequestsPerSecond: most } = standing;
   if (shortfall === 'too-slow') return requirements.noCeiling;
   if (shortfall === 'hot-keys') return steps['hot-keys'];
-  // Round the maximum throughput to two figures only if it then stays on the same side of the
-  // request rate. For example, a maximum of 996 must not be shown as 1,000 beside a rate of 998.
+  // Round the maximum throughput (`most`) to two significant digits, unless that would change how
+  // it compares with the request rate. For example, a maximum of 996 must not be shown as 1,000
+  // beside a rate of 998.
   const isOver = most <= rate;
   const isClear = isOver ? roundToTwoFigures(most) < rate : roundToTwoFigures(most) > rate;
   const figures = {

@@ -100,10 +100,10 @@ const writeLevelOf = (level: DecisionLevel): string => level.replace('SERIAL', '
 const readLevelOf = (level: DecisionLevel): string => level.replace('EACH', 'LOCAL');
 
 /**
- * Returns the number of seconds to use for both the heartbeat interval and the heartbeat timeout of
- * Cassandra's Java driver. The driver counts the interval in whole seconds, and the timeout must
- * not be longer than the interval. The value is twice the longest round trip, rounded up, so that a
- * distant node has enough time to answer.
+ * Returns the heartbeat time for Cassandra's Java driver: twice the longest round trip, so that a
+ * distant node has time to answer. It is rounded up, because the driver counts the interval in
+ * whole seconds. The value serves as both the heartbeat's interval and its timeout, because the
+ * timeout must not exceed the interval.
  */
 const heartbeatSecondsOf = ({ roundTripsMs }: DecisionInput): number =>
   Math.max(1, Math.ceil(Math.max(...roundTripsMs.flat()) / 500));
@@ -233,6 +233,7 @@ export function settingsCaveats(text: DecideMessages, outcome: MeasuredGrid): st
   return [...new Set(all.filter((caveat) => caveat !== false))];
 }
 
+/** Builds the part of the report that shows the recommended etcd or Cassandra configuration. */
 export function settingsElements(text: DecideMessages, outcome: MeasuredGrid): ReportElement[] {
   const caveats = settingsCaveats(text, outcome);
   return [

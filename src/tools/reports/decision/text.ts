@@ -94,6 +94,7 @@ export const siteNames = (
 export const decisionLevelName = (text: DecideMessages, level: DecisionLevel): string =>
   text.levels[level] ?? level;
 
+/** Returns the display name of a failure case, which is one column of the grid of results. */
 export function columnName(
   text: DecideMessages,
   { sites }: DecisionInput,
@@ -118,17 +119,24 @@ export const hoursText = (text: DecideMessages, hours: number): string =>
   });
 
 /**
- * Returns the label that says whether a number was given by the user or assumed. A number counts as
- * assumed only if it equals its default.
+ * Returns the label that says whether a number was given by the user (`isOwn`) or assumed. A number
+ * counts as assumed only if it equals its default.
  */
 export const inputSourceLabel = ({ rupees }: DecideMessages, isOwn: boolean): string =>
   isOwn ? rupees.yours : rupees.assumed;
 
+/**
+ * Returns the label that says whether the machine's specification was given by the user or assumed.
+ */
 export const machineSourceLabel = (text: DecideMessages, decision: DecisionInput): string =>
   inputSourceLabel(text, isUserSupplied(decision, 'machine'));
 
 type Hours = DecisionInput['hours'];
 
+/**
+ * Returns the label that says whether the yearly hours of a kind of failure were given by the user
+ * or assumed.
+ */
 export const hoursSourceLabel = (text: DecideMessages, hours: Hours, kind: keyof Hours): string =>
   inputSourceLabel(text, hours[kind] !== DEFAULT_DECISION.hours[kind]);
 
@@ -153,6 +161,10 @@ export const failureHoursListText = (text: DecideMessages, hours: Hours): string
     return `${text.troubles[kind]}: ${hoursText(text, hours[kind])}${mark}`;
   }).join('; ');
 
+/**
+ * Rates a cell of the results grid by its availability, and by whether writes were lost or applied
+ * twice.
+ */
 export function cellTone({
   availability,
   lostWrites,
@@ -213,6 +225,7 @@ export const runCountText = ({ verdict }: DecideMessages, runs: number): string 
 export const gridLegendText = ({ grid }: DecideMessages, { decision }: GridPlan): string =>
   grid.key({ hasStale: decision.data === 'merges' });
 
+/** Returns the footnotes of the results grid, joined into one paragraph. */
 export function gridNotes(
   text: DecideMessages,
   { decision, leaderSite, columns }: GridPlan,

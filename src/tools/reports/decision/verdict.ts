@@ -48,8 +48,8 @@ function fitText(text: DecideMessages, outcome: MeasuredGrid, standing: LevelAss
     return sole.length > 0
       ? text.steps.unlessLost({ names: siteNames(text, outcome.plan, sole) })
       : guaranteeText(text, outcome.plan, standing);
-  // A level that is too slow answers few requests, so the absence of conflicts in its runs proves
-  // little. List the other missed requirements first, and then add that its safety is not
+  // A level that is too slow answers few requests, so its runs prove little about its safety. For
+  // such a level, list the other missed requirements first, and only then add that safety is not
   // guaranteed either.
   if (ruledOutBecause === 'not-guaranteed' && shortfall === 'too-slow')
     return `${missedRequirementsText(lines.slice(1))}; ${text.steps.norGuaranteed}`;
@@ -69,6 +69,7 @@ function staleText(text: DecideMessages, { plan }: MeasuredGrid, row: readonly C
   );
 }
 
+/** The texts that explain why a consistency level is recommended, or why none is. */
 export interface VerdictText {
   /**
    * A description of the layout that was evaluated. It lets the user notice a mistake in the input,
@@ -253,8 +254,9 @@ export function recommendationStepNotes(text: DecideMessages, outcome: MeasuredG
   const cities = (chosen?.downHoursByCity ?? []).flatMap((own, i) =>
     own === null ? [] : `${siteNames(text, plan, [i])} ${hoursText(text, own)}`,
   );
-  // Omit the maximum throughput of a level that fails to finish its requests. That figure is
-  // computed from the messages per request, which unfinished requests make meaningless.
+  // Omit the maximum throughput (`ceilings`) of a level that leaves many requests unfinished. The
+  // maximum is computed from the number of messages per request, and unfinished requests distort
+  // that number.
   const ceilings = standings
     .filter((_, row) => cells[row]![0]!.availability >= MIN_SERVED_SHARE)
     .map(

@@ -60,6 +60,10 @@ function harmText(w: OperateWording, run: BatteryRun): string {
   return loses({ testName, writeCount: run.incident.kpis.lostWrites! });
 }
 
+/**
+ * Summarizes the results of the battery of fault tests: what the layout survives, and what change
+ * would help.
+ */
 export function batterySummary(w: OperateWording, result: BatteryResult): SurvivalSummary {
   const { runs, table, goal, change } = result;
   const wording = toSurvivalWording(w);
@@ -72,8 +76,8 @@ export function batterySummary(w: OperateWording, result: BatteryResult): Surviv
   const harmful = mostHarmfulRun(runs);
   const changeText = (): string => {
     if (change === undefined) return text.change.measuring;
-    // Do not say that no change is needed if a run did harm, such as losing writes, or if the runs
-    // have not finished.
+    // `change` is null if there is no change of layout to suggest. Say so only if the runs have
+    // finished, and none of them did harm such as losing writes.
     if (change === null)
       return harmful || runs.length === 0 ? '' : noLayoutChangeText(wording, table, goal);
     const { settings, promoted = [], cables = [], emptySites = [] } = change;
@@ -115,6 +119,7 @@ export function failureTestHeading(
   return `${tests[test.name]} · ${safety}: ${verdicts[test.verdict]} · ${messages.kpis.names.availability}: ${verdicts[test.availability]}`;
 }
 
+/** Builds the printable report on the battery of fault tests. */
 export function batteryReport(
   w: OperateWording,
   result: BatteryResult,

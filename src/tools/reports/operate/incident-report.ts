@@ -118,9 +118,9 @@ export function incidentSummary(w: OperateWording, incident: IncidentReport): Re
     el('p', el('strong', headline)),
     findings.map((line) => el('p', line)),
     incident.harmfulPromotions.map((promotion) => el('p', promotionText(w, promotion))),
-    // Name the largest cause, with one exception. If a harmful promotion has been described above,
-    // omit `chosen-availability` (the system chose availability over consistency). The promotion is
-    // the more specific explanation.
+    // Name the largest cause, unless it is `chosen-availability` (the system chose availability
+    // over consistency) and the summary already describes a harmful promotion of a replica. That
+    // promotion is the more specific explanation.
     causes.length > 0 &&
       (incident.harmfulPromotions.length === 0 || largest !== 'chosen-availability') &&
       el('p', report.mostly({ causeName: name, description })),
@@ -141,8 +141,8 @@ export function causesSection(w: OperateWording, incident: IncidentReport): Repo
   const { report, classes, reasons } = w.messages;
   const { causes, countsByClass: sizes, inconsistent } = incident;
   const { anomalies } = incident.outcomes.wholeRun;
-  // Link a count to its operations only if all of its requests were sent. A request that was never
-  // sent has no operation to list.
+  // Make a count link to its list of operations only if all the counted requests were sent. A
+  // request that was never sent has no operation to list.
   const sumOf = (some: readonly ImpactCause[]) => {
     const sent = some.flatMap(({ operations }) => operations);
     const unsent = some.reduce((sum, { notSent }) => sum + notSent, 0);
@@ -176,6 +176,7 @@ export function causesSection(w: OperateWording, incident: IncidentReport): Repo
   );
 }
 
+/** Builds the section of the incident report that shows how each site's clients were affected. */
 export function impactSection(w: OperateWording, { sites }: IncidentReport): ReportElement {
   const cell = (ids: readonly number[], count = 0) =>
     el(

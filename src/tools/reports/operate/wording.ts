@@ -28,13 +28,14 @@ import type { OperateMessages } from '../../test-layout/text/operate/en.ts';
 import { failureCaseText } from '../survival.ts';
 import type { SurvivalWording } from '../survival.ts';
 
-/** The texts and display names for incident reports and failure tests. */
+/** The texts and display names for the operator's tools: incident reports and failure tests. */
 export interface OperateWording {
   readonly messages: OperateMessages;
   /** Returns the display name for an id. The kind `place` covers sites, hosts and regions. */
   readonly name: (kind: 'place' | 'link' | 'person' | 'mode' | 'strategy', id: string) => string;
 }
 
+/** Adapts the wording for the table of the failures that a layout survives. */
 export const toSurvivalWording = ({ messages, name }: OperateWording): SurvivalWording => ({
   text: messages.survival,
   name: (id) => name('place', id),
@@ -56,6 +57,7 @@ export function abbreviatedList({ messages }: OperateWording, items: readonly st
   return `${items.slice(0, MAX_LISTED).join(', ')} ${messages.more({ moreCount: items.length - MAX_LISTED })}`;
 }
 
+/** Lists the display names of `ids`. A long list is cut short, as in `abbreviatedList`. */
 export const abbreviatedNames = (
   w: OperateWording,
   kind: Parameters<OperateWording['name']>[0],
@@ -89,6 +91,10 @@ export function describeIntervention(
   return [label, 'mode' in intervention ? [name('mode', intervention.mode)] : []];
 }
 
+/**
+ * Says which hosts an observing host suspects to have failed. If it suspects none, says that it
+ * lacks a majority.
+ */
 export function suspicionText(
   w: OperateWording,
   { observer: host, suspectedHosts }: HostSuspicion,
@@ -194,6 +200,10 @@ const waitingIn = (
   { queuedRequests: requestCount }: IncidentReport,
 ): string[] => (requestCount > 0 ? [messages.battery.waiting({ requestCount })] : []);
 
+/**
+ * Returns the title and the description of one run from the battery (the standard set of fault
+ * tests).
+ */
 export function batteryRunText(w: OperateWording, run: BatteryRun) {
   const { test, failureTargets, incident, verdict } = run;
   const { battery, report } = w.messages;

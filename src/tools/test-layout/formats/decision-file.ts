@@ -96,9 +96,9 @@ export function withSitesFromTable(
     ...(file.sites.find((site) => normalizeName(site.id) === normalizeName(id)) ?? DEFAULT_SITE),
     id,
   }));
-  // Drop `hoursFor`, so that the hours of failure are not scaled to the new layout. That field
-  // records the size of the layout that the hours were entered for. Scaling would be wrong here,
-  // because a pasted table describes a different system and not a change to the old one.
+  // `hoursFor` records the size of the layout for which the yearly hours of failure were entered,
+  // so that they can be scaled when the layout changes. Drop it: a pasted table describes a
+  // different system and not a change to the old one, so scaling would be wrong.
   const { hoursFor: _, ...rest } = file;
   return { ok: true, value: { ...rest, sites, roundTripsMs: read.value.matrix } };
 }
@@ -120,6 +120,7 @@ function problemOf({ sites, levels, roundTripsMs }: DecisionFile) {
   return isSquare ? null : decisionErrorResult('matrix-shape', { n });
 }
 
+/** The validated input for comparing consistency levels, with any warnings about it. */
 export interface ResolvedDecision {
   readonly decision: DecisionInput;
   readonly warnings: readonly DecisionNote[];

@@ -125,9 +125,9 @@ function withNamesMarked(rows: readonly LatencyTableRow[]): LatencyTableRow[] {
 
 /**
  * A row with a label such as "Inter-City" is normally skipped, but the label could also be a site's
- * name. This function marks the label as a site in two cases:
- * - It is the first cell of one row and a later cell of another, like a site in a matrix.
- * - It is one of a pair of names, and the pair's time is too long for a round trip within one site.
+ * name. Marks such a label as a site if either of these holds:
+ * - The label is the first cell of one row and a later cell of another, like a site in a matrix.
+ * - The label is one of a pair of names, whose time is too long for a round trip within one site.
  */
 function withLabelledSitesMarked(rows: readonly LatencyTableRow[]): LatencyTableRow[] {
   const wide = rows.filter(({ cells }) => cells.length > 1).map(({ cells }) => cells);

@@ -8,6 +8,10 @@ export interface LiveIncidentInput extends TimedRun {
   readonly thresholds: AlertThresholds;
 }
 
+/**
+ * Returns a function that builds the incident report of a run. It keeps its simulation between
+ * calls, so that it can resume it.
+ */
 export function createIncidentReporter(): (input: LiveIncidentInput) => IncidentReport {
   let watch: MonitoredSimulation | null = null;
   return ({ run, until, thresholds }) => {

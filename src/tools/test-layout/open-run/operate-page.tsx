@@ -40,9 +40,9 @@ function Operate({ text }: { readonly text: OperateMessages }) {
   const state = useStore(operate.store);
   const { goal, targets, watched } = state;
   const open = useApp((now) => now.run);
-  // Normally, test the open run. But if that run is one of this page's own test cases, opened on
-  // the map, keep testing the original run. The test case may have replaced the system's clients
-  // with test clients.
+  // Normally, test the run that is open on the map. But that run may be one of this page's own test
+  // cases (`watched`), in which test clients may have replaced the system's clients. In that case
+  // keep testing the original run (`tested`).
   const subject = watched?.seed === open.seed && isSameSystem(watched, open) ? state.tested! : open;
   const run = useMemo(() => ({ ...subject, interventions: [] }), [subject]);
   const subtitle = useRunTitle();

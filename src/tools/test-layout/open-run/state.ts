@@ -133,7 +133,10 @@ const INITIAL: OperateState = {
   watched: null,
 };
 
-/** Returns the app's controller for the incident monitor and the failure tests. */
+/**
+ * Returns the app's controller for the operator's tools: the incident monitor and the failure
+ * tests.
+ */
 export const getOperateController = perApp((app) => {
   const store = createStore(() => INITIAL);
   return { store, openTargets: autosaveTargets(app, store), follow: () => followRun(app, store) };

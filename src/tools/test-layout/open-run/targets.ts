@@ -69,8 +69,8 @@ export function autosaveTargets(app: App, store: LimitsStore): (item?: WorkItem)
   if (last) open(last);
   store.subscribe(({ targets, thresholds }, before) => {
     if (isOpening || (targets === before.targets && thresholds === before.thresholds)) return;
-    // Choosing a preset replaces every target. So start a new saved item, to keep the user's custom
-    // targets from being overwritten.
+    // Choosing a preset replaces every target. If the user had custom targets, start a new saved
+    // item, so that they are not overwritten.
     const isPresetChosen = Object.values(KPI_TARGET_PRESETS).includes(targets);
     if (isPresetChosen && !isPreset(before.targets)) document = app.work.open();
     const text = JSON.stringify({ version: 1, kind: 'targets', targets, thresholds }, null, 2);

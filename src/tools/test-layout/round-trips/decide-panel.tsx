@@ -68,9 +68,9 @@ function Decide({ text, gridText, problems }: DecideProps) {
   const grid = useDecisionGrid(typed, unread, hasCosts || hasExports);
   const { file, resolved, problem, plan } = grid;
   const { results = null, priced = null } = grid.value ?? {};
-  // Offer exports only once the screen shows `priced`, so that an export never differs from the
-  // screen. Exports include costs, which need extra simulations, and `priced` holds the results
-  // with those simulations.
+  // Exports include costs, which need extra simulations. `priced` is the results including those
+  // simulations, and `results` is what the screen shows. Offer exports only once the two are the
+  // same, so that an export never differs from the screen.
   const exported = priced === results ? results : null;
   const printed = hasCosts ? exported : results;
   const imported = useMemo(

@@ -14,11 +14,11 @@ interface DecisionNumberProps extends NumberFieldProps {
 }
 
 /**
- * A labelled number field of the decision form.
+ * A labelled number field in the form for comparing consistency levels.
  *
  * If the text becomes invalid, the whole form is restored to its state before the user started
- * typing. Writing only the old number back would not be the same. The old number may have been an
- * estimate or a default, and would then count as entered by the user.
+ * typing. Writing only the old number back would not be enough: if that number was an estimate or a
+ * default, it would then count as entered by the user.
  */
 export function DecisionNumberField({
   label,

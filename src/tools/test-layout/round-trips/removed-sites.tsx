@@ -13,6 +13,7 @@ import { siteName } from '../../reports/decision/text.ts';
  */
 const MAX_SHOWN_SITES = 3;
 
+/** Shows buttons that put removed sites back into the form. */
 export function RemovedSites({ text }: { readonly text: DecideMessages }) {
   const { removals, bringBack } = getDecisionStorage(useShell().app, decisionDraft);
   const { all } = useStore(removals);

@@ -3,6 +3,9 @@ import type { ShareablePageContent } from '../../../ui/kit/feature.ts';
 import { decisionDraft } from './state/draft.ts';
 import { serializeDecisionFile, encodeDecision } from './state/decision-draft.ts';
 
+/**
+ * Returns the link and the file with which the user can share the comparison of consistency levels.
+ */
 export function decisionShareContent(): ShareablePageContent {
   const { file } = decisionDraft.store.getState();
   return {

@@ -3,6 +3,10 @@ import type { WorkItemOpener } from '../../../ui/kit/feature.ts';
 import { decisionDraft } from './state/draft.ts';
 import { getDecisionStorage, readDecisionContent } from './state/decision-storage.ts';
 
+/**
+ * Opens a comparison of consistency levels that was saved in My work, the user's list of saved
+ * items.
+ */
 export const decisionWorkItemOpener: WorkItemOpener = {
   kinds: ['decision'],
   open(app, item) {

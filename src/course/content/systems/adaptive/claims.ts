@@ -31,6 +31,10 @@ const inMumbai = [1, 2, 3].map(
 );
 const elsewhere = ['mumbai-*', 'bengaluru-*'];
 
+/**
+ * The numbers that can be measured from a run of this system, by name. Expected results refer to
+ * these names.
+ */
 export const READINGS = {
   answered,
   'mumbai-answered': { ...answered, site: 'mumbai' },
@@ -113,8 +117,8 @@ export const SCENARIO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
 };
 
 /**
- * Returns a builder of expected results. Each result gives the range that a metric must be in at
- * simulated time `at`. The run uses the given strategy and scenario variant.
+ * Returns a builder of claims (expected results) about runs with the given strategy and scenario
+ * variant. Each claim gives the range in which a reading must lie at simulated time `at`.
  */
 const on = (strategy: string | null, variant?: string, at?: number) => {
   const claim = claimBuilderFor<typeof READINGS>({
@@ -152,7 +156,8 @@ export const EXPECTED_RESULTS = [
   on('by-lateness', 'peak', HALF_MINUTE)('hold-oscillating', 'oscillating', 0),
 
   on('quorum', 'storm', AFTER_STORM)('storm-quorum', 'in-storm', [0.33, 0.53]),
-  // The range is wide because links flap at random during the storm fault: each is down 10% ± 2.5% of the time.
+  // The range is wide because the storm makes fibres (network connections) fail at random: each is
+  // down 10% ± 2.5% of the time.
   {
     ...on('quorum', 'storm-datagrams', AFTER_STORM)('datagram-quorum', 'in-storm', [0.66, 0.81]),
     mean: [0.7, 0.8] as const,

@@ -36,6 +36,7 @@ const demo = (id: string, strategy: string, steps: readonly DemoStep[]) => ({
   endings: [{ caption: `end.${id}` }],
 });
 
+/** The chart of the busiest machine's load over time. */
 export const LOAD_VIEW: Mechanism = { view: 'load', large: true };
 
 const peak = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
@@ -75,8 +76,8 @@ const PREDICTION = predictionFor(
 
 export const GUIDED_DEMOS: SystemStory = {
   exercise: {
-    // The level THREE is not offered. It brings a server so close to overload that the outcome
-    // depends on the seed.
+    // Do not offer the consistency level THREE. It brings a server so close to overload that the
+    // outcome depends on the random seed.
     options: ['ALL', 'QUORUM', 'TWO', 'ONE'].map((level) => ({
       id: level.toLowerCase(),
       strategy: 'quorum',

@@ -65,11 +65,16 @@ export const SCENARIO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
 
 const hyderabad = { site: 'hyderabad' } as const;
 
+/**
+ * The numbers that can be measured from a run of this system, by name. Expected results refer to
+ * these names.
+ */
 export const READINGS = {
   lost: { measure: 'lostWrites', unit: 'count' },
   rpo: { measure: 'recoveryPoint', unit: 'ms' },
-  // Measure the recovery time (RTO) at the standby's site, Hyderabad. The primary's clients are not
-  // redirected after a failover, so their outage would not show when the standby took over.
+  // Measure the recovery time (RTO) with the clients in Hyderabad, the standby's site. The clients
+  // in Mumbai are not redirected after a failover, so they stay without service even after the
+  // standby has taken over.
   rto: { measure: 'longestOutage', ...hyderabad, unit: 'ms' },
   'rto-mumbai': { measure: 'longestOutage', site: 'mumbai', unit: 'ms' },
   'split-brain': { measure: 'splitBrainTime', service: ACCOUNTS_SERVICE, unit: 'ms' },
@@ -86,8 +91,8 @@ export const READINGS = {
 type Row = [keyof typeof READINGS, Claim['range'] | number];
 
 /**
- * Builds one `Claim` (expected result) per row. A row names a metric, and the range that the metric
- * must be in at time `at`, in seconds.
+ * Builds one `Claim` (expected result) per row. A row names one of the `READINGS`, and the range in
+ * which it must lie at time `at`, in seconds.
  */
 const claimsFor = (variant: string, strategy: string, at: number, ...rows: Row[]): Claim[] =>
   rows.map(([reading, range]) =>

@@ -136,8 +136,9 @@ export const bankScenario: Scenario = {
   strategies: {
     async: [set('raft.members', ['mumbai'])],
     sync: SYNCHRONOUS,
-    // Semi-synchronous replication. `checkQuorum` is off, so the primary remains leader even when
-    // it cannot reach its standby. It can then acknowledge the waiting writes later.
+    // Semi-synchronous replication: a primary that cannot reach its standby goes on alone, and
+    // acknowledges the writes that were waiting. `checkQuorum` is off, because it would make that
+    // primary step down.
     'semi-sync': [
       ...SYNCHRONOUS,
       set('policy.rules.alone.off', false),

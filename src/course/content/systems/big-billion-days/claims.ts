@@ -22,6 +22,10 @@ const share = (from: number, to: number) =>
 const chargedWithoutReply = (from: number) =>
   ({ measure: 'posted', outcome: 'unknown', ...pay(from, 180), unit: 'count' }) as const;
 
+/**
+ * The numbers that can be measured from a run of this system, by name. Expected results refer to
+ * these names.
+ */
 export const READINGS = {
   'paid-in-3-hours': { measure: 'ok', ...pay(0, 180), unit: 'count' },
   'first-hour': share(0, 60),
@@ -62,8 +66,8 @@ export const EXPECTED_RESULTS = [
   story('promised', [4500, ANY]),
   roomFirst('paid-in-3-hours', [5900, 6400]),
   roomFirst('let-in', [0.97, 1]),
-  // At most 200 customers are charged although their request timed out. This happens in the 5 s
-  // before admission control starts, to as many as 40 requests a second.
+  // At most 200 customers are charged although their request timed out. This can happen only in the
+  // 5 s before admission control starts, and to at most 40 requests a second.
   roomFirst('untold-in-3-hours', [0, 200]),
   roomFirst('promised', [2300, 2500]),
   roomFirst('left', 0),

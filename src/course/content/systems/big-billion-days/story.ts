@@ -17,7 +17,8 @@ export const DEMO_METRICS: Readings = {
 };
 
 /**
- * Returns a demo step that moves one of the operator's scheduled actions to the start of the sale.
+ * Returns a demo step that reschedules `decision`, an operator's action in the scenario's timeline,
+ * to the time at which the sale opens.
  */
 const atOpening = (decision: string): DemoStep => ({
   action: {

@@ -18,6 +18,10 @@ const answered = { measure: 'availability', unit: 'share' } as const;
 const inPartition = { ...answered, from: 'partition', to: 'heal' } as const;
 const PAYMENTS_FROM = 2000;
 
+/**
+ * The numbers that can be measured from a run of this system, by name. Expected results refer to
+ * these names.
+ */
 export const READINGS = {
   'mumbai-answered': { ...answered, site: 'mumbai' },
   'delhi-answered': { ...answered, site: 'delhi' },
@@ -84,8 +88,8 @@ const cell = (partition: string): SystemVariant => ({
   ],
 });
 /**
- * The results form a grid, with one run for each pair of a consistency level and a partition. Every
- * run is measured at this time.
+ * The time at which every run of the results grid is measured. The grid has one run for each
+ * combination of consistency level and partition.
  */
 export const GRID_MEASUREMENT_TIME = ms(2000);
 

@@ -108,8 +108,16 @@ const CUTS: NamedCut[] = [
   },
 ];
 
+/**
+ * Returns the ids of the fibres (network connections) that are cut in the partition with the id
+ * `cut`.
+ */
 export const fibresOfCut = (cut: string): string[] => CUTS.find(({ id }) => id === cut)!.fibres;
 
+/**
+ * Returns an event in which `client` pays `amount` from the wallet, or sets its balance to
+ * `amount`.
+ */
 export const walletWrite = (
   client: string,
   kind: 'pay' | 'set',

@@ -26,6 +26,7 @@ export const DEMO_METRICS: Readings = {
   },
 };
 
+/** The diagram that shows how concurrent writes are put in order. */
 export const WRITE_ORDER_VIEW: Mechanism = { view: 'order', large: true, span: ms(500) };
 
 const ONE_PAID: ReadingCondition = ['paid', '>=', 300];

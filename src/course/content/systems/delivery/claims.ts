@@ -27,7 +27,7 @@ export const SCENARIO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   },
 };
 
-/** Converts a time metric to the distance in metres that a delivery rider covers in that time. */
+/** Converts a measured time to the distance in metres that a delivery rider covers in that time. */
 export const metresTravelledIn = (time: Reading): NamedReading => ({
   op: 'ratio',
   of: [time, 3600 / RIDER_TRACK.speed],
@@ -54,6 +54,10 @@ const cutOff = {
 };
 const inRain = { from: ms(40_000) };
 
+/**
+ * The numbers that can be measured from a run of this system, by name. Expected results refer to
+ * these names.
+ */
 export const READINGS = {
   median: positionLagMetric(50, asha),
   worst: positionLagMetric(100, asha),
@@ -67,8 +71,8 @@ export const READINGS = {
   availability: { measure: 'availability', operation: 'read', unit: 'share' },
   'cut-off-reads': { measure: 'requests', operation: 'read', ...cutOff, unit: 'count' },
   'cut-off-answers': { measure: 'ok', ...cutOff, unit: 'count' },
-  // How far a rider's position advances in one jump during the partition, at most. The riders
-  // report from the isolated site Andheri, and this metric reads their positions at the site Vashi.
+  // The largest jump in a rider's displayed position during the partition, in metres. The riders
+  // report from the isolated site Andheri, and their positions are read at the site Vashi.
   'cut-off-riders': metresTravelledIn({ measure: 'largestRise', ...cutOff, site: 'vashi' }),
   'healed-standstill': { measure: 'longestUnchanged', ...asha, from: HEAL_EVENT.at, unit: 'ms' },
   'healed-worst': positionLagMetric(100, { ...asha, from: HEAL_EVENT.at + ms(7000) }),

@@ -88,6 +88,10 @@ export const REPLICA_SWITCH_EVENT = {
   host: 'andheri',
 } satisfies Intervention;
 export const HEAL_EVENT = { kind: 'heal', at: ms(62_000), fibres } satisfies Intervention;
+/**
+ * A storm that makes every fibre (network connection) unreliable, from 20 s until the end of the
+ * run.
+ */
 export const STORM_EVENT = {
   kind: 'storm',
   at: ms(20_000),

@@ -43,7 +43,8 @@ export const DEMO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   },
 };
 
-// Cut the links off-centre, or the cut's label on the map would cover the delivery rider's marker.
+// `where` is the cut's position along each fibre, in thousandths of its length. Keep it off-centre,
+// or the cut's label on the map would cover the delivery rider's marker.
 const cut: DemoAction = { kind: 'cut', fibres: PARTITION_EVENT.fibres, where: [750, 300] };
 
 const partition = (id: string, strategy: string, symptom: string): Demo => ({

@@ -75,6 +75,10 @@ const CACHED = ['page-*', 'like-*'];
 const tooOld = { measure: 'ageViolations', ...ofWallets } as const;
 const lost = { measure: 'lostWrites', ...ofWallets } as const;
 
+/**
+ * The numbers that can be measured from a run of this system, by name. Expected results refer to
+ * these names.
+ */
 export const READINGS = {
   'pay-now': share({ ...now, client: 'pay-*' }),
   'exact-now': share({ ...now, client: 'exact-*' }),
@@ -138,9 +142,9 @@ const regionOff = claimBuilder('region-off');
 const slow = claimBuilder('slow-clock', 'home', ms(35_000));
 
 /**
- * The expected fraction of reads that a partitioned replica answers. The replica stops answering
- * once its data is 5 s stale. That leaves about 4 s of answers in the 38.7 s that are measured, or
- * about a tenth. The first range applies to each run, and the second to the mean of all runs.
+ * The expected fraction of reads that a cut-off replica answers. It stops answering once its data
+ * is 5 s old, so it answers for about 4 s of the 38.7 s measured: about a tenth. The first range
+ * applies to each run, and the second to the mean of all runs.
  */
 const FEW_READS_ANSWERED = [[0.05, 0.15], { mean: [0.08, 0.13] }] as const;
 

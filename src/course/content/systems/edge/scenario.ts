@@ -26,9 +26,9 @@ const REGIONS = [
   { id: 'bengaluru', lon: 77.5946, lat: 12.9716, toCloud: 12 },
 ];
 /**
- * The edge sites. Each wallet belongs to one of them. The clients at a site read the wallets of the
- * two sites named by `near` and `far`. `near` is in the clients' own region, and may be their own
- * site. `far` is in another region.
+ * The edge sites. Each wallet belongs to one of them. A site's clients read the wallets of two
+ * sites: `near`, which is in their own region and may be their own site, and `far`, which is in
+ * another region.
  */
 const EDGES = [
   { id: 'ahmedabad', lon: 72.5714, lat: 23.0225, home: 'mumbai', near: 'goa', far: 'lucknow' },
@@ -71,8 +71,11 @@ const raftServiceIn = (centre: string, initial: ServiceSettings['initial'], read
     dynamo,
   }) satisfies ServiceSettings;
 
+/** The service and key that hold the wallet's balance. */
 export const WALLET_LOCATION = { service: 'wallets-mumbai', key: 'wallet' };
+/** The service and key that hold the price on the product page. */
 export const PRODUCT_PAGE_LOCATION = { service: 'pages', key: 'price' };
+/** The service and key that hold the number of likes. */
 export const LIKES_LOCATION = { service: 'likes', key: 'likes' };
 
 const WALLETS = REGIONS.map(({ id }): [string, ServiceSettings] => {
@@ -134,9 +137,11 @@ const cutOff = (id: string, fibre: string, name: string, hosts: string[]): Named
     { name: 'all-others', hosts: HOSTS.filter((host) => !hosts.includes(host)) },
   ],
 });
+/** A partition that isolates the edge site Ahmedabad. */
 export const EDGE_SITE_PARTITION = cutOff('edge-off', 'ahmedabad-mumbai', 'ahmedabad', [
   'ahmedabad',
 ]);
+/** A partition that isolates the Mumbai region, together with its two edge sites. */
 export const REGION_PARTITION = cutOff('region-off', 'mumbai-hyderabad', 'mumbai-region', [
   'ahmedabad',
   'goa',

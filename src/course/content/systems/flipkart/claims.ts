@@ -27,6 +27,10 @@ const whileCut = {
 } as const;
 const carts = { measure: 'replicas', service: 'cart', unit: 'count' } as const;
 
+/**
+ * The numbers that can be measured from a run of this system, by name. Expected results refer to
+ * these names.
+ */
 export const READINGS = {
   sold: { ...SOLD, unit: 'count' },
   'sold-or-stranded': {
@@ -97,8 +101,8 @@ export const SCENARIO_VARIANTS: Record<string, SystemVariant> = {
 };
 
 /**
- * Options that measure a metric 10 s after the partition heals. Even the longest retry backoff has
- * ended by then.
+ * Options that make a claim measure its reading 10 s after the partition heals. Even the longest
+ * retry backoff has ended by then.
  */
 const SETTLED = { at: PARTITION_PERIOD.to + 10 * SECOND };
 type Row = Parameters<ReturnType<typeof claimBuilderFor<typeof READINGS>>>;

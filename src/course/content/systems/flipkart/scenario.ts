@@ -181,6 +181,7 @@ const writeBy = (client: string, change: Change | OverwriteRequest) =>
     client,
     request: { kind: 'change', key: PHONES.find(({ id }) => id === client)!.key!, change },
   }) as const;
+/** Returns an event in which `client` buys one phone. */
 export const purchaseBy = (client: string) => writeBy(client, { kind: 'pay', amount: PHONE_PRICE });
 export const cartEdit = (client: string, name: 'add' | 'remove', item: string) =>
   writeBy(client, { kind: 'act', name, fields: { item } });

@@ -59,8 +59,8 @@ export const READINGS = {
 } as const satisfies Readings;
 
 /**
- * The time at which results are measured: just before the partition heals. By then, all clients
- * that are still connected have stopped retrying.
+ * The time at which results are measured: just before the partition heals. By then, the clients
+ * outside the cut-off city have stopped retrying.
  */
 const SETTLED = PARTITION_HEALS_AT - 1;
 

@@ -37,7 +37,8 @@ const centre = (id: string, berths: number): ServiceSettings => ({
   serviceMicros: ms(10),
   initial: { [BERTHS_KEY]: berths },
   keys: { [BERTHS_KEY]: { kind: 'ledger', join: 'merge', unit: 'seats' } },
-  // Start the client-facing host's election timer early, so that it becomes the Raft leader.
+  // Start the election timer of each centre's first host early, so that this host, to which the
+  // clients connect, becomes the Raft leader.
   raft: { start: { [`${id}-1`]: { elapsed: ms(300) } } },
   retry: { backoff: [1000, 2000, 4000, 8000].map(ms), id: 'same' },
 });

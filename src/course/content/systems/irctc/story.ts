@@ -18,10 +18,10 @@ const ALL_ANSWERED: ReadingCondition = ['answered', 'is', 240];
 const SOLD_OUT: ReadingCondition = ['sold-out', '>=', 1];
 const FULL: ReadingCondition = ['confirmed', '>=', BERTH_COUNT];
 /**
- * A step that waits until nearly all requests are answered. It exists only to time the next step,
- * which should fire right at the last answer. The longer a step has been waiting, the less often
- * its condition is polled, so a long wait would end late. This step takes over the long wait, and
- * leaves the next step a short and precise one.
+ * A step that waits until nearly all requests are answered, so that the next step can fire right at
+ * the last answer. A step's condition is polled less and less often while the step waits, so a step
+ * that waits long fires late. Splitting the wait in two keeps the second wait short and therefore
+ * precise.
  */
 const NEARLY_DONE: DemoStep = { when: [['answered', '>=', 237]] };
 
@@ -29,8 +29,8 @@ const rush = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy,
   from: BOOKING_OPENS_AT,
-  // With quotas, show no values on the map, because the view under the map already draws each
-  // city's quota.
+  // `boards` lists the cities whose labels on the map show a value. The `split` strategy needs
+  // none, because the view under the map already draws each city's quota.
   boards: strategy === 'split' ? [] : ['delhi'],
   steps: [{ caption: `demo.${id}.1` }, ...steps],
   endings: [{ caption: `end.${id}` }],

@@ -29,13 +29,20 @@ const answered = (filter: OperationFilter = {}): Reading => ({
   ],
 });
 const count = (reading: Reading) => ({ ...reading, unit: 'count' }) as const;
-/** Turns a count metric into 1 if it is above 0, else 0. The mean is then the share of runs with a non-zero count. */
+/**
+ * Turns a count into 1 if it is above 0, and into 0 otherwise. Its mean over many runs is then the
+ * share of runs with a non-zero count.
+ */
 const ifAny = (reading: Reading) => ({ op: 'min', of: [1, reading], unit: 'share' }) as const;
 
 const undone = { measure: 'lostWrites', cause: 'rollback' } as const;
 const doubleSpends = { measure: 'breaches', invariant: 'no-double-spend' } as const;
 const forked = { measure: 'blocks', service: 'main', forked: true } as const;
 
+/**
+ * The numbers that can be measured from a run of this system, by name. Expected results refer to
+ * these names.
+ */
 export const READINGS = {
   'delhi-paid': count(paid({ site: 'delhi' })),
   'south-paid': count(paid({ site: SOUTH })),

@@ -58,8 +58,10 @@ export const walletPayment = (who: string, amount: number): Action => ({
 });
 
 export const DELHI_CABLES = ['mumbai-delhi', 'delhi-bengaluru'];
+/** The cables to cut in order to isolate a single host in Delhi. */
 export const ONE_RACK_CABLES = ['delhi-1-link'];
 export const CUT_AT = ms(10_000);
+/** The time at which the partition heals. */
 export const REPAIRED_AT = ms(70_000);
 
 /** Blocks messages between Delhi and Bengaluru; both can still reach Mumbai. */
@@ -77,10 +79,15 @@ export const BYZANTINE_HOST_SETTING: Setting = {
   path: 'services.main.tendermint.byzantine',
   value: ['mumbai-1'],
 };
+/**
+ * A setting that injects a bug into Tendermint: a simple majority of votes counts as a quorum,
+ * instead of more than two thirds.
+ */
 export const PLAIN_MAJORITY_BUG_SETTING: Setting = {
   path: 'services.main.tendermint.bug',
   value: 'plain-majority',
 };
+/** Returns a setting for the number of blocks that the blockchain needs to confirm a payment. */
 export const confirmationDepthSetting = (value: number): Setting => ({
   path: 'services.main.nakamoto.confirmations',
   value,

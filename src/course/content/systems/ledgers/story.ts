@@ -74,8 +74,8 @@ const bothPay =
     }),
     steps: [
       { action: fault },
-      // If the fault is a cable cut, delay the caption. Right after the cut, the diagram has no
-      // block to show yet.
+      // In the chapter about cable cuts, delay the caption. Right after the cut, no block has been
+      // created yet, so the diagram would have nothing to show.
       { wait: chapter === 'cut' ? ms(2900) : 0, caption: `demo.${id}.1` },
       { wait: ms(100), action: walletPayment('kabir', 400) },
       { wait: 0, action: walletPayment('divya', 300) },

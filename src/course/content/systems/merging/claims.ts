@@ -10,6 +10,10 @@ const lowest = (key: string): Reading => ({
 const citiesWith = (key: string, ...holding: string[]) =>
   ({ measure: 'replicas', key, holding, unit: 'count' }) as const;
 
+/**
+ * The numbers that can be measured from a run of this system, by name. Expected results refer to
+ * these names.
+ */
 export const READINGS = {
   'likes-availability': { measure: 'availability', key: 'likes', unit: 'share' },
   'likes-missing': {

@@ -1,4 +1,7 @@
-/** Scripted edits to a shared list and text by four clients in three cities. Client Lata acts only after the heal. */
+/**
+ * Scripted edits to a shared list and a shared text, by four clients in three cities. The client
+ * Lata acts only after the partition has healed.
+ */
 import { ms } from '../../../../engine/scenario/common.ts';
 import type { ClientSettings, Intervention } from '../../../../engine/scenario/types.ts';
 import type { ChangeFields, Micros } from '../../../../engine/model.ts';
@@ -35,10 +38,13 @@ const act = (
 
 const HEADING = 'Diwali: ';
 const WORDS = { meera: 'laddoos ', kabir: 'diyas ', divya: 'flowers ' } as const;
-/** The expected text of the shared page once all edits are merged. */
+/** The expected content of the shared text document (the key `page`) once all edits are merged. */
 export const MERGED_PAGE_TEXT = HEADING + Object.values(WORDS).join('');
 
-/** All writers type concurrently during the partition: one character every 200 ms, from 12 s. */
+/**
+ * Returns the edits with which all writers type their words concurrently during the partition: one
+ * character every 200 ms, starting at 12 s.
+ */
 const typed = (
   letter: (character: string) => [name: string, fields: ChangeFields],
   backwards: boolean,

@@ -11,9 +11,9 @@ import type {
 import type { SystemVariant } from '../../../../engine/systems/system.ts';
 import { INTERCITY_CABLES, CITIES, SEAT_COUNT } from './scenario.ts';
 
-/** An item that a metric below looks for in the shared list. */
+/** The item that a reading in `DEMO_METRICS` looks for in the shared list. */
 const ITEM = 'candles';
-/** The lines that a metric below looks for in the shared page. */
+/** The lines that a reading in `DEMO_METRICS` looks for in the shared text document. */
 const LINES = { meera: 'Meera brings sweets.', kabir: 'Kabir brings lamps.' } as const;
 
 const likesByCity = CITIES.map((city): Reading => ({
@@ -34,8 +34,8 @@ export const DEMO_METRICS: Readings = {
   'likes-lowest': { ...lowest, unit: 'count' },
   'likes-highest': { ...highest, unit: 'count' },
   'likes-spread': { op: 'minus', of: [highest, lowest], unit: 'count' },
-  // The number of acknowledged likes that are missing from the stored count. The stored count can
-  // briefly be ahead of the acknowledgements, but this metric never goes negative.
+  // The number of acknowledged likes that are missing from the stored count. It is never negative,
+  // even while the stored count includes likes that are not yet acknowledged.
   'likes-lost': { measure: 'lostWrites', key: 'likes', unit: 'count' },
   'seats-oversold': excess({ measure: 'ok', key: 'seats' }, SEAT_COUNT),
   'lists-with-candles': citiesWith('list', ITEM),

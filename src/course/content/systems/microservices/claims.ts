@@ -12,6 +12,10 @@ const LUNCHES = { measure: 'requests', applied: ['cook'] } as const;
 
 const LISTS = { measure: 'ok', operation: 'read' } as const;
 
+/**
+ * The numbers that can be measured from a run of this system, by name. Expected results refer to
+ * these names.
+ */
 export const READINGS = {
   orders,
   lunches: { ...LUNCHES, unit: 'count' },
@@ -50,7 +54,10 @@ const withServiceCutOff = (callee: string, from: number, to: number): SystemVari
     { kind: 'heal', at: to * SECOND, fibres: cablesToService(callee) },
   ],
 });
-/** Slows the link between the ordering service and `callee` by `millis` in each direction. */
+/**
+ * Returns an event that slows the fibre (network connection) between the ordering service and
+ * `callee` by `millis` in each direction.
+ */
 const slow = (callee: string, millis: number) =>
   ({ kind: 'set', path: `fibres.${callee}-line.extra`, value: ms(millis) }) as const;
 
@@ -63,9 +70,9 @@ export const COLD_START_TIME = 5 * SECOND;
  * until then.
  */
 const COLD_START = {
-  // Give the host a service time, so that it finishes one call before it starts the next. This lets
-  // a retry run as a second call. Otherwise the original call would still be being written, and
-  // Raft would merge the retry with it.
+  // The variant needs a retry to run as a second call. But Raft merges a retry with the original
+  // call if the original is still being written. A service time prevents that, because the host
+  // then finishes one call before it starts the next.
   settings: [{ path: 'hosts.pay.serviceMicros', value: ms(5) }],
   timeline: [
     { kind: 'pause', at: COLD_START_TIME - SECOND, host: 'pay' },
@@ -79,7 +86,8 @@ export const SCENARIO_VARIANTS: Record<string, SystemVariant> = {
   'orders-off': withServiceCutOff('orders', 20, 25),
   'pay-off': withServiceCutOff('pay', 35, 45),
   'slow-points': { timeline: [{ ...slow('points', 600), at: 2 * SECOND }] },
-  // Slows the payment link for 10 s and allows reordering, so that a refund can overtake its delayed charge.
+  // Slows the connection to the payment service for 10 s and allows reordering, so that a refund
+  // can overtake its delayed charge.
   'pay-congested': {
     settings: [{ path: 'transport', value: 'datagram' }],
     timeline: [

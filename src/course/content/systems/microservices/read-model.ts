@@ -17,10 +17,11 @@ import {
 
 export const FIRST_ORDER_TIME = ms(5050);
 /**
- * The customers, sorted by when they order. Meera comes last, which makes her order just after the
- * read model has been updated.
+ * The customers, in the sequence in which they place their orders. Meera is last, so her order
+ * comes just after an update of the read model.
  */
 const DINERS = [...BACKGROUND_DINER_IDS, 'meera'];
+/** The number of times that an order list is read: once per customer. */
 export const LIST_READ_COUNT = DINERS.length;
 
 /**
@@ -55,10 +56,9 @@ const readModel = (session: boolean, ...faults: Intervention[]): SystemVariant =
     set('raft.shipEvery.desk', SECOND),
     set('raft.reads', 'local'),
     set('raft.session', session),
-    // Point the saga's `save` and `cancel` calls at the service `points`, only to pass validation.
-    // These calls must target a service that holds accounts, but in this variant their usual
-    // target, `orders`, holds counters. The saga never runs here, so the change has no other
-    // effect.
+    // The saga never runs in this variant, but it must still pass validation. Its `save` and
+    // `cancel` calls must target a service that holds accounts, and here their usual target,
+    // `orders`, holds counters. So point them at the service `points` instead.
     ...['save', 'cancel'].map((call) => ({
       path: `${SAGA_SETTINGS_PATH}.calls.${call}.service`,
       value: 'points',

@@ -139,7 +139,10 @@ const SITES = [
   { id: 'points', lon: 72.918, lat: 19.117 },
 ];
 
-/** Returns the link between the ordering service (`desk`) and the service `callee`. */
+/**
+ * Returns a list with the id of the one cable between the ordering service (`desk`) and the service
+ * `callee`.
+ */
 export const cablesToService = (callee: string): string[] => [`${callee}-line`];
 
 export const microservicesScenario: Scenario = {

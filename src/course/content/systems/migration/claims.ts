@@ -15,7 +15,7 @@ import {
   migrationScenario,
 } from './scenario.ts';
 
-/** Builds a scenario variant that cuts the link to the new database for 10 s, starting at `at`. */
+/** Builds a scenario variant that cuts the cable to the new database for 10 s, starting at `at`. */
 const cutFrom = (at: Micros): SystemVariant => ({
   timeline: [
     ...migrationScenario.timeline,
@@ -51,6 +51,10 @@ const ONLY_OLD = {
 const payments = { measure: 'latency', percentile: 50, operation: 'write', unit: 'ms' } as const;
 const cutOver = { from: MIGRATION_START - SECOND, to: MIGRATION_START + SECOND } as const;
 
+/**
+ * The numbers that can be measured from a run of this system, by name. Expected results refer to
+ * these names.
+ */
 export const READINGS = {
   lost: {
     op: 'plus',
@@ -120,8 +124,8 @@ const UNNOTICED: Row[] = [
 ];
 
 export const EXPECTED_RESULTS: Claim[] = [
-  // The database is down for 12 s while it is copied. Requests sent in the last 0.3 s of that time are held and then
-  // answered. The rest, about 700 (60 a second for 11.7 s), go unanswered.
+  // The database is down for 12 s while it is copied. Requests sent in the last 0.3 s of that time
+  // wait and are then answered. The rest, about 700 (60 a second for 11.7 s), go unanswered.
   ...claimsFor('calm', 'stop-and-copy', 'copied', ['unanswered', [675, 730]], ['lost', 0]),
   // Rolling back loses the writes that the old database never got: 30 payments/s x 20 s.
   ...claimsFor('calm', 'stop-and-copy', 'reopened', ['lost', [535, 665]]),

@@ -24,7 +24,7 @@ const SITES = [
   { id: 'bengaluru', lon: 77.5946, lat: 12.9716 },
 ];
 
-/** The only link between the old site and the new ones. */
+/** The cable between the old site and the new ones. There is only one. */
 export const OLD_TO_NEW_CABLES = ['mumbai-hyderabad'];
 
 const link = (a: string, b: string, millis: number) =>
@@ -166,8 +166,8 @@ export const migrationScenario: Scenario = {
   ],
   hosts: [...SITES.map(({ id }) => ({ id, site: id, disk })), { id: 'app', site: 'mumbai' }],
   services: {
-    // Only the dual-write migration uses the services `old`, `new` and `app`. List them first so
-    // that they are visible: the UI shows only the first service of each host.
+    // The UI shows only the first service of each host, so list `old`, `new` and `app` first. Only
+    // the dual-write migration uses these three services.
     old: { ...alone('mumbai'), ...ACCOUNTS },
     new: { mode: 'cp', hosts: NEW_HOSTS, raft: ELECTIONS, ...ACCOUNTS },
     app: {

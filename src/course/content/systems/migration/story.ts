@@ -34,7 +34,7 @@ const demo = (id: string, steps: DemoStep[]): Demo => ({
 });
 
 /**
- * Builds a demo of one way to copy the data. In these demos, the link to the new database is cut
+ * Builds a demo of one way to copy the data. In these demos, the cable to the new database is cut
  * from 3 s to 13 s.
  */
 const copying = (id: string, ...steps: DemoStep[]): Demo => ({

@@ -7,6 +7,10 @@ import { fictionalHoursToMicros } from './scenario.ts';
 const orders = { service: 'orders' } as const;
 const available = (site: string) => ({ measure: 'availability', ...orders, site }) as const;
 
+/**
+ * The numbers that can be measured from a run of this system, by name. Expected results refer to
+ * these names.
+ */
 export const READINGS = {
   'andheri-availability': { ...available('andheri'), unit: 'share' },
   'lowest-elsewhere': {
@@ -17,7 +21,8 @@ export const READINGS = {
   'unanswered-on-detour': {
     measure: 'unanswered',
     from: fictionalHoursToMicros(2.5) + ms(1000),
-    // End the measurement 600 ms before the second link is cut, so that this cut cannot fail any counted request.
+    // End the measurement 600 ms before the second cable is cut, so that this cut cannot fail any
+    // counted request.
     to: fictionalHoursToMicros(4) - ms(600),
     unit: 'count',
   },
@@ -52,7 +57,8 @@ function outcome(
 }
 
 export const EXPECTED_RESULTS = [
-  // With only one link cut, traffic detours through Vashi, so no request in this interval goes unanswered.
+  // With only one cable cut, traffic detours through Vashi, so no request in this interval goes
+  // unanswered.
   claimBuilder('story')('detour', 'unanswered-on-detour', 0),
   claimBuilder('story')('before-ap', 'violations', 0, { at: fictionalHoursToMicros(5) - 1 }),
   // The partitioned site refuses requests for 25 s of 178 s, so its availability is about 86%. After the switch to AP,

@@ -1,6 +1,6 @@
 /**
- * A fictional monsoon night in Mumbai. Two links fail and cut off the site Andheri, and an operator
- * changes the consistency mode twice.
+ * A fictional monsoon night in Mumbai. Two cables fail and cut off the site Andheri, and an
+ * operator changes the consistency mode twice.
  *
  * The story has a fictional clock, which starts at midnight. One hour on that clock is 10 s of
  * simulated time.
@@ -20,7 +20,10 @@ export const fictionalHoursToMicros = (count: number): Micros => ms(count * 10_0
 const PLACES = MUMBAI_SITES.map(({ id }) => id);
 const ORDERS = Array.from({ length: 10 }, (_, i) => `order-${i + 1}`);
 
-/** Latency that the rain adds to each link, which about doubles the usual delay. */
+/**
+ * Latency that the rain adds to each fibre (network connection), which about doubles the usual
+ * delay.
+ */
 const RAIN = ms(20);
 const inRain = ({ latency, ...fibre }: Fibre): Fibre => ({
   ...fibre,

@@ -155,9 +155,9 @@ const SERVED: ReadingCondition = ['andheri-served', '>=', 1];
 const LOST: ReadingCondition = ['orders-lost', '>=', 1];
 const NONE_LOST: ReadingCondition = ['orders-lost', 'is', 0];
 /**
- * The condition that all replicas hold the same value. Demos wait for this condition before their
- * final caption. Otherwise an update that is still in flight would make the repair appear to have
- * failed.
+ * The condition that all replicas hold the same value. Demos wait for it before their final
+ * caption. Otherwise an update could still be in flight, and the replicas would seem to disagree
+ * even though the partition has healed.
  */
 const REPLICAS_AGREE: ReadingCondition = ['replica-spread', 'is', 0];
 

@@ -9,7 +9,7 @@ import {
   WALLET_KEY,
 } from './scenario.ts';
 
-/** Maximum rupees per offline card sale. */
+/** The largest sale, in rupees, that a card terminal may approve while it is offline. */
 const FLOOR_LIMIT = 500;
 
 const wallet = { service: 'wallet', operation: 'write' } as const;
@@ -31,6 +31,10 @@ const requests = (filter: OperationFilter) => ({ measure: 'requests', ...filter 
 const ok = (filter: OperationFilter) => ({ measure: 'ok', ...filter }) as const;
 const paidBy = (...client: string[]) => ({ ...ok({ client }), unit: 'count' }) as const;
 
+/**
+ * The numbers that can be measured from a run of this system, by name. Expected results refer to
+ * these names.
+ */
 export const READINGS = {
   'wallet-availability': { measure: 'availability', ...wallet, unit: 'share' },
   'failed-below-limit': minus(
@@ -64,7 +68,8 @@ export const READINGS = {
   'orders-accepted': ratio(ok(orders), requests(orders)),
   'orders-posted': ratio({ measure: 'posted', ...orders }, requests(orders)),
   convergence: { measure: 'convergenceTime', since: 'heal', unit: 'ms' },
-  // Rupees that were acknowledged as paid, but neither debited (`covered`) nor reported as a discrepancy.
+  // Rupees that were acknowledged as paid, but are not accounted for. An amount is accounted for if
+  // a debit covers it (`covered`), or if it is reported as a discrepancy.
   'unexplained-rupees': minus(
     { measure: 'amount', outcome: 'ok' },
     { measure: 'covered' },

@@ -6,8 +6,9 @@ import { ACCOUNT_KEY, CARD_KEY, WALLET_KEY } from './scenario.ts';
 const inRupees = { measure: 'discrepancyAmount', unit: 'rupees' } as const;
 
 /**
- * Builds metrics that compare approved payments with actual debits. `asked` is the service that
- * approves the payments. `service` holds the accounts and makes the debits.
+ * Builds readings (numbers measured from a run) that compare approved payments with actual debits.
+ * `asked` is the service that approves the payments. `service` holds the accounts and makes the
+ * debits.
  */
 function reconciliationOf(service: string, asked: string): Readings {
   const payments = { service: asked, operation: 'write' } as const;
@@ -73,8 +74,8 @@ export const PAGE_CONTROLS: SystemControls = {
       scoreboard: scoreboardOf(
         'neft',
         { reading: 'neft-unposted' },
-        // A transfer that is declined later violates no guarantee, so this count is only ideally
-        // zero. By accepting a transfer order, the bank promises only to process it later.
+        // By accepting a transfer order, the bank promises only to process it later. Declining it
+        // then violates no guarantee, so zero is only the ideal for this count, not a requirement.
         ideallyZero('neft-declined-later'),
       ),
     },

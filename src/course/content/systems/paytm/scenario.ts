@@ -35,7 +35,7 @@ const SITES: readonly Site[] = [
 const CITIES = SITES.map(({ id }) => id);
 export const NORTH_CITIES: readonly string[] = ['mumbai', 'delhi'];
 
-/** The links between the cities. `time` is the one-way latency in ms. */
+/** The cables between the cities. `time` is the one-way latency in ms. */
 const CABLES: readonly (readonly [a: string, b: string, time: number])[] = [
   ['mumbai', 'delhi', 20],
   ['mumbai', 'bengaluru', 25],
@@ -55,8 +55,8 @@ export const NORTH_SOUTH_CABLES = [
 export const PARTITION_PERIOD = { from: 20 * SECOND, to: 50 * SECOND };
 
 /**
- * The most that one city may pay from a wallet, in rupees, before the other cities have
- * acknowledged those payments.
+ * The most rupees that one city may pay from a wallet while the other cities have not acknowledged
+ * those payments, as during a partition.
  */
 export const PARTITION_SPENDING_LIMIT = 300;
 /** The batch interval, a scaled-down version of the half hour used by NEFT (Indian bank transfers). */

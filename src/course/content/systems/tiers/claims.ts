@@ -21,6 +21,10 @@ const wait = (site: string) =>
   ({ measure: 'latency', percentile: 50, operation: 'read', site, unit: 'ms' }) as const;
 const unanswered = (...site: string[]) => ({ measure: 'unanswered', site, unit: 'count' }) as const;
 
+/**
+ * The numbers that can be measured from a run of this system, by name. Expected results refer to
+ * these names.
+ */
 export const READINGS = {
   'metro-wait': wait('metro'),
   'village-wait': wait('village'),

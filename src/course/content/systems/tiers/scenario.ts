@@ -18,6 +18,7 @@ import type {
 
 export const PRICES_SERVICE = 'prices';
 export const PRICE_KEY = 'onions';
+/** The ids of the three main sites, one for each tier of network quality. */
 export const TIER_SITE_IDS = ['metro', 'town', 'village'];
 
 /**
@@ -45,6 +46,7 @@ const oneWay = (roundTrip: number) => ms(roundTrip) / 2;
 export const WORKLOAD_START = 2 * SECOND;
 export const VILLAGE_CUT_AT = 10 * SECOND;
 const TOWN_CUT = 25 * SECOND;
+/** The time at which the last cut cable is repaired. */
 export const REPAIRED_AT = 40 * SECOND;
 
 const FLOODS = [
@@ -140,8 +142,9 @@ export function variantAddingReplicasAt(at: number) {
   return {
     settings: [
       set('mode', 'cp'),
-      // The first setting of the `by-tier` strategy turns the policy on. Override that setting to
-      // keep the policy off. The policy sets consistency levels, which Raft does not have.
+      // Keep the adaptive policy off, because it sets consistency levels, which Raft does not have.
+      // The first setting of the `by-tier` strategy would turn the policy on, so override that
+      // setting's value.
       { path: 'strategies.by-tier.0.value', value: true },
       set('hosts', hosts),
       set('raft.members', TIER_SITE_IDS),

@@ -21,6 +21,7 @@ import {
 
 const lanes = TIER_SITE_IDS.map((id) => ({ id, site: id }));
 
+/** The diagram that shows how one write spreads to the replicas. */
 export const WRITE_SPREAD_VIEW: Mechanism = {
   view: 'spread',
   large: true,

@@ -20,6 +20,10 @@ const fromDadarAfterElection = { ...fromDadar, from: CUT.from + ms(1000) };
 const platform = { operation: 'write', key: 'platform' } as const;
 const announcements = { operation: 'write', key: 'expected', from: 'partition' } as const;
 
+/**
+ * The numbers that can be measured from a run of this system, by name. Expected results refer to
+ * these names.
+ */
 export const READINGS = {
   'read-availability': { measure: 'availability', ...reads, unit: 'share' },
   'slowest-read': { measure: 'latency', percentile: 100, ...reads, unit: 'ms' },

@@ -1,7 +1,7 @@
 /**
- * Five railway display boards in Mumbai, each with one replica. The boards are linked in a chain,
- * so cutting any link causes a partition. Each link takes 8 ms, which fits an assumed latency of 15
- * to 40 ms across the city.
+ * Five railway display boards in Mumbai, each with one replica. The boards are connected in a
+ * chain, so cutting any cable causes a partition. Each cable takes 8 ms, which fits an assumed
+ * latency of 15 to 40 ms across the city.
  */
 import type {
   ClientSettings,
@@ -20,6 +20,7 @@ const STATIONS: readonly Site[] = [
   { id: 'borivali', lon: 72.8574, lat: 19.2291 },
 ];
 const HOSTS = STATIONS.map(({ id }) => id);
+/** Cutting this cable separates the two northern stations from the rest. */
 export const NORTH_CABLE = 'dadar-andheri';
 /** Cutting this cable leaves the control room on the minority side of the partition. */
 export const CONTROL_ROOM_CABLE = 'mumbai-central-dadar';

@@ -17,11 +17,15 @@ const bystanders = {
   to: ms(110_000),
 };
 
+/**
+ * The numbers that can be measured from a run of this system, by name. Expected results refer to
+ * these names.
+ */
 export const READINGS = {
   'payment-availability': { measure: 'availability', ...payments, unit: 'share' },
   'bystander-availability': { measure: 'availability', ...bystanders, unit: 'share' },
-  // Use percentile 50.001 to get the same median as the UI. With an even number of values, both
-  // then take the higher of the two middle values.
+  // With an even number of values, the UI takes the higher of the two middle values as the median.
+  // Percentile 50.001 selects the same value.
   'payment-median': { measure: 'latency', percentile: 50.001, ...payments, unit: 'ms' },
   'timed-out': { measure: 'requests', ...timedOut, unit: 'count' },
   'timed-out-since-cut': { measure: 'requests', ...timedOut, from: 'partition', unit: 'count' },

@@ -42,6 +42,7 @@ export const DEMO_METRICS: Readings = {
   },
 };
 
+/** The chart of the busiest machine's load over time. */
 export const LOAD_VIEW = {
   view: 'load',
   large: true,

@@ -2,6 +2,10 @@ import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { claimBuilderFor } from '../../../../engine/systems/system.ts';
 
+/**
+ * The numbers that can be measured from a run of this system, by name. Expected results refer to
+ * these names.
+ */
 export const READINGS = {
   prepared: { measure: 'prepared', unit: 'count' },
   pending: { measure: 'pending', unit: 'count' },
@@ -17,6 +21,7 @@ export const EXPECTED_RESULTS = [
   // three elections of 0.4 to 0.8 s each.
   twoPhase('failover')('successor-frees', 'since-crash', [0, 3000], RELEASED),
   twoPhase('alone')('alone-holds', 'since-crash', [20_000, 60_000], RELEASED),
-  // Control case: if the only coordinator never restarts, the `pending` metric must count the stuck payment.
+  // Check that the `pending` reading can detect a stuck payment. If the only coordinator never
+  // restarts, it must count one.
   onOne({ variant: 'alone-gone' })('alone-pending', 'pending', 1),
 ];

@@ -25,7 +25,7 @@ const CITIES: readonly Site[] = [
   { id: 'hyderabad', lon: 78.4867, lat: 17.385 },
   { id: 'chennai', lon: 80.2707, lat: 13.0827 },
 ];
-/** The links between the cities. `time` is the one-way latency in milliseconds. */
+/** The cables between the cities. `time` is the one-way latency in milliseconds. */
 const CABLES: readonly (readonly [a: string, b: string, time: number])[] = [
   ['mumbai', 'delhi', 20],
   ['mumbai', 'bengaluru', 25],

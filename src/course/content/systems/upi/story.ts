@@ -66,6 +66,7 @@ export const MONEY_SUMMARY_SENTENCES: readonly EndingSentence[] = [
   { if: [['money-lost', '>=', 1]], caption: 'end.money-lost', continues: true },
 ];
 
+/** The service and key that the demos display, which are those of the client Meera's account. */
 export const MEERA_ACCOUNT_VIEW = { service: 'switch', key: accountOf('meera') };
 
 /**

@@ -8,6 +8,10 @@ const payments = { measure: 'latency', percentile: 50, operation: 'write' } as c
 const delhi = { measure: 'availability', site: 'delhi' } as const;
 const south = { measure: 'availability', site: ['mumbai', 'bengaluru'] } as const;
 
+/**
+ * The numbers that can be measured from a run of this system, by name. Expected results refer to
+ * these names.
+ */
 export const READINGS = {
   'payment-p50': { ...payments, unit: 'ms' },
   'p50-above-ap': { op: 'minus', of: [payments, { ...payments, mode: 'ap' }], unit: 'ms' },
@@ -55,9 +59,9 @@ export const EXPECTED_RESULTS = [
   wholeAp('radio')('radio-ap-p50', 'payment-p50', roughly(2.3)),
   wholeCp('straight')('straight-cp-p50', 'payment-p50', roughly(25)),
   wholeAp('straight')('straight-ap-p50', 'payment-p50', roughly(2.3)),
-  // In this strategy, each network hop takes 1 µs. An AP payment needs 4 hops. A CP payment needs
-  // 16: the same 4, another 6 to the leader and back, and 6 more from the leader to a majority and
-  // back.
+  // In the strategy `nothing`, each network hop takes 1 µs. An AP payment needs 4 hops. A CP
+  // payment needs 16: the same 4, another 6 to the leader and back, and 6 more from the leader to a
+  // majority and back.
   wholeCp('nothing')('nothing-cp-p50', 'payment-p50', roughly(0.016)),
   wholeAp('nothing')('nothing-ap-p50', 'payment-p50', roughly(0.004)),
 

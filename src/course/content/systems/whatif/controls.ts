@@ -27,9 +27,9 @@ export const PAGE_CONTROLS: SystemControls = {
     },
     {
       id: 'extra',
-      // Each step of this slider applies a strategy's settings directly, instead of selecting the
-      // strategy. The reason is that a run can have only one selected strategy, and the `network`
-      // slider already selects one.
+      // A run can have only one selected strategy, and the `network` slider already selects one. So
+      // each step of this slider applies a strategy's settings directly, instead of selecting that
+      // strategy.
       steps: ['none', ...SATELLITES, 'heads', 'tails'].map((id) => ({
         id,
         settings: whatifScenario.strategies![id] ?? [],

@@ -81,6 +81,10 @@ const slowest = (client: string | string[]): NamedReading => ({
   unit: 'ms',
 });
 
+/**
+ * The numbers that can be measured from a run of this system, by name. Expected results refer to
+ * these names.
+ */
 export const READINGS = {
   missing: { measure: 'staleReads', ...ownReads, unit: 'count' },
   'own-refused': { measure: 'unanswered', ...ownReads, unit: 'count' },

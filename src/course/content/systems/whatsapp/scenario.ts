@@ -40,6 +40,7 @@ const PEOPLE = 12;
 const keysOf = (home: string): string[] =>
   Array.from({ length: PEOPLE }, (_, i) => `posts-${REGIONS.indexOf(home) * PEOPLE + i + 1}`);
 
+/** The service and key that hold the number of Asha's posts. */
 export const ASHA_POSTS_LOCATION = { service: 'posts-mumbai', key: 'posts-asha' };
 
 const logOf = (home: string): ServiceSettings => ({

@@ -99,6 +99,7 @@ function withoutRemark(text: string): { readonly time: string; readonly remark?:
     : { time: text.slice(0, found.index).trim(), remark };
 }
 
+/** Returns true if the cell looks like a latency, even one that cannot be parsed. */
 export function isTimeCell(cell: string): boolean {
   if (cell === '' || cell.length > LONGEST_CELL) return false;
   if (SINGLE.test(cell)) return true;
@@ -121,6 +122,10 @@ export const isPlainTime = (cell: string): boolean => SINGLE.test(plain(cell));
  */
 export const isSelfMarker = (cell: string): boolean => /^self$/i.test(cell);
 
+/**
+ * Returns true if the cell could be a name, because it is neither a time nor a marker for "not
+ * measured".
+ */
 export const isNameCell = (cell: string): boolean => !isTimeCell(cell) && !NOT_MEASURED.test(cell);
 
 /** Splits a heading into lower-case words, so that `avgRtt_ms` becomes `avg rtt ms`. */
@@ -214,8 +219,8 @@ const AFTER_SUBJECT =
 const LATENCY = /^(?:latenc(?:y|ies)|rtts?|owd|trips?|delays?|pings?)$/;
 /**
  * Matches general words, such as "time" or "values", with which a footnote can refer to the table's
- * numbers. A footnote refers to the table only if it uses such a word without a more specific one.
- * For example, "time" refers to the table, but "recovery time" does not.
+ * numbers. Such a word counts only if no more specific word qualifies it. For example, a footnote
+ * on "time" is about the table, but one on "recovery time" is not.
  */
 const GENERAL =
   /^(?:all|the|these|this|they|each|every(?:thing)?|above|here|nb|one|way|round|table|data|entries|avg|mean|p|(?:note|time|timing|value|number|figure|cell|result|measurement|unit|median|average)s?)$/;

@@ -32,6 +32,7 @@ export interface LatencyEntry {
   readonly scale: LatencyNotation;
 }
 
+/** The contents of a table of round-trip times, before the times are parsed. */
 export interface LatencyEntries {
   readonly entries: readonly LatencyEntry[];
   /**
@@ -74,5 +75,9 @@ export const SITE_NAME_MARKER = '\u2063';
 export const isScopeLabel = (name: string): boolean =>
   WITHIN.test(name) && !INDIA.test(name) && !name.endsWith(SITE_NAME_MARKER);
 
+/**
+ * Returns true for a row or column label that is not a site, such as "Average" or "within one
+ * region".
+ */
 export const isSummaryLabel = (name: string): boolean =>
   SUMMARY.test(normalizeName(name)) || isScopeLabel(name);

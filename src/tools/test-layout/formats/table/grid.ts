@@ -66,10 +66,10 @@ function blocksOf(rows: readonly LatencyTableRow[], labels: ReadonlySet<string>)
     const block = blocks.at(-1);
     const [first, ...others] = cells.filter(isNameCell);
     const hasTime = cells.some(isTimeCell);
-    // If the current header was only guessed, this row may be the real header. A header is
-    // recognised by having a heading that is also a row's name. The first name in a row is normally
-    // left out of that test, but include it here. In a small triangular matrix, it may be the only
-    // heading that matches a row.
+    // A row is recognised as a header if one of its names is also the name of a row of times. That
+    // test normally skips the row's first name. Include the first name if the current header was
+    // only guessed, since this row may then be the real header. In a small triangular matrix, the
+    // first name may be the only one that matches.
     const mayBeHeader =
       block?.isHeaderGuessed &&
       cells[0] === '' &&
@@ -84,8 +84,9 @@ function blocksOf(rows: readonly LatencyTableRow[], labels: ReadonlySet<string>)
     if (first === undefined) continue;
     captions.push([first, ...others].filter((cell) => !isRowName(cell)).join(', '));
     const below = rows.slice(i + 1, i + 50);
-    // Also accept a row as the first header if it is directly above a row of times (`isOnTop`).
-    // This is the only way to recognise a header that shares no name with the rows.
+    // If no header has been found yet, also accept a row that is directly above a row of times
+    // (`isOnTop`). This is the only way to recognise a header that shares no name with the rows
+    // below it.
     const next = below.find((later) => later.cells.some(isNameCell))?.cells ?? [];
     const isOnTop =
       !block && others.length > 0 && next.filter(isTimeCell).length > (cells[0] === '' ? 0 : 1);
@@ -138,10 +139,10 @@ function withoutSelfMarks(rows: readonly LatencyTableRow[]): LatencyTableRow[] {
 }
 
 /**
- * Returns the names of the rows and columns that hold remarks instead of times. A cell alone does
- * not show which it is, because a remark such as `1-3` looks like a range of times. So the rest of
- * the table decides. If the table has plain numbers, a row or column without any counts as remarks,
- * unless its name matches a site.
+ * Returns the names of the rows and columns that hold remarks instead of times. A single cell
+ * cannot settle this, because a remark such as `1-3` looks like a range of times. So if the table
+ * has plain numbers elsewhere, a row or column that has none is taken to hold remarks, unless its
+ * name matches a site.
  */
 function remarksAmong(entries: readonly LatencyEntry[], headings: ReadonlySet<string>): string[] {
   const times = entries.filter(({ text }) => isTimeCell(text));

@@ -115,8 +115,8 @@ function layoutOf(rows: readonly LatencyTableRow[]) {
         (cell, at) => anyTimes.has(at) && (isSite(cell) || parsePlaceTags(cell).hasOnlyKnownParts),
       ),
     );
-  // Also look for such site names below the first pair. That "pair" may be just a line of
-  // introduction, with the matrix's header after it.
+  // The first "pair" may be just a line of introduction, followed by a matrix. So also look below
+  // it for a matrix's header: site names in the columns of times.
   const isGridBelow = rows
     .slice(above.length, rows.indexOf(pairs.at(-1)!))
     .some(
@@ -124,10 +124,10 @@ function layoutOf(rows: readonly LatencyTableRow[]) {
         !hasTime(row) &&
         row.cells.some((cell, at) => anyTimes.has(at) && !columns.includes(at) && isSite(cell)),
     );
-  // The smallest triangular matrix has one row, labelled `dc-a` for example, below one heading,
-  // `dc-b`. That row looks like a pair too, because a hyphen can join two sites, as in
-  // `Mumbai-Delhi`. Detect this case, so that the site `dc-a` is not read as the two sites `dc` and
-  // `a`.
+  // A hyphen can join two sites, as in `Mumbai-Delhi`, but it can also be part of one name, as in
+  // `dc-a`. The smallest triangular matrix has a single row, such as `dc-a`, below a single
+  // heading, such as `dc-b`. Detect such a matrix, so that its row is not read as the pair of sites
+  // `dc` and `a`.
   const isHyphenated = (cell = ''): boolean => /^[^ ]+-\w+$/.test(cell);
   const isOneCell =
     pairs.length === 1 &&

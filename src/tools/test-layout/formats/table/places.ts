@@ -94,6 +94,9 @@ export interface PlaceTags {
   readonly hasOnlyKnownParts: boolean;
 }
 
+/**
+ * Splits a site's name into normalised parts (tags), by which it can be compared with other names.
+ */
 export function parsePlaceTags(name: string): PlaceTags {
   const parts = name
     .slice(0, 200)
@@ -118,5 +121,6 @@ export function parsePlaceTags(name: string): PlaceTags {
 export const isTagSubset = (a: PlaceTags, b: PlaceTags): boolean =>
   a.all.length > 0 && a.all.every((tag) => b.all.includes(tag));
 
+/** Returns true if the two names can refer to the same site. */
 export const areTagsCompatible = (a: PlaceTags, b: PlaceTags): boolean =>
   isTagSubset(a, b) || isTagSubset(b, a);

@@ -97,9 +97,10 @@ export function buildTableSites({
  * with either.
  */
 function aliasesAmong(sites: readonly TableSite[], isGrid: boolean): Map<TableSite, TableSite> {
-  // A site with only a row and a similarly named site with only a column are normally the same
-  // site. But a triangular matrix without a diagonal always has one site of each kind. In such a
-  // matrix, keep the two apart if there is a time between them.
+  // If one name appears only as a row, and a similar name only as a column, they are normally the
+  // same site. The exception is a triangular matrix without a diagonal, in which one site always
+  // lacks a row and another lacks a column. There, keep the two names apart if the table has a time
+  // between them.
   const isTriangle = !hasDiagonal(sites) && sites.filter(({ row }) => row < 0).length === 1;
   const areSame = (a: TableSite, b: TableSite): boolean => {
     if (!areTagsCompatible(a.tags, b.tags)) return false;

@@ -24,6 +24,7 @@ interface Cell {
  */
 const NAME_LINES = 2;
 
+/** Returns true if the row holds one time and nothing else. */
 export function isSingleTimeRow({ cells }: LatencyTableRow): boolean {
   const [first = '', second] = cells.filter(Boolean);
   return second === undefined && isTimeCell(first);
@@ -58,15 +59,16 @@ export function rejoinSplitNames(rows: LatencyTableRow[]): LatencyTableRow[] {
       for (const cell of cells.slice(1)) above.push(cell);
     } else whole.push({ cells: [...cells], line });
   }
-  // Use the joined rows only if the joins clearly outnumber the rows of times. A table with
-  // two-line names needs two joins per site, one in the site's row and one in the header. With
-  // fewer joins, the line breaks were ordinary ends of rows.
+  // Keep the joined rows only if the table really has two-line names. Such a table needs two joins
+  // per site, one in the site's row and one in the header, so the joins clearly outnumber the rows
+  // of times. With fewer joins, the line breaks were ordinary ends of rows.
   const breaks = rows.length - whole.length;
   return breaks > rows.filter(({ cells }) => cells.some(isTimeCell)).length + 1 ? whole : rows;
 }
 
 /**
- * Groups the cells into runs. Each run has some consecutive names, and the values that follow them.
+ * Splits the cells into groups (`runs`). Each group has some consecutive names, and the values that
+ * follow them.
  */
 function runsOf(rows: readonly LatencyTableRow[]) {
   const runs: { names: Cell[]; values: Cell[] }[] = [{ names: [], values: [] }];
@@ -87,6 +89,7 @@ function runsOf(rows: readonly LatencyTableRow[]) {
   return runs;
 }
 
+/** Rebuilds the rows of a table that was pasted with each cell on a separate line. */
 export function rebuildStackedTable(
   rows: readonly LatencyTableRow[],
 ): ResultWithNotes<LatencyTableRow[]> {

@@ -65,9 +65,9 @@ export function shownRoundTrip(file: DecisionFile, i: number, j: number): number
 }
 
 /**
- * Returns the file's sites with the replica counts from `measured`. If `keepInIndia` is set, a site
- * outside India keeps its count from the file. Its replicas were removed for the measurement, so
- * `measured` does not have its real count.
+ * Returns the file's sites with the replica counts from `measured`, the layout that was simulated.
+ * With `keepInIndia`, replicas abroad are removed before simulating, so `measured` lacks their real
+ * count. A site abroad then keeps its count from the file.
  */
 const withReplicasOf = (measured: DecisionInput, { sites, keepInIndia }: DecisionFile) =>
   sites.map((site) => {
@@ -95,9 +95,9 @@ export function createDecisionDraft() {
     if (!read.ok) return store.setState({ problem: read.problem, ...more });
     const checked = parseDecisionFile(read.value);
     if (!checked.ok) return store.setState({ problem: checked.problem, ...more });
-    // Take the sites from the validated copy, because validation normalises their names. Take
-    // nothing else from it, so that the other fields remain the same objects. `decision-storage.ts`
-    // compares those fields by identity to tell an edit from an import.
+    // Validation normalises the sites' names, so take the sites from the validated copy. Keep the
+    // original objects for all other fields, because `decision-storage.ts` compares them by
+    // identity to tell an edit from an import.
     const { sites } = checked.value;
     const file = isEqualIgnoringKeyOrder(sites, read.value.sites)
       ? read.value
@@ -154,8 +154,8 @@ export function createDecisionDraft() {
       const basis = measured.hoursFor && { hoursFor: measured.hoursFor };
       if (sites.some(({ id }) => id === witness.id)) return edit({ sites, ...basis });
       const known = measured.roundTripsMs.at(-1)!;
-      // A site that was left out of the measurement, such as a witness abroad, has no round-trip
-      // time to the new site. The file needs one, so use the longest known time.
+      // The file needs a round-trip time from every site to the new one. A site that was not
+      // simulated, such as a witness abroad, has none, so use the longest known time for it.
       const trips = file.sites.map(
         ({ id }) => known[measured.sites.findIndex((site) => site.id === id)] ?? Math.max(...known),
       );

@@ -26,6 +26,10 @@ function decisionContent(file: DecisionFile): WorkContent {
   return { kind: 'decision', title, text: serializeDecisionFile(read.ok ? read.value : file) };
 }
 
+/**
+ * Converts the text of a decision file to the content of a saved item. Returns null if the file is
+ * invalid.
+ */
 export function readDecisionContent(text: string): WorkContent | null {
   const read = readDecisionFile(text);
   return read.ok ? decisionContent(read.value) : null;
@@ -62,6 +66,10 @@ function withSite(
 const isReplaced = (now: DecisionFile, before: DecisionFile): boolean =>
   now.prices !== before.prices && now.sites !== before.sites;
 
+/**
+ * Returns the app's storage for the form, which saves every change. It can open a saved item, and
+ * restore a removed site.
+ */
 export const getDecisionStorage = perApp((app, draft: ReturnType<typeof createDecisionDraft>) => {
   /** The removed sites, most recent first. */
   const removals = createStore(() => ({ all: [] as readonly RemovedSite[] }));
@@ -69,10 +77,9 @@ export const getDecisionStorage = perApp((app, draft: ReturnType<typeof createDe
   let isOpening = false;
   let lastTable: DecisionDraft['table'] = null;
   /**
-   * True while the current saved item holds nothing but an imported table. Importing a table
-   * normally creates a new saved item. But every keystroke in the table's field imports the table
-   * again, which would create an item per keystroke. So while this flag is set, an import reuses
-   * the current item.
+   * True while the current saved item holds nothing but an imported table. The next import then
+   * reuses that item instead of creating a new one. Otherwise typing in the table's field would
+   * create an item per keystroke, because each keystroke imports the table again.
    */
   let holdsOnlyTable = false;
   const switchTo = (item?: WorkItem): void => {
