@@ -61,11 +61,12 @@ function usePanelStack(panel: PanelId | null): PanelStack {
   return stack;
 }
 
+/** Renders the panel that is currently open, and loads its code on demand. */
 export function PanelHost() {
   const panel = useApp((state) => (isPage(state.panel) ? null : state.panel));
   const stack = usePanelStack(panel);
-  // Restore the focus once the panel is closed. A panel can close in order to show a past violation
-  // on the map (`violationMoment`). In that case, also wait until the map has stopped showing it.
+  // Restore the focus once the panel is closed. A panel may close so that the map can show a past
+  // violation (`violationMoment`). In that case, wait until the map has stopped showing it.
   useFocusBack(useApp((state) => state.panel === state.page && state.violationMoment === null));
   if (panel === null) return null;
   return (

@@ -18,8 +18,9 @@ import { CheckerWorkerSlot } from '../../app/jobs/checker-slot.ts';
 import { perApp } from '../../app/state/per-app.ts';
 
 /**
- * The progress of a check, as two fractions from 0 to 1: how much of the file has been read, and
- * for how much of the current history a valid order has been found.
+ * The progress of a check, as two fractions from 0 to 1. `fractionRead` is how much of the file has
+ * been read. `fractionExplained` is how much of the current history has been put into a valid
+ * order.
  */
 interface HistoryCheckProgress {
   readonly fractionRead: number;
@@ -48,6 +49,7 @@ export interface HistoryCheckState {
   readonly report: HistoryReport | null;
 }
 
+/** The controller that checks a history file in a worker, and holds the results in `store`. */
 export interface HistoryCheck {
   readonly store: StoreApi<HistoryCheckState>;
   readonly check: (file: File) => void;

@@ -146,8 +146,8 @@ function ModelResults({ history }: { readonly history: JudgedHistory }) {
   if (history.judged.kind === 'broken') return null;
   // Skip a history in textbook notation, because the whiteboard shows its consistency models.
   if (history.judged.kind === 'history' && history.judged.textbook) return null;
-  // Skip a history whose verdict is unknown because the file is ambiguous. The results for other
-  // models would be just as doubtful.
+  // Show nothing if the verdict is unknown because the file is ambiguous. The results for other
+  // consistency models would be just as doubtful.
   if (history.judged.kind === 'history' && DOUBTS.has(history.judged.unknownBecause)) return null;
   if (!historyReport) return reportProgress && <ModelCheckProgress />;
   const { modelReport, invariants } = historyReport;

@@ -21,7 +21,8 @@ export function historyFileProblemText(
     return `${place(textbook)}: ${problems[textbook.kind](textbook)} ${example} “${textbook.example}”.`;
   }
   const params = asTexts(parameters);
-  // `since` is a second place in the file that some messages cite. Format it as a line or event number.
+  // Some messages cite an earlier position in the file, the `since` parameter. Format it as a line
+  // or event number.
   const since = String(parameters['since']);
   const sinceLine = since === String(line) ? words.thisLine : words.line({ line: since });
   params['since'] = eventIndex === null ? sinceLine : words.event({ eventNumber: since });
@@ -39,7 +40,7 @@ interface UnreadableLike {
 
 /**
  * Returns the display name of a history that could not be parsed. A history without an id is named
- * `file:line`. The line is removed here, because the error message already gives it.
+ * `file:line`. This strips the `:line`, because the error message already gives the line.
  */
 export const unreadableHistoryName = ({ id, problem }: UnreadableLike): string =>
   id.replace(new RegExp(`:${problem.line}$`), '');

@@ -87,6 +87,7 @@ export const hasAnyActiveFault = (apps: readonly App[]): boolean =>
     return hasAnyFault(summary) || crashedHostIds(scenario, frame()?.replicas ?? []).length > 0;
   });
 
+/** Renders the button that repairs every active fault. */
 export function RepairAllButton() {
   const { bar } = useMessages();
   const { repairAll } = useActions();

@@ -13,9 +13,9 @@ import { useMeteredColumns } from '../systems/columns.tsx';
 import { TimeLine } from '../time-line/time-line.tsx';
 
 /**
- * Returns the timeline panel's translated texts, or null until they have loaded. The texts are
- * large, and the bar's time line can be drawn without them. So their download waits until the app's
- * first screen has loaded.
+ * Returns the timeline panel's catalogues of translated text, or null until they have loaded. They
+ * are large and the bar's time line can be drawn without them, so they are downloaded only after
+ * the app's first screen has loaded.
  */
 function useCatalogues(): TimelineCatalogues | null {
   const isPostponed = useScreen((state) => state.isFirstScreenLoading);
@@ -25,9 +25,9 @@ function useCatalogues(): TimelineCatalogues | null {
 export function BarTimeLine() {
   const catalogues = useCatalogues();
   const isCompared = useApp((state) => state.comparedRuns.length > 0);
-  // Draw the time line without its lanes if the system (a model of a real service) has custom
-  // meters. The lanes count request outcomes as the standard meters do, so they could disagree with
-  // the custom meters.
+  // The `full` variant of the time line has lanes that count request outcomes, as the standard
+  // meters do. A system (a model of a real service) may have its own meters, which could disagree
+  // with those lanes. The `shared` variant leaves the lanes out.
   const hasOwnMeters = useMeteredColumns().length > 0;
   return (
     <>

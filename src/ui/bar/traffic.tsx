@@ -18,8 +18,8 @@ export function TrafficLevelSelect() {
   const usedPointer = useRef(false);
   const [size, scripted] = useApp(
     useShallow(({ run, scenario }) => [
-      // Prefer the client count in `run`. After the user changes the count, `scenario` keeps the
-      // old one until the run has been replayed.
+      // Read the number of background clients from `run` if it has one. After the user changes that
+      // number, `scenario.crowd.size` is out of date until the run has been replayed.
       scenario.crowd && (backgroundClientCount(run) ?? scenario.crowd.size),
       hasScriptedClients(scenario),
     ]),

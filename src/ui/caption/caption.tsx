@@ -20,7 +20,7 @@ const MAX_HEADLINE_LENGTH = 44;
 /** The number of characters that fit on two lines in the normal font. */
 const MAX_SENTENCE_LENGTH = 85;
 
-/** Inserts a no-break space before each amount, so that no line starts with an amount. */
+/** Inserts a no-break space before each rupee amount, so that no line starts with one. */
 const withNoBreakAmounts = (sentence: string): string => sentence.replaceAll(' ₹', '\u00a0₹');
 
 /**
@@ -57,8 +57,8 @@ export function Caption({ namesOnlyFaults = false }: { readonly namesOnlyFaults?
     }),
   );
   const opening = useApp(inOpening);
-  // Outside the guided introduction there is no room for a third line, so a long caption gets a
-  // smaller font.
+  // Outside the opening (the guided introduction) there is no room for a third line, so a long
+  // caption gets a smaller font.
   const long = !opening && text.main.length > MAX_SENTENCE_LENGTH;
   return (
     <p

@@ -2,8 +2,8 @@ import { useApp } from '../kit/context.ts';
 import { useFlowWords, useTracedPayment } from '../wording/use-flows.ts';
 
 /**
- * Returns a caption about multi-step payments, such as how far the selected payment has got.
- * Returns null if no such caption applies.
+ * Returns a caption about flows (payments that are handled in stages), such as how far the selected
+ * payment has got. Returns null if no such caption applies.
  */
 export function useFlowCaption(): string | null {
   const flowContext = useFlowWords();

@@ -6,6 +6,7 @@ const COLUMNS_MAX = 60;
 /** The minimum column count, so that a run that has just started is not drawn as one wide column. */
 const COLUMNS_MIN = 8;
 
+/** How a run's time is divided into the charts' columns. */
 export interface TimeBuckets {
   readonly now: Micros;
   /**

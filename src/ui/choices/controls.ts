@@ -46,9 +46,9 @@ export const systemMessage = (
 ): string | undefined => (system && Object.hasOwn(system.text, key) ? system.text[key] : undefined);
 
 /**
- * Returns an option's name and its short explanation (`gloss`). The loaded system's own texts are
- * used if they exist. Otherwise, an option that selects a replication mode gets that mode's
- * standard names.
+ * Returns an option's name and its short explanation (`gloss`). They come from the texts of the
+ * loaded system, if it has them. Otherwise, an option that selects a replication mode gets that
+ * mode's standard texts.
  */
 export function optionLabel(
   shell: Naming,
@@ -187,8 +187,9 @@ function comparedRunName(shell: Naming, run: ChoiceState, all: readonly ChoiceSt
   const { name, detail } = chosenName(shell, run, all);
   const fullName = hasBug(run) && !all.every(hasBug) ? `${name} + bug` : name;
   const off = safeguardsSwitchedOff(run);
-  // If the runs use different options of the modelled system, they already have different names.
-  // Keep those names, because they describe the difference better than a list of safeguards would.
+  // When a system (a model of a real service) is loaded, `chosenName` may already tell the runs
+  // apart. Keep its names in that case, because they describe the difference better than a list of
+  // safeguards would.
   const isNamed = (other: ChoiceState) => chosenName(shell, other, all).name !== name;
   if (shell.system && all.some(isNamed)) return { name, detail };
   if (off.length === 0) return { name: fullName, detail };

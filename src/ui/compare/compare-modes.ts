@@ -41,8 +41,9 @@ async function recordOf({ run, language }: State): Promise<SystemRecord | undefi
 }
 
 /**
- * Compares the run side by side with other modes or strategies. If the run belongs to a system (a
- * model of a real service) that is already loaded, pass that system as `known`.
+ * Opens a side-by-side comparison of the run with other modes or strategies. A run may belong to a
+ * system (a model of a real service). If that system is already loaded, pass it as `known` to avoid
+ * looking it up.
  */
 export async function compareModes(app: App, known?: SystemRecord): Promise<void> {
   const state = app.store.getState();

@@ -3,8 +3,8 @@ import type { App } from '../../app/state/app.ts';
 import { useApp, useShell } from '../kit/context.ts';
 
 /**
- * Returns the app of each run on screen: first the main run, then the runs that are compared with
- * it.
+ * Returns the `App` (store and actions) of each run on screen: first the main run, then the runs
+ * that are compared with it.
  */
 export function useComparedApps(): readonly App[] {
   const shell = useShell();

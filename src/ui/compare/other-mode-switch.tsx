@@ -10,8 +10,8 @@ export function OtherModeSwitch(props: { readonly label: (p: { mode?: string }) 
   const { setShowOtherMode } = useActions();
   const [isOn, mode] = useApp(useShallow((state) => [state.showOtherMode, state.otherMode?.mode]));
   const name = useModeName(mode);
-  // The switch is hidden if it is on but there is no other mode to show. Track the focus, so that
-  // the switch does not disappear while it is focused.
+  // The switch hides itself when it is on and there is no other mode to show. `hasFocus` keeps it
+  // visible for as long as it is focused.
   const [hasFocus, setFocus] = useState(false);
   if (isOn && !mode && !hasFocus) return null;
   return (

@@ -15,9 +15,9 @@ function isEssential({ marks }: Diagram, mark: DiagramMark): boolean {
 }
 
 /**
- * Returns the preparatory messages of each successful update. These are the messages that replicas
- * exchanged for the update before its write was sent. They count as preparatory only if at least
- * one of them is a reply.
+ * Returns the messages that replicas exchanged to prepare each successful update, which means
+ * before its write was sent. An update's messages are included only if at least one of them is a
+ * reply.
  */
 function preparatoryMessages({ requests, messages, lanes }: Diagram): DiagramMessage[] {
   return requests.flatMap(({ record: { id, op, outcome } }) => {

@@ -42,6 +42,7 @@ export interface DiagramFitOptions {
   readonly hasHeadings?: boolean | undefined;
 }
 
+/** The font size, arrangement and layouts with which the diagrams fit their box. */
 export interface DiagramFit {
   readonly fontSizePx: number;
   readonly isSideBySide: boolean;
@@ -105,7 +106,7 @@ function* arrangementsOf(
   for (const ways of count === 1 ? [together] : [together, ['scrolled'] as const])
     for (const direction of directions)
       for (const isBrief of [false, true]) {
-        // Shrink the font only a little while trying the full labels. Short labels in a readable
+        // With full labels, shrink the font only a little. Short labels (`isBrief`) in a readable
         // font are better than full labels in a tiny font.
         const smallest = isBrief ? MIN_FONT_PX : Math.max(12, Math.round(0.72 * largest));
         for (
@@ -205,8 +206,8 @@ export function fitDiagrams(
     const fit = attempt(arrangement);
     if (fit.fits) return zoom === 1 ? fit : attempt({ ...arrangement, isBrief: false }, zoom);
   }
-  // No arrangement fits, so let the time axis scroll. Since it scrolls anyway, make it a little
-  // longer than it needs to be.
+  // No arrangement fits, so let the time axis scroll. Extra length then costs little, so make the
+  // axis longer than the minimum.
   const needed = Math.max(span ? 24 : 0, ...layouts.map((layout) => layout.length));
   return attempt(scrolled, zoom * Math.max(1, ((options.grows ? 1.5 : 1.1) * needed) / length));
 }

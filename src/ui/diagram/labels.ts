@@ -37,18 +37,19 @@ export interface DiagramLabelContext {
   /** True to use shorter labels, for a diagram with little room. */
   readonly isBrief?: boolean;
   /**
-   * True to show how many replicas received the write. This applies only to a diagram with a single
-   * request. The replicas are counted by their lanes, so set this only if every replica has a lane.
+   * True to show how many replicas received the write, in a diagram with a single request. Only
+   * replicas that have a lane are counted, so set this only if every replica has one.
    */
   readonly countsCopies?: boolean;
 }
 
+/** One small box of text in a label. */
 export interface LabelChip {
   readonly text: string;
   readonly kind: 'value' | 'stored' | 'entry' | 'leader' | 'note' | 'ok' | 'wait' | 'bad' | 'wrong';
   /**
-   * A number that selects the chip's colour. A chip that shows a value uses the number of the write
-   * that the value is based on. A chip that shows a log entry uses the entry's Raft term.
+   * A number that selects the chip's colour. For a value, it is the number of the write that the
+   * value comes from. For a log entry, it is the entry's Raft term.
    */
   readonly colour?: number;
 }
@@ -163,8 +164,8 @@ function resultChip(
       kind: 'bad',
     };
   if (outcome === 'unknown') {
-    // Check whether a reply arrived. An unknown outcome need not mean a timeout, because a replica
-    // can reply that it does not know the outcome.
+    // An outcome can be unknown for two reasons: no reply arrived, or a replica replied that it
+    // does not know the outcome. Find out which.
     const hasReply = diagram.messages.some(
       (message) =>
         message.to === request.lane &&
@@ -231,8 +232,8 @@ export function resultChips(
 }
 
 /**
- * Formats a write's timestamp. `before` is the previous timestamp. If `stamp` is less than 1 ms
- * later, the two could look the same when rounded. The text then shows the difference, as in
+ * Formats a write's timestamp, `stamp`. If it is less than 1 ms after the previous timestamp,
+ * `before`, the two could look the same when rounded. The text then shows the difference, as in
  * "<before> + 3 µs".
  */
 function stampText(stamp: Micros, before: Micros | null): string {
@@ -314,8 +315,8 @@ export function chipsForMark(
       );
     case 'reaches': {
       const { gathered, lacksLeader } = mark;
-      // A quorum of one means asynchronous replication, where only the primary has to answer. So
-      // report that the primary cannot be reached.
+      // A quorum of one (`gathered.of`) means asynchronous replication, where only the primary has
+      // to answer. Missing that quorum therefore means that the primary cannot be reached.
       if (gathered.of === 1) return chip('bad', text.noLeader);
       if (lacksLeader && gathered.have >= gathered.need) return chip('bad', text.knowsNoLeader);
       return chip('bad', text[isBrief ? 'needs' : 'reaches'](gathered));
@@ -367,8 +368,10 @@ export function diagramLabels(context: DiagramLabelContext, diagram: Diagram): D
   for (const mark of [...leaders, ...marks]) {
     const { lane, at, is } = mark;
     // Two kinds of mark get no label:
-    // - An election mark, if the end of the replica's lane already shows its election state.
-    // - A value, if the diagram has no requests and no clients, and so is only about an election.
+    // - An election mark, if the end of the replica's lane already shows its election state
+    //   (`standing`).
+    // - A `value` mark in a diagram that is only about an election, meaning one with no requests
+    //   and no clients.
     const isShownAtLaneEnd =
       lanes[lane]!.standing && ['stands', 'leads', 'refuses', 'stepsDown'].includes(is);
     const chips =

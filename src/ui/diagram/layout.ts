@@ -21,7 +21,7 @@ export interface LayoutSpace {
   readonly direction: 'right' | 'down';
   /** The length of the time axis. */
   readonly length: number;
-  /** The distance between two lanes. */
+  /** The distance between two adjacent lanes. */
   readonly pitch: number;
   /** If set, the time axis is drawn to scale and covers this duration. */
   readonly span?: Micros | undefined;
@@ -69,8 +69,8 @@ const GAP = 0.25;
 const WRAP_WIDTH = 6;
 const TWO_LINES_HEIGHT = 2.9;
 /**
- * A message in flight is drawn only after it has travelled this fraction of its way. A message that
- * has only just left would hide the label at its sender.
+ * A message in flight is drawn only after it has covered this fraction of its distance. Drawn any
+ * earlier, it would hide the label at its sender.
  */
 const MIN_PROGRESS = 0.06;
 /** The minimum length of an arrow along the time axis, so that no message seems to take no time. */
@@ -135,8 +135,8 @@ function evenAxisOf(diagram: Diagram, labels: readonly SizedLabel[], space: numb
       [at, Infinity, length - lead],
     );
     latest[lane] = label;
-    // The label of a wrong result is opaque and would hide an arrow. So make the next arrow that
-    // crosses this lane start after the label.
+    // The label of a wrong result is opaque and would hide any arrow behind it. So make the next
+    // arrow that crosses this lane start after the label.
     const crossing =
       label.chips[0]?.kind === 'wrong' &&
       messages.find(
@@ -197,8 +197,8 @@ function toScaleAxisOf(
 }
 
 /**
- * Positions the labels on the axis. On an axis that is drawn to scale, labels can overlap. A minor
- * label is then dropped, and any other label is shifted.
+ * Positions the labels on the axis. On an axis that is drawn to scale, labels can overlap. An
+ * overlapping label is dropped if it is marked `isMinor`, and shifted otherwise.
  */
 function placeLabels(
   labels: readonly SizedLabel[],

@@ -73,9 +73,9 @@ export function DiagramLegend(props: {
       {(['stored', 'log'] as const)
         .filter((is) => marks.has(is))
         .map((is) => (
-          // If the diagram shows no `stored` label, make this entry invisible but keep its space.
-          // The legend's height decides which labels fit in the diagram. If those labels also
-          // decided the height, the two would depend on each other.
+          // If the diagram shows no `stored` label, hide this legend entry but keep its space.
+          // Removing it could change the legend's height, which decides which labels fit in the
+          // diagram, which in turn decides whether the entry is needed.
           <span
             key={is}
             style={is === 'stored' && !props.hasStored ? { visibility: 'hidden' } : {}}

@@ -236,8 +236,8 @@ export function DiagramPlot(props: Props) {
       : undefined;
   const anchorOf = (time: number): number => (time === diagram.from ? 0 : layout.positionOf(time));
   const isRoomy = direction === 'right' && pitch >= 3.6;
-  // A partition's label goes at the end of the partition's line. Check that this space is free of
-  // the crosses that mark lost messages.
+  // A partition's label goes at the end of the partition's line, unless the cross that marks a lost
+  // message is already there.
   const isEndFree = layout.messages.every(
     ({ message, end }) => message.end !== 'cut' || end[0] < layout.length - PARTITION_LABEL_LENGTH,
   );
@@ -272,9 +272,9 @@ export function DiagramPlot(props: Props) {
             className="diagram-label"
             data-of={of}
             style={{
-              // Position the label in two parts: its time as a percentage of the plot, plus an
-              // offset from there in em. The label then stays next to its time when the plot is
-              // scaled.
+              // Place the label's anchor (its time) as a percentage of the plot, and offset the
+              // label from that anchor in em. The label then stays next to its time when the plot
+              // is scaled.
               ...geometry.at([anchorOf(at), acrossOf(lane)]),
               [direction === 'down' ? 'marginTop' : 'marginLeft']:
                 `${(start + length / 2 - anchorOf(at)).toFixed(2)}em`,

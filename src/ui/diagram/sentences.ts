@@ -31,9 +31,9 @@ export function diagramSentences(
     return mark.is === 'stored' ? text.stores(said) : mark.is === 'log' ? text.log(said) : said;
   };
   /**
-   * Lists the names of the replicas on one side of a partition that begins at time `at`. It starts
-   * at `lane` and walks through the neighbouring lanes in the direction `step` (1 or -1). It stops
-   * at the last replica, or at another partition that begins at the same time.
+   * Lists the names of the replicas on one side of a partition that begins at time `at`. The list
+   * starts at `lane`, and continues through the neighbouring lanes in the direction `step` (1 or
+   * -1). It ends at the last replica, or at another partition that begins at the same time.
    */
   const sideOf = (lane: number, step: number, at: Micros): string => {
     const isLast = (index: number) =>

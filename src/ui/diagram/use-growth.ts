@@ -9,8 +9,8 @@ import type { DiagramLayout } from './layout.ts';
 import type { Size } from './measure.ts';
 
 /**
- * How much is drawn before and after the visible part, in viewport lengths, so that scrolling does
- * not reveal a gap.
+ * How far beyond each edge of the viewport the diagram is drawn, in viewport lengths, so that
+ * scrolling does not reveal a gap.
  */
 const MARGIN = 0.75;
 

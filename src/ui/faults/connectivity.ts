@@ -8,9 +8,9 @@ type Network = Pick<RunSummary, 'faults' | 'groups'>;
 /**
  * Returns whether messages from host `from` reach host `to` and, if not, why.
  *
- * Several reasons can apply at once. A fault that blocks or holds messages then takes priority over
- * a cut link or a crash. Healing the link or restarting the host would not help, because the
- * blocking fault would remain.
+ * If several reasons apply, a fault that blocks or holds messages is reported rather than a cut
+ * fibre or a crash. Repairing the fibre or restarting the host would not help while that fault
+ * remains.
  */
 export function linkStateBetween(
   { faults, groups }: Network,

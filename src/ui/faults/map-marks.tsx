@@ -60,8 +60,8 @@ function StormWaves({ curve, layout }: { curve: CableCurve; layout: MapLayout })
 type Pair = readonly [from: string, to: string];
 
 /**
- * Replaces the host pairs that a one-way partition blocks with one pair for each cable in the cut.
- * Such a partition blocks many pairs, and marking them all would clutter the map.
+ * A one-way partition blocks many host pairs, and marking them all would clutter the map. This
+ * replaces those pairs with one pair for each cable that the partition cuts.
  */
 function collapseOneWayCuts(
   blocked: readonly Pair[],
@@ -73,8 +73,8 @@ function collapseOneWayCuts(
     if (own.length === 0 || !own.every((pair) => pairs.some(matchesHostPair(...pair))))
       return pairs;
     // Find all sites on the side that cannot send. Start with the sites of that side's hosts, then
-    // follow every link that is not cut. This adds the junctions, which have no host but may be the
-    // end of a cut cable.
+    // follow every fibre that is not cut. This also finds the junctions: sites that have no host,
+    // but may be the end of a cut fibre.
     const blockedSites = new Set(
       scenario.hosts.filter(({ id }) => cut.groups[0]!.hosts.includes(id)).map(({ site }) => site),
     );
@@ -91,8 +91,8 @@ function collapseOneWayCuts(
 }
 
 /**
- * Returns true if every path between the two hosts crosses a link that is already marked as
- * blocked. Such a pair needs no line of its own.
+ * Returns true if every path between the two hosts crosses a cable or same-site connection that is
+ * already marked as blocked. Such a pair needs no line of its own.
  */
 function isBehindMarks(
   { cables, sameSiteLinks }: MapLayout,
@@ -148,7 +148,8 @@ function BlockedDirections(props: MarksProps) {
     if (!found) return null;
     const { path, direct, towards } = found;
     const [from, to] = pair;
-    // If a host is isolated, its label says so. Do not also draw a dotted "blocked" line to every other host.
+    // An isolated (`muted`) host is labelled as such, so do not also draw a dotted "blocked" line
+    // from it to every other host.
     if (!direct && kind === 'block' && (muted(from) || muted(to))) return null;
     if (!direct && kind === 'block' && isBehindMarks(layout, blocked, pair)) return null;
     const oneWay = kind === 'block' && !blocked.some(matchesHostPair(to, from));
@@ -221,7 +222,7 @@ function pathBetween(
 }
 
 /**
- * Returns a link's faults as space-separated tokens for the stylesheet, or '' if there are none.
+ * Returns a fibre's faults as space-separated tokens for the stylesheet, or '' if there are none.
  */
 export function linkFaultTokens(
   { faults, cutPositions }: RunSummary,
@@ -240,6 +241,7 @@ export function linkFaultTokens(
     .join(' ');
 }
 
+/** Returns a short text for each fault of a fibre. */
 export function linkFaultTexts(
   { text, scenario }: FaultTextContext,
   { faults }: RunSummary,
@@ -259,8 +261,8 @@ export function linkFaultTexts(
  * Describes a host's faults, other than a crash or pause.
  *
  * `where` is 'plates' for the text tags on the map, and 'label' for the host's accessible label.
- * The two differ if the host is blocked from only some of its peers. Icons on the map already show
- * that fault, so the tags omit it.
+ * Only the accessible label mentions that the host is blocked from some of its peers, because the
+ * map already shows that with icons.
  */
 export function hostFaultTexts(
   { text, scenario }: FaultTextContext,
@@ -302,7 +304,7 @@ function isolationText(
 
 /**
  * Returns the text tags to show on the map: a tag for each fault of a replica, and a tag for each
- * faulty link.
+ * faulty cable.
  */
 export function faultTags(
   { layout, textContext, summary }: MarksProps,
@@ -315,14 +317,15 @@ export function faultTags(
   );
   const onLinks = layout.cables.map(({ fibre: subject, a, b }) => {
     const usual = summary.cutPositions[subject] === undefined && cableDelays[subject]?.tag;
-    // On small screens, leave the word "storm" out of the label: the waves drawn on the link already show it.
+    // On a phone, leave the word "storm" out of the tag, because the waves drawn on the cable
+    // already show it.
     const text =
       linkFaultTexts(textContext, summary, subject)
         .filter((part) => layout.kind !== 'phone' || part !== textContext.text.tag.storm)
         .join(' · ') ||
       usual ||
       '';
-    // The arrows of a one-way link are drawn in its middle, so move the tag away from there.
+    // A one-way cable has arrows drawn in its middle, so move the tag away from there.
     const position = linkFaultTokens(summary, { id: subject, a, b }).includes('one-way')
       ? 320
       : 500;

@@ -81,6 +81,7 @@ function tapTargets(
   });
 }
 
+/** Lets the user pick a message in flight on the map, and opens a menu of faults to apply to it. */
 export function MessageFaultTool(props: ToolProps) {
   return (
     <>

@@ -1,4 +1,7 @@
-/** The storm tool: the user drags an area over the map, and on release the links under it become lossy. */
+/**
+ * The storm tool. The user drags a storm (an area of message loss) over the map, and on release the
+ * fibres under it start to lose messages.
+ */
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
 import { polylinePath } from '../map/render/geometry.ts';
@@ -29,7 +32,7 @@ export interface StormToolProps {
    * simulated time while the tool is open.
    */
   readonly onHold: (held: boolean) => void;
-  /** Called with the ids of the covered links when the user drops the storm. */
+  /** Called with the ids of the fibres under the storm when the user drops it. */
   readonly onBreak: (fibres: readonly string[]) => void;
   /** Called when the user cancels. */
   readonly onLeave: () => void;

@@ -4,14 +4,14 @@ import type { TimelineMark } from '../../engine/internal.ts';
 import './cell.css';
 
 /**
- * A kind of request result that a cell can show. `atRisk` is a write that reconciling the replicas
- * would erase.
+ * A kind of request result that a cell can show. `atRisk` is a write that would be lost if the
+ * diverged replicas were reconciled.
  */
 export type DrawnResultKind = TimelineMark | 'atRisk';
 
 /**
- * A kind of result gets its cross symbol only if it has at least this share of the cell's requests.
- * With a smaller share, its part of the cell is not tall enough.
+ * A cell is a stacked bar with one part for each kind of result. A part is tall enough for its
+ * cross symbol only if it has at least this share of the cell's requests.
  */
 const MIN_SHARE_FOR_SYMBOL = 0.45;
 

@@ -124,7 +124,10 @@ function TimeAxis({ text, lanes: { durationMs } }: TextProps & { readonly lanes:
 
 type LegendEntry = keyof LaneMessages['legend'];
 
-/** Draws a legend with only the kinds of result that occur in the histories `all`. */
+/**
+ * Draws a legend that lists only the kinds of result that occur in at least one of the charts in
+ * `all`.
+ */
 export function LaneLegend(
   props: TextProps & { readonly all: readonly LaneChart[]; readonly hasFault?: boolean },
 ) {

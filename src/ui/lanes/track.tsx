@@ -20,8 +20,8 @@ export interface LaneTrackCell {
 }
 
 /**
- * Returns how many requests to draw with the pattern for `mark`. Requests of the kind `violation`
- * are added to `wrong` (stale reads), because a separate pattern for them would make the strip hard
+ * Returns how many requests to draw with the pattern for `mark`. The count for `wrong` (stale
+ * reads) also includes the `violation` requests, because one more pattern would make the strip hard
  * to read.
  */
 const drawnCount = (marks: Marks, mark: DrawnResultKind): number =>

@@ -24,8 +24,8 @@ export interface LogGridCell extends LogCellAppearance {
 export interface LogGridColumn {
   readonly id: string;
   /**
-   * Set for a column that has no entry. A `gap` replaces omitted entries, and `free` is empty space
-   * for future entries.
+   * Set for a column that has no log entry. A `gap` stands for omitted entries, and `free` is empty
+   * space for future ones.
    */
   readonly kind?: 'gap' | 'free' | undefined;
   /** The column's width, relative to the other columns. */

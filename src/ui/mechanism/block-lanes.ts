@@ -19,9 +19,9 @@ export interface BlockLanes {
 
 const LANES_MAX = 3;
 /**
- * Returns how far the longest chain may get ahead of a discarded fork of `length` blocks before the
- * fork is hidden. The limit grows with the fork's length. A long fork comes from a long partition,
- * and by the end of such a partition the winning chain is already far ahead.
+ * Returns how many blocks ahead the longest chain may get before a discarded fork of `length`
+ * blocks is hidden. Longer forks get a higher limit: they come from long partitions, after which
+ * the winning chain is already far ahead.
  */
 const maxLeadOver = (length: number): number => Math.max(20, 2 * length);
 
@@ -59,8 +59,9 @@ function followedLanes(tree: BlockTree, { groups, faults }: Network): ChainLane[
 }
 
 /**
- * Returns a list with at most one row, for the longest fork that no replica follows any more. A
- * fork qualifies only if it is recent, or if it contains a write from one of the user's clients.
+ * Returns the row for the longest fork that no replica follows any more, as a list that is empty if
+ * there is none. A fork qualifies only if it is recent, or if it contains a write by one of the
+ * user's clients.
  */
 function discardedLane(tree: BlockTree, followed: readonly ChainLane[]): ChainLane[] {
   const live = new Set(followed.flatMap(({ blocks }) => blocks));

@@ -33,8 +33,8 @@ export function ServiceCallsView({ labels }: { readonly labels: MechanismTextCon
   const trail = useTracedPayment();
   const inFlight = useApp(({ summary }) => summary.flows?.inFlight ?? null);
   const snapshot = useDiagram({ about: trail ? [trail.operation.id] : [] });
-  // The diagram shows only the first answer that the client got. If that answer was "outcome
-  // unknown", the client has since asked again, so add a line with what it has learned.
+  // The diagram shows only the client's first answer. A client that was told "outcome unknown" asks
+  // again, so in that case add a line that says what it has learned since.
   const learned =
     flowText && trail?.operation.outcome === 'unknown' && paymentStatusText(flowText, trail);
   return (

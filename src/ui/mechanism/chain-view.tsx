@@ -23,8 +23,9 @@ const PER_ROW = { least: 8, most: 18 };
 const MAX_DRAWN = 3 * PER_ROW.most;
 
 /**
- * Names a fork after the cities of the hosts that follow it. There is one exception: if a live fork
- * has a single host whose city has other hosts too, the fork is named after that host.
+ * Names a fork after the cities of the hosts that follow it. If only one host follows it, and that
+ * host's city has other hosts too, the fork is named after the host instead. That exception does
+ * not apply to discarded forks.
  */
 function nameOf(
   { words, scenario }: MechanismTextContext,

@@ -1,7 +1,7 @@
 /**
- * A close-up of the road behind a moving client, such as a delivery rider. A second client watches
- * by reading the rider's position. The close-up marks the position that was last read, to show how
- * stale that read is.
+ * A close-up of the road behind a moving client, such as a delivery rider. A second client tracks
+ * the rider by reading its position from the store. The close-up marks the position that this
+ * client last read, to show how stale the read is.
  */
 import type { CSSProperties } from 'react';
 import type { TrackSettings } from '../../engine/internal.ts';

@@ -16,14 +16,16 @@ export interface MechanismTextContext {
   readonly text: MechanismMessages;
   readonly scenario: Scenario;
   /**
-   * Looks up the label `name` in the texts of the loaded system (a model of a real service), and
-   * fills in any measured values. Returns undefined if the system has no such text.
+   * Returns the text called `name` that the loaded system (a model of a real service) supplies,
+   * with any readings (numbers measured from the run) filled in. Returns undefined if the system
+   * has no such text.
    */
   readonly custom: (name: string) => string | undefined;
   /** What the loaded system calls a write to the displayed key, as a singular and a plural noun. */
   readonly noun: readonly string[] | undefined;
 }
 
+/** Selects the colour in which a status or result is drawn. */
 export type StatusTone = 'plain' | 'active' | 'ok' | 'wait' | 'bad';
 
 export const RESULT_TONES: Readonly<Record<ShownRequest['result'], StatusTone>> = {
@@ -87,8 +89,8 @@ export function seenValueText(
 }
 
 /**
- * Returns the display name for each result that a single request can have. These are the same names
- * that label counts of requests, except that a confirmed write gets a longer name.
+ * Returns the display name of each result of a single request. The names are those used for counts
+ * of requests, except that a confirmed write gets a longer one.
  */
 const resultNames = ({ words, text }: MechanismTextContext) => ({
   ...words.outcomes.result,

@@ -101,8 +101,9 @@ function Totals({ labels: { words }, lane: { counts, anomalies } }: Omit<LanePro
 function Median({ labels, lane, span }: LaneProps) {
   const { text } = labels;
   const { request, isCutOff } = lane;
-  // If the median request was answered, show only its latency, in a neutral tone. It stands for all
-  // answered requests of the lane, so its own result, such as a stale read, would be misleading.
+  // `request` is the lane's median request, and stands for all the answered ones. If it was
+  // answered, show only its latency, in a neutral tone. Its own result, such as a stale read, would
+  // be mistaken for that of the whole lane.
   const isTypical = ['ok', 'stale', 'atRisk', 'lost'].includes(request?.result ?? '');
   const tone = isTypical || !request ? 'active' : RESULT_TONES[request.result];
   return (

@@ -39,7 +39,7 @@ export interface MechanismProps {
    * True to draw a space-time diagram of the latest requests or election instead of `mechanism`.
    */
   readonly isDiagram?: boolean;
-  /** A finished exercise run to draw instead of the run on screen. */
+  /** The finished run of an exercise, to draw instead of the run on screen. */
   readonly trial?: ExerciseTrial;
   /**
    * True if the user controls the run. Any title, legend and summary that were written for a
@@ -66,8 +66,9 @@ function useCustomText(
   return (name) => {
     const template = templates.get(prefix + name);
     if (template === undefined || readingsInTemplate(template).length === 0) return template;
-    // If a summary starts with a count, hide the summary while the count is zero. It is replaced by
-    // a no-break space, which keeps the line's height.
+    // A summary template may start with a reading (a number measured from the run). Hide the
+    // summary while that number is zero, by returning a no-break space, which keeps the line's
+    // height.
     const isEmpty =
       name === 'summary' &&
       template.startsWith('{') &&
@@ -179,9 +180,9 @@ export function MechanismView(props: MechanismProps & { readonly text: Mechanism
   const hasFlows = useApp(({ summary }) => summary.flows !== undefined);
   const mechanism = props.mechanism ?? defaultMechanism(scenario, hasBlocks);
   const { service, key } = displayedDataOf(scenario);
-  // Look up the noun for a write in the loaded system (a model of a real service). When the next
-  // lesson loads, the system changes at once, but the old picture stays until the seek ends. So
-  // keep the old noun during a seek.
+  // `noun` is what the loaded system (a model of a real service) calls a write. When the next
+  // lesson loads, the system changes at once, but the old picture stays on screen until the seek
+  // ends. So keep the old noun during a seek.
   const noun = useValueHeldDuringSeek(system?.text[`noun.${service}.${key}`])?.split('|');
   const labels = {
     words,

@@ -14,8 +14,8 @@ export function MechanismFigure(props: {
   readonly labels: MechanismTextContext;
   readonly title: string;
   /**
-   * The loaded system (a model of a real service) may supply its own title. This number replaces
-   * any `#` in that title.
+   * The number that replaces any `#` in the title, if the loaded system (a model of a real service)
+   * supplies its own title.
    */
   readonly total?: number;
   readonly className?: string;

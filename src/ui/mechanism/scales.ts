@@ -1,6 +1,6 @@
 /**
- * Chooses the scales of the mechanism views. A view's settings can give a minimum (`total` or
- * `span`), so that runs with different strategies are drawn to the same scale.
+ * Chooses the scales of the mechanism views. A view's settings can give a minimum scale (`total` or
+ * `span`), so that runs with different strategies are drawn to the same one.
  */
 import type { LanesMechanism, QueueSnapshot, RequestLane } from '../../engine/internal.ts';
 

@@ -103,16 +103,16 @@ function Side(props: {
   const showsRefusals = useValueHeldDuringSeek(
     useApp((state) => isControlRevealed(state, 'refusals')),
   );
-  // While a lesson has not yet revealed its answer, show a write at risk as successful, so that the
+  // Until a lesson has revealed its answer, show an `atRisk` write as successful, so that the
   // picture does not give the answer away.
   const isHidden = side.request?.result === 'atRisk' && !showsRefusals;
   const request = isHidden ? { ...side.request, result: 'ok' as const } : side.request;
-  // A side that lacks a quorum counts as refusing only if it has confirmed no writes. Some sides
-  // can confirm writes without a quorum, such as an offline card terminal.
+  // Some sides can confirm writes without a quorum, such as an offline card terminal. So a side
+  // that lacks a quorum counts as refusing only if it has confirmed no writes.
   const isRefusing = lacksQuorum && showsRefusals === true && writes === 0;
   const isWithheld = (side.isUnavailable || isRefusing) && !isRepaired && shares.length === 0;
-  // Count the requests that had each kind of problem. Omit a count of 1 if that one request is the
-  // user's, because it already has its own note.
+  // Count the requests for each kind of problem. Omit a count of 1 if that one request is the
+  // user's, because the user's request has its own note.
   const problems = resultCountTexts(
     words,
     counts,

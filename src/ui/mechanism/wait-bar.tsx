@@ -13,7 +13,7 @@ export function MedianLatencyBar(
   props: Pick<WaitSummary, 'median'> & {
     readonly labels: MechanismTextContext;
     readonly span: number;
-    /** True if the network has a route, but the requests timed out. */
+    /** True if the requests timed out although the network had a route for them. */
     readonly isLate?: boolean;
     readonly counts?: WaitSummary['counts'];
   },

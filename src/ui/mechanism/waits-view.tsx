@@ -7,7 +7,8 @@ import { cssPercent, axisLengthFor } from './scales.ts';
 import { MedianLatencyBar } from './wait-bar.tsx';
 
 /**
- * Shows the median latency that each place sees, as one group of bars for each period of the run.
+ * Shows the median latency for the clients in each location, as one group of bars for each period
+ * of the run.
  */
 export function LatencyByPlaceView(props: {
   readonly labels: MechanismTextContext;

@@ -5,10 +5,13 @@ import { runAsPlayed } from '../../app/run/played.ts';
 
 const REPAIR_KINDS = ['heal', 'restart', 'unblock', 'release', 'resume'] as const;
 
+/**
+ * Whether the replicas have converged since the last fault was repaired, and how long that took.
+ */
 export type ConvergenceAfterRepair =
   /**
-   * There is no convergence time to report. With `apart`, a link is still cut, blocked or holding
-   * messages back. With `no-repair`, no fault has been repaired yet.
+   * There is no convergence time to report. `apart` means that messages between some hosts are
+   * still cut off, blocked or held back. `no-repair` means that no fault has been repaired yet.
    */
   | { readonly kind: 'apart' | 'no-repair' }
   /** The replicas still differ. `after` is the time since the repair. */

@@ -14,8 +14,8 @@ import './dashboard.css';
  */
 export function Dashboard({ text }: { readonly text: DashboardMessages }) {
   const view = useDashboardView(text);
-  // Disable the figures during a replay, because the requests that they link to are not available
-  // yet.
+  // Clicking a figure lists the requests that it counts. Those are not available during a replay
+  // (`isFilling`), so disable the figures until it ends.
   const isFilling = useApp((state) => state.replayProgress !== null);
   return (
     <section className="dashboard" data-filling={isFilling || undefined} aria-label={text.label}>

@@ -23,8 +23,8 @@ interface MetersProps {
    */
   readonly runName?: string | undefined;
   /**
-   * False to leave out the buttons and links. Use this in a non-interactive picture, or if the
-   * explanation that they lead to is already open.
+   * False to leave out the buttons and links. Use this in a non-interactive picture, or inside the
+   * explanation that they would open.
    */
   readonly hasControls?: boolean;
 }
@@ -55,9 +55,9 @@ export function LoadedMeters({
   // to a minimum.
   const linksTerms =
     useApp((state) => currentPlayground(state) === null) && hasControls && !isBrief;
-  // Remember the replication mode in which the user pressed "See why", so that the button stays
-  // mounted in that mode. The explanation can seek to a time before the anomaly, which would
-  // normally remove the button. The focus could then not return to it.
+  // The "See why" button normally exists only once there is an anomaly. Its explanation can seek to
+  // an earlier time, which would unmount the button, and the focus could then not return to it. So
+  // remember the replication mode in which it was pressed, and keep it mounted in that mode.
   const mode = useApp((state) => state.mode);
   const [explainedMode, setExplainedMode] = useState<string | null>(null);
   const explain = (): void => {

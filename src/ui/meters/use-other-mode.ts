@@ -6,8 +6,8 @@ import { safeguardsSwitchedOff, modeWithoutSafeguardsText } from '../wording/saf
 import type { DashboardView } from './view.ts';
 
 /**
- * The same run is also simulated in the other replication mode, in the background. That simulation
- * counts as in sync while it is within this much playback time of the displayed run.
+ * The displayed run is also simulated in the other replication mode, in the background. That
+ * simulation counts as caught up while it is within this much playback time of the displayed run.
  */
 const LAG_ALLOWED: Micros = 1.5 * SECOND;
 

@@ -7,8 +7,8 @@ import type { Verdicts } from '../wording/outcomes.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
 
 /**
- * Returns the checkers' verdicts for the displayed data. A verdict is shown in green only if the
- * invariants of the whole system hold too.
+ * Returns the checkers' verdicts for the displayed service and key. A passing verdict is shown in
+ * green only if no invariant is broken anywhere in the system.
  */
 export function useVerdicts(scenario: Scenario, metrics: Metrics, outcomes: Outcomes): Verdicts {
   return verdictsOf(useMessages(), scenario, metrics, outcomes, {

@@ -5,6 +5,7 @@ import { metricsOf } from '../../worker/shared/metrics.ts';
 import { useApp, useMessages } from '../kit/context.ts';
 import type { MeteredRun } from '../wording/meters.ts';
 
+/** The scenario, metrics and text that the dashboard displays. */
 export type DashboardView = MeteredRun;
 
 export interface DashboardViewProps {

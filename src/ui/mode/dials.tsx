@@ -29,7 +29,7 @@ export function SystemSliders({
 }: {
   readonly record: SystemRecord;
   /**
-   * The most sliders to show. If the system has more, no sliders are shown here at all, and the
+   * The maximum number of sliders to show here. If the system has more, none are shown, and the
    * user reaches them through the settings button.
    */
   readonly maxSliders?: number;
@@ -80,7 +80,8 @@ function Range({ control }: { readonly control: ChoiceControl }) {
   const { options } = control;
   const chosen = useSelectedOption(control);
   const inForce = options.findIndex((option) => option === chosen);
-  // Keep the slider's thumb where the user dragged it until the run has applied the new option.
+  // `inForce` is the index of the option that the run uses, and `at` is the thumb's position. Keep
+  // the thumb where the user dragged it until the run has applied the new option.
   const [thumb, setThumb] = useState({ inForce, at: inForce });
   if (thumb.inForce !== inForce) setThumb({ inForce, at: inForce });
   const shown = options[thumb.at];
@@ -109,8 +110,9 @@ function ViewSelect({ record }: { readonly record: SystemRecord }) {
   const label = useLazy(loadControlMessages)?.views;
   const scenario = useApp((state) => state.scenario);
   const view = currentSystemView(record, scenario);
-  // Through the Inspect panel, the user can display a key that none of the views shows. In that
-  // case, select no view. If one stayed selected, choosing it would fire no change event.
+  // Each view in this selector displays one key, but the Inspect panel lets the user display any
+  // other key. In that case, select no view. If one stayed selected, choosing it again would fire
+  // no change event.
   const isOtherKey = scenario.shown !== undefined && scenario.shown.key !== view?.key;
   const gloss = fillInSettings(
     systemMessage(shell, `view.${view?.service}.${view?.key}.gloss`),

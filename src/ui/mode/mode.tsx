@@ -156,6 +156,7 @@ export function SettingsButton({
 export const isQuorumGridAvailable = (state: State): boolean =>
   isTunableMode(currentMode(state)) && hasPlainWallets(state.scenario) && !inLesson(state);
 
+/** Returns the tab at which the "What if?" panel opens. */
 export function firstWhatIfTab(state: State): PanelId {
   if (isQuorumGridAvailable(state)) return 'r-and-w';
   return canChangeLayout(state) ? 'replicas' : settingsTabFor(currentMode(state));

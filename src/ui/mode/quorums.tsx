@@ -83,8 +83,8 @@ function QuorumStepper({ tuner, field }: StepperProps) {
   const { need } = quorumAnalysis[field];
   const total = quorumAnalysis.replicas.length;
   const letter = LETTERS[field];
-  // Show a consistency level by its name only if it was chosen explicitly. If the level is just the
-  // mode's default, QUORUM, the number of replicas is more informative.
+  // Show a consistency level by its name only if it was chosen explicitly. For the mode's default
+  // level, QUORUM (whose `origin` is 'rule'), the number of replicas is more informative.
   const isNamed = typeof values[field] === 'string' && origin[field] !== 'rule';
   const button = (by: number, label: string, sign: string) => {
     const next = Math.max(1, Math.min(total, need + by));

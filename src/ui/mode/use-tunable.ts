@@ -17,6 +17,7 @@ import { applySettingChanges } from '../../app/run/tuning.ts';
 import type { ModeField } from '../../app/run/tuning.ts';
 import { useActions, useApp } from '../kit/context.ts';
 
+/** The current quorum settings of the displayed service, with functions that change them. */
 export interface ModeSettingsEditor {
   readonly tunable: TunableService;
   readonly set: <F extends ModeField>(field: F, value: QuorumSettings[F]) => void;

@@ -6,8 +6,8 @@ import type { PanelId } from '../../app/state/panels.ts';
 import { inOpening, inLesson, isPlayingRecording } from '../../app/player/guided.ts';
 
 /**
- * Returns the title and description of a page. If `id` is not a page, it returns those of the
- * playground.
+ * Returns the title and description of a page (a main section of the app). If `id` is not a page,
+ * it returns those of the playground.
  */
 export function useDestinationText(id: PanelId) {
   const { navigation } = useMessages();
@@ -18,7 +18,10 @@ export function useDestinationText(id: PanelId) {
     : { title: navigation.playground, hint: navigation.playgroundHint };
 }
 
-/** Returns the header's navigation entry that the current screen belongs to. */
+/**
+ * Returns the id of the destination (an entry in the header's navigation) that the current screen
+ * belongs to.
+ */
 export function useCurrentDestination(): PanelId {
   const page = useApp((state) => state.page);
   const learning = useApp(inLesson);

@@ -100,8 +100,8 @@ function Versions(props: {
         className="button quiet"
         onClick={({ currentTarget }) => {
           focusPopover(currentTarget);
-          // Any write merges the conflicting versions. So add an item that is already in the list,
-          // which merges them without adding anything new.
+          // Any write merges the conflicting versions. Adding an item that is already in the list
+          // is a write that changes nothing else.
           actions.change(props.client, { kind: 'act', name: 'add', fields: { item: first } });
         }}
       >

@@ -1,4 +1,7 @@
-/** A client's panel for multi-step payments. It shows the payment's outcome instead of a balance. */
+/**
+ * A client's panel ("phone") for flows, which are payments handled in stages. It shows the
+ * payment's outcome instead of a balance.
+ */
 import { selectedTransferIndex, selectableTransfers } from '../kit/offered.ts';
 import { useActions, useApp, useScreen, useShell } from '../kit/context.ts';
 import { OutcomeMark } from '../kit/icons/icons.tsx';

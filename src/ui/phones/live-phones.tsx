@@ -40,7 +40,8 @@ function FlowPhones() {
     useApp(({ summary }) => tracedClientOf(summary, state.followedPayment)) ?? shown[0]?.client;
   const first = shown[0]?.client ?? '';
   const isShown = shown.some(({ client }) => client === followed);
-  // If the user is watching a payment whose client is not on screen, show that client in the second row.
+  // `followed` is the client whose payment the user is watching. If that client is not on screen,
+  // show it in the second row.
   useEffect(() => {
     if (!isShown && followed !== undefined) screen.setState({ shownClients: [first, followed] });
   }, [screen, isShown, first, followed]);

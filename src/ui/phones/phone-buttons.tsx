@@ -29,7 +29,8 @@ export const PhoneButtons = memo(function PhoneButtons(props: PayerProps) {
   const flow = useLazy(focus.isMoneyTransfer ? loadFlowPhone : null);
   if (focus.isMoneyTransfer)
     return <div className="phone-acts">{flow && <flow.TransferButtons {...props} />}</div>;
-  // No balance button here: clients of multi-step payments, such as card terminals, can only pay.
+  // Leave out the balance button. The clients of a flow (a payment handled in stages), such as card
+  // terminals, can only pay.
   if (focus.isFlow || focus.isBehindFlows)
     return <div className="phone-acts">{!isReadOnly && <PayButton {...props} />}</div>;
   return (

@@ -46,8 +46,8 @@ export function useLastResultText({
       ({ version, cause }) => version === lastOperation?.id && cause === 'rollback',
     ),
   );
-  // True if a live replica still holds every lost write. A rolled-back write is then only "at
-  // risk", and not yet "undone".
+  // True if every lost write still exists on some live replica. A rolled-back write is then
+  // labelled "at risk" rather than "undone".
   const isHeld = useApp(({ summary: { wholeRun } }) => wholeRun.atRisk === wholeRun.lostWrite);
   const { undone, atRisk, wasConfirmed } = words.outcome;
   const headline = isHeld ? atRisk : undone;
@@ -105,9 +105,9 @@ export function usePhoneAnswer(phone: PhoneState): PhoneAnswer | null {
 }
 
 /**
- * Returns the phone's state for display. Before its first reply, a phone shows the wallet's initial
- * balance. That balance is hidden wherever it could contradict the map: in a lesson, and when
- * background clients use the same wallet.
+ * Returns the phone's state for display. Before its first reply, a phone normally shows the
+ * wallet's initial balance. This hook hides that balance where it could contradict the map: in a
+ * lesson, and when background clients use the same wallet.
  */
 export function useDisplayedPhone(phone: PhoneState): PhoneState {
   const isShared = useApp(({ scenario: { crowd } }) => crowd?.key === phone.key && crowd.size > 0);
@@ -123,7 +123,7 @@ export function useDisplayedPhone(phone: PhoneState): PhoneState {
  */
 export function useShowsPhoneCards(): boolean {
   const { system, valueKind = 'rupees' } = useShell();
-  // Lessons use rows, because they ask the user to check the balance as often as to pay.
+  // Lessons need rows, because they ask the user to check the balance as often as to pay.
   const needsRows = useApp((state) => hasFlows(state) || inLesson(state));
   return !system && valueKind === 'rupees' && !needsRows;
 }
@@ -245,8 +245,8 @@ export function PhoneBalance({
       className="number"
       // Longer amounts get a smaller font, so that the buttons beside them do not move.
       style={{ '--letters': reply.length } as CSSProperties}
-      // An accessible name must contain the button's visible text. So use `label` as the
-      // `aria-label` only if it contains that text, and otherwise as the `title`.
+      // `label` can be the `aria-label` only if it contains the button's visible text, as every
+      // accessible name must. Otherwise use it as the `title`.
       {...{ [displayValue || !label.includes(reply) ? 'title' : 'aria-label']: label }}
       onClick={() =>
         app.actions.openPanel('operations', behindBalance(phone, app.store.getState()))

@@ -35,8 +35,8 @@ export const stalenessText = (
     : undefined;
 
 /**
- * Renders the row of a client that makes multi-step payments. `isFollowed` is true if the user is
- * watching this client's payment. A narrow screen shows only that client's row.
+ * Renders the row of a client whose payments are flows (handled in stages). `isFollowed` is true if
+ * the user is watching this client's payment. A narrow screen shows only the followed client's row.
  */
 export function PaymentFlowRow({
   phone,

@@ -25,6 +25,7 @@ import './wallet-phone.css';
  */
 export const interactivePhonesModule = lazyModule(() => import('./live-phones.tsx'));
 
+/** Renders the "phones": the panels of the clients that the user controls. */
 export function Phones() {
   const isOpening = useApp(inOpening);
   const loaded = useLazyMapPart(

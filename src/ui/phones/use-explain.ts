@@ -6,8 +6,8 @@ import { useActions, useApp } from '../kit/context.ts';
  * Returns a callback that opens the space-time diagram of the client's last request, or undefined
  * if there is nothing to explain.
  *
- * The guided introduction has no diagram. During the introduction, the callback opens the list of
- * operations instead, and is returned only if the request failed.
+ * The opening (the guided introduction) has no diagram. There, a callback is returned only for a
+ * failed request, and it opens the list of operations.
  */
 export function useExplainLastRequest({ lastOperation }: PhoneState): (() => void) | undefined {
   const { openPanel } = useActions();

@@ -11,9 +11,9 @@ type Shown = Pick<State, 'scenario' | 'summary' | 'mode'>;
 type Named = Pick<ActivePolicyRule, 'id' | 'read' | 'write'>;
 
 /**
- * Returns a function that gives a policy rule its label. The label is the consistency levels that
- * the rule sets, or the rule's name if it sets none. For null (no active rule), the label is the
- * service's default levels.
+ * Returns a function that labels a policy rule with the consistency levels that the rule sets, or
+ * with its name if it sets none. Given null (no active rule), the function returns the service's
+ * default levels.
  */
 export function createPolicyRuleLabeller(
   state: Shown,

@@ -31,6 +31,10 @@ function columnOf(
   };
 }
 
+/**
+ * Explains a payment that last-write-wins lost: returns a sentence about the cause, and the two
+ * balances to draw.
+ */
 export function explainOverwrite(
   text: Text,
   evidence: EvidenceContext,

@@ -168,8 +168,8 @@ function cutText(
 }
 
 /**
- * Returns the cut links to blame for a violation. If a link dropped the message that carried the
- * write, that link is blamed. Otherwise all the links that formed the partition are.
+ * Returns the cut fibres to blame for a violation. If one fibre dropped the message that carried
+ * the write, that fibre is blamed. Otherwise all the fibres that formed the partition are.
  */
 export function linksCausingViolation(
   evidence: EvidenceContext,

@@ -45,9 +45,9 @@ export function findDivergedBalances(
   { periods, lostWrites }: Pick<RunSummary, 'periods' | 'lostWrites'>,
 ): DivergedBalances | null {
   if (lost) return null;
-  // Try the blamed operation first, and then the operation that missed the write (`cause.reader`).
-  // The blamed operation is not always the wrong one: the checker blames whichever answer completes
-  // its proof, and that answer may itself be correct.
+  // Look for the wrong answer. The checker blames whichever operation completes its proof
+  // (`blame`), and that operation's answer may be correct. So if the blamed operation gives no
+  // result, try the one that missed the write (`cause.reader`).
   const suspects = unproved ? [unproved.record?.id] : [violation?.blame, violation?.cause.reader];
   for (const answer of suspects.flatMap((id) => evidence.operations.get(id ?? -1) ?? [])) {
     const split = traceDivergedBalances(evidence, periods, lostWrites, answer);
@@ -68,9 +68,9 @@ function explainedLoss({ violations }: RunSummary, lost: LostWrite): Explanation
 }
 
 /**
- * Builds a violation for a single stale read, by checking it against the write that it missed. The
- * run's list of violations may have none for this read. That list comes from the online checker,
- * which restarts after each violation and so skips many stale reads.
+ * Builds a violation from a stale read and the write that it missed. The run's own list of
+ * violations may lack one for this read, because the online checker restarts after each violation
+ * and so skips many stale reads.
  */
 function staleReadViolation(
   { scenario, summary }: CaptionedRun,
@@ -96,8 +96,9 @@ function staleReadViolation(
         at: time,
       } as const)
     : alike;
-  // A violation without a cause is explained as replication lag. That could be wrong if a fault was
-  // active, since the fault may be the real cause. In that case, return no violation.
+  // A violation that has no `cause` is explained to the user as replication lag. If a fault was
+  // active, the fault may be the real cause, so return no violation rather than a wrong
+  // explanation.
   if (!cause && summary.faultyStretches.some((stretch) => periodOverlapsSpan(stretch, span)))
     return undefined;
   return {
@@ -178,8 +179,8 @@ export function chooseExplanationSubject(
         operationIn(summary, blame)?.op.f === 'read',
     );
   if (stale) return { violation: stale };
-  // If two of the user's payments conflict, `example` is the later one. If the earlier one was
-  // lost, explain that loss instead.
+  // If two of the user's payments conflict, `example` is the later one and `rival` the earlier. If
+  // `rival` was lost, explain that loss instead.
   const rival = example?.record?.byHand && example.op.f !== 'read' && example.missedWrite;
   const lostRival =
     rival && rival.byHand && summary.lostWrites.find((write) => write.version === rival.id);

@@ -28,6 +28,10 @@ export interface PaymentChain {
   readonly side: string | null;
 }
 
+/**
+ * How last-write-wins lost a payment: two chains of payments started from `startBalance`, and only
+ * one was retained.
+ */
 export interface PaymentOverwrite {
   readonly cause: 'partition' | 'race' | 'lag';
   readonly startBalance: number;
@@ -115,8 +119,8 @@ export function traceOverwrite(
   const apartFrom = (other: OperationRecord) =>
     findSeparatingSides(scenario, healed, [payment, other], span);
   const isApart = retained.some(apartFrom);
-  // Find each side's last payment before the repair, since both sides may have made further
-  // payments after the conflicting ones. The last payments left the balances that the user saw on
+  // Both sides may have made more payments after the two that conflict. Find each side's last
+  // payment before the partition was repaired, because those left the balances that the user saw on
   // the map.
   const repairedAt = (isApart && healed.findLast((period) => period.sides.length > 1)?.until) || 0;
   const lastLost = latestAfter(operations, payment, repairedAt);
@@ -125,8 +129,9 @@ export function traceOverwrite(
   const own = [...updateAncestry(operations, (isNewer ? lastRetained : winner).id)].filter(
     (update) => update.byHand && !ofLost.has(update),
   );
-  // Choose the payment that the explanation names on the winning side. Prefer one of the user's own
-  // payments. Otherwise use `winner`, which the list of lost writes also names.
+  // Choose `rival`, the payment on the winning side that the explanation names. Prefer one of the
+  // user's own payments. Otherwise use `winner`, so that the explanation agrees with the list of
+  // lost writes.
   const rival = [...own, ...retained].find(apartFrom) ?? own[0] ?? winner;
   const sides = apartFrom(rival)?.map(({ name }) => name);
   const isAtOnce =

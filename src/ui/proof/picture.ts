@@ -3,9 +3,8 @@ import type { ProofMessages } from './text/en.ts';
 
 export interface ProofDiagramBar extends ProofBar {
   /**
-   * The operation's role in the proof of a violation. The `misled` operation got a wrong reply.
-   * That reply would be valid only if the `misled` operation came both before and after the `clash`
-   * operation, which is impossible.
+   * The operation's role in the proof of a violation. The `misled` operation got a wrong reply:
+   * that reply would require it to come both before and after the `clash` operation.
    */
   readonly role: 'misled' | 'clash' | 'origin' | 'other';
 }

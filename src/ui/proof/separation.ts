@@ -2,6 +2,10 @@ import type { Micros, OperationRecord, Scenario } from '../../engine/internal.ts
 import type { ShownPeriod } from '../../worker/shared/metrics.ts';
 import { hostOfOperation } from '../wording/client-location.ts';
 
+/**
+ * The consecutive periods of a run, each with the sides into which the network was split at that
+ * time.
+ */
 export type NetworkPeriods = readonly ShownPeriod[];
 type Side = ShownPeriod['sides'][number];
 type Span = readonly [from: Micros, to: Micros];
@@ -33,7 +37,7 @@ export function findSeparatingSides(
 }
 
 /**
- * Returns the indices of the links between two sides of a partition. The partition has cut all of
+ * Returns the indices of the fibres between two sides of a partition. The partition has cut all of
  * them.
  */
 export function linksBetween({ fibres, hosts }: Scenario, sides: readonly [Side, Side]): number[] {

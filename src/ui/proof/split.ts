@@ -91,8 +91,8 @@ export function traceDivergedBalances(
       !ofOther.has(write),
   );
   const payments = [...own, ...other, ...elsewhere];
-  // Give up unless the payments explain both sides' balances. If they do not, a buggy protocol may
-  // have got the subtraction itself wrong, and the partition is not the explanation.
+  // Give up unless the payments add up to both sides' balances. A mismatch may mean that a buggy
+  // protocol subtracted wrongly, in which case the partition is not the explanation.
   const addsUp =
     start.data - totalOf(own) === balance && start.data - totalOf(other) === latest.data;
   if (!addsUp || !payments.every(isSuccessfulPayment)) return null;

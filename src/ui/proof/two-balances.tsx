@@ -11,8 +11,8 @@ export interface BalanceColumn {
   /** The name of a side of the partition, or of a place. */
   readonly place: string;
   /**
-   * The payment that is shown by name. Any other payments are shown as one amount, which is derived
-   * from the balances.
+   * The one payment that is shown with its client's name. Any other payments are shown as a single
+   * amount, derived from the balances.
    */
   readonly payment: { readonly clientName: string; readonly amount: number } | null;
   readonly balance: number;
@@ -25,8 +25,8 @@ export interface TwoBalancesData {
   readonly isCut: boolean;
   readonly columns: readonly [BalanceColumn, BalanceColumn];
   /**
-   * The balance that a single, unreplicated wallet would have. It is null once the second column's
-   * balance has overwritten the first.
+   * The balance that a single, unreplicated wallet would have. Null if the picture shows an
+   * overwrite instead, in which the second column's balance replaces the first.
    */
   readonly oneWallet: number | null;
 }

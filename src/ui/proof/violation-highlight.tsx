@@ -1,4 +1,7 @@
-/** Highlights a violation's cause on the map: the cut links, the replicas and the undelivered message. */
+/**
+ * Highlights a violation's cause on the map: the cut cables, the replicas and the undelivered
+ * message.
+ */
 import { useEffect, useMemo, useRef } from 'react';
 import type { App } from '../../app/state/app.ts';
 import { pointOnCable } from '../map/render/cable-curve.ts';
@@ -55,7 +58,7 @@ export function MomentPlate(shown: ShownViolationMoment) {
 }
 
 /**
- * Returns map layers that highlight a violation's links and replicas while the playhead is at
+ * Returns map layers that highlight a violation's cables and replicas while the playhead is at
  * `shown.moment`.
  */
 export const litBy = (shown: ShownViolationMoment, frame: App['frame']): HighlightLayers => ({

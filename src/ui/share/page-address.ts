@@ -40,8 +40,8 @@ export async function findPageAddress(url = baseUrl()): Promise<PageAddress> {
   // Treat any non-HTTP scheme as a file: Android opens downloads at a `content:` address.
   if (!protocol.startsWith('http')) return { url, reachableFrom: 'file' };
   if (!LOOPBACK.test(hostname)) return { url, reachableFrom: null };
-  // Skip the lookup of the LAN address if a public URL is configured. The public URL may point to
-  // another server on this computer, and the page must not contact that server.
+  // If a public URL is configured, do not ask its server for the LAN address. Even a loopback URL
+  // may then belong to another server on this computer, which the page must not contact.
   const network = publicUrl() ? null : await networkUrl(url);
   return network === null
     ? { url, reachableFrom: 'loopback' }

@@ -25,8 +25,8 @@ export function AppAlerts() {
       for (const { retry } of failures) retry();
     };
     const action = { label: words.trouble.reload, run };
-    // The banner cannot be closed while a part of the page is missing, because its button is the
-    // only way to get that part back.
+    // Do not let the user close the banner while part of the interface has failed to load, because
+    // the banner's button is the only way to retry.
     const close = failures.some(({ isMissing }) => isMissing) ? undefined : forgetFailures;
     return <Banner message={words.trouble.part} action={action} onClose={close} />;
   }

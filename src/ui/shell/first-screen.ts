@@ -14,8 +14,8 @@ import { pendingLoadCountStore } from '../kit/lazy.ts';
 const SETTLE_MS = 50;
 
 /**
- * The `gates` hold back background downloads. This function opens them once the first screen has
- * rendered and its chunks have arrived. Call it after the app has started.
+ * Opens the `gates`, which hold back background downloads, once the first screen has rendered and
+ * its chunks have arrived. Call it after the app has started.
  */
 export function watchFirstScreen(
   { app: { store }, screen }: Pick<ShellContext, 'app' | 'screen'>,
@@ -28,9 +28,9 @@ export function watchFirstScreen(
     const { page, summary } = store.getState();
     if (page === null) gates.run.open();
     const isDrawn = page === null ? summary.traceHash !== '' : screen.getState().isPageDrawn;
-    // Other downloads are normally delayed until the first screen has loaded all its chunks. Stop
-    // waiting for those chunks once the user has interacted with the page. The delayed downloads
-    // include the code that saves the user's work, which is needed now.
+    // Once the user has interacted with the page (`hasActed`), stop waiting for the first screen's
+    // remaining chunks. The delayed downloads include the code that saves the user's work, which is
+    // needed from then on.
     if (isDrawn && hasActed) finish();
     else if (isDrawn && pendingLoadCountStore.getState() === 0)
       timer ??= setTimeout(finish, SETTLE_MS);

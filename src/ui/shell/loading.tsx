@@ -27,7 +27,10 @@ export function MapLoadingIndicator() {
   return (isPrerendering || isTextLoading || isAwaited) && <LoadingIndicator />;
 }
 
-/** Shows a loading indicator in place of a page until the page has rendered its content. */
+/**
+ * Shows a loading indicator in place of a page (a main section of the app) until that page has
+ * rendered its content.
+ */
 export function PageLoading() {
   const words = useMessages();
   if (useScreen((state) => state.isPageDrawn)) return null;

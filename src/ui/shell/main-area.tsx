@@ -40,11 +40,11 @@ export function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hi
   // A script's step may hide the map. Show the map anyway while a modeless panel such as Inspect is
   // open, because such a panel points at replicas and messages on the map.
   const hidesMap = useApp(({ guided, panel }) => guided?.step.hidesMap && !isModeless(panel));
-  // Do not render the map until it first becomes visible. A URL that opens a full page then loads
-  // faster, because it does not wait for the map's layout.
+  // Do not render the map until it first becomes visible. A URL that opens another section of the
+  // app, which hides the map, then loads without waiting for the map's layout.
   const [wasShown, setWasShown] = useState(!hidden);
   if (!hidden && !wasShown) setWasShown(true);
-  // Likewise, do not load the side column and the bottom bar while a full page is loading as the
+  // Likewise, do not load the side column and the bottom bar while such a section is loading as the
   // first screen.
   const isPostponed = useScreen((state) => state.isFirstScreenLoading) && !wasShown;
   // Reset the error boundaries when the screen's content changes, so that a part that threw is

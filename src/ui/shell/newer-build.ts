@@ -9,9 +9,9 @@ export const newerBuildStore = createStore<{ readonly reload: (() => void) | nul
 }));
 
 /**
- * The key of a per-tab flag that survives a reload. When the user accepts an update, the page may
- * have to reload before the new service worker has activated. The reloaded page would see that
- * worker still waiting, and offer the same update again. The flag prevents that.
+ * The storage key of a per-tab flag that says that the user has just accepted an update. The page
+ * may have to reload before the new service worker has activated. Without the flag, the reloaded
+ * page would see that worker still waiting, and offer the same update again.
  */
 const ACCEPTED = 'cap-local-update';
 /**
@@ -50,9 +50,9 @@ export async function watchForNewerBuild({ tabStorage }: App): Promise<void> {
   check();
   registration.addEventListener('updatefound', check);
   workers.addEventListener('controllerchange', () => {
-    // Offer a reload in this tab when another tab accepts the update. This tab notices that as a
-    // change of its controller (its active service worker). Ignore the event when the page gets its
-    // first controller, because that worker belongs to the page's own build.
+    // When another tab accepts the update, this tab's controller (its active service worker)
+    // changes, so offer a reload here too. The event also fires when the page gets its first
+    // controller. Ignore that case, because that worker belongs to the page's own build.
     if (controller && workers.controller !== accepted) newerBuildStore.setState({ reload });
     ({ controller } = workers);
   });

@@ -94,8 +94,8 @@ function onChanges(records: readonly MutationRecord[]): void {
   }
   for (const [parent, changes] of translated) {
     const children = childrenBefore(parent, changes);
-    // Skip an element that had been translated before. Its previous children came from that earlier
-    // translation, and are not the nodes that React knows.
+    // Skip an element that had already been translated. Its previous children are then the
+    // translator's nodes, not the ones that React knows.
     if (children.some(isFont)) continue;
     originals.set(parent, { children, values });
     for (const child of children) parents.set(child, parent);

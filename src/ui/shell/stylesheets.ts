@@ -41,9 +41,9 @@ function hasRules({ sheet }: HTMLLinkElement): boolean {
 }
 
 /**
- * Starts retrying failed stylesheets. Call this before anything is lazy-loaded. A stylesheet
- * without rules is assumed to have failed, but one that is still loading has no rules either.
- * Before the first lazy load, no stylesheet is still loading.
+ * Starts retrying failed stylesheets. Call this before anything is lazy-loaded, while no stylesheet
+ * is still loading. A stylesheet that is still loading has no rules yet, and would be mistaken for
+ * a failed one.
  */
 export function retryStylesheets(): void {
   for (const link of document.querySelectorAll<HTMLLinkElement>('link[rel=stylesheet]'))

@@ -18,8 +18,8 @@ export interface MainButtonAction {
 
 /**
  * A selector for the elements that handle the Enter key themselves. On any other element, Enter
- * presses the main button. An answer option matches only until it is selected. So the first Enter
- * selects the option, and the second one presses the main button to confirm it.
+ * presses the main button. A question's option matches only while it is unselected, so the first
+ * Enter selects it and the second confirms it through the main button.
  */
 const HANDLES_ENTER = `button:not(.story-options > [aria-pressed=true]), a, input, select, textarea, summary,
   [role=button], [tabindex="0"], [data-keeps-enter]`;
@@ -37,7 +37,7 @@ export function MainButton({
   const button = useRef<HTMLButtonElement>(null);
   // Presenter view has a button of its own.
   const isPresenterView = useScreen((screen) => screen.isPresenterView);
-  // An embedded page must not take the focus from the page around it.
+  // When the app is embedded, it must not take the focus from the host page.
   const isEmbedded = useApp((state) => state.embedded);
   const press = (): void => {
     if (!isResting) onPress();
@@ -59,9 +59,8 @@ export function MainButton({
       className={`button story-next ${isSkip ? 'quiet' : ''}`}
       data-slide="omit"
       aria-disabled={isResting}
-      // While this button says Skip, ignore the second click of a double click. The first click may
-      // have advanced the script, which changed the button to Skip. The user did not mean to press
-      // Skip.
+      // Ignore the second click of a double click if the button now says Skip. The first click may
+      // have advanced the script and changed the label, and the user did not mean to skip.
       onClick={({ detail }) => (detail < 2 || !isSkip) && press()}
     >
       {label}

@@ -15,18 +15,18 @@ const REGIONAL_SPAN = 12;
 /** The minimum span of a zoomed map, in degrees, so that the region can still be recognised. */
 const MIN_SPAN = 8;
 /**
- * Racks and banks are drawn at an offset from their city. On a phone, the vertical part of that
- * offset is multiplied by this factor.
+ * Some hosts, such as racks and banks, are drawn at an offset from their city. On a phone, the
+ * vertical part of that offset is multiplied by this factor.
  */
 const COMPACT_Y_SCALE = 0.3;
 /**
  * On a phone, a bank's horizontal offset from its city is multiplied by this factor. That keeps the
- * bank's links long enough to show a fault.
+ * bank's cables long enough to show a fault.
  */
 const COMPACT_X_SCALE = 1.7;
 /**
- * The largest horizontal offset of a rack from its city, in drawing units. A host further out is
- * treated as a bank.
+ * The largest horizontal offset of a rack from its city, in drawing units. This is how the two
+ * kinds of host are told apart: one that is further out counts as a bank.
  */
 const MAX_RACK_OFFSET = 2;
 /**

@@ -175,7 +175,7 @@ export function meterFiguresText(wording: SummaryTextContext, readings: Readings
 }
 
 /**
- * Returns a key for the meters' figures. Screen readers announce the figures again whenever this
+ * Returns a key for the meters' figures, which are announced to screen readers again whenever the
  * key changes. To keep announcements rare, the key depends on the mode, the faults and the
  * verdicts, but not on individual requests.
  */

@@ -165,7 +165,8 @@ type ResultProps = PartProps & { readonly order: 'action' | 'earlier' };
 
 function Results(props: ResultProps) {
   const phones = useApp((state) => state.summary.phones);
-  // Skip multi-step payments, whose results are announced by the client's own panel.
+  // Skip flows (payments handled in stages), because the client's own panel announces their
+  // results.
   if (useApp(hasFlows)) return null;
   return phones.map((phone) => <Result key={phone.client} phone={phone} {...props} />);
 }
@@ -212,8 +213,8 @@ function Figures({ wording, name = '' }: PartProps & { readonly name?: string })
   const readings = { ...useMeterReadings(view), latency: latencyLineText(view) };
   const { outcomes, wholeRun } = view.metrics;
   const topic = useApp((state) => figuresAnnouncementKey(state, readings));
-  // Keep the figures marked for announcement after a repair, even while the new metrics are not
-  // ready. Removing the mark and adding it again would announce the figures twice.
+  // After a fault is repaired, keep the figures marked for announcement even while the new metrics
+  // are not ready. Removing the mark and adding it again would announce the figures twice.
   const isReady =
     (useApp(areMetricsReady) || outcomes.window.until !== null) && wholeRun.requests > 0;
   return (
@@ -238,8 +239,8 @@ function NamedCuts({ wording }: PartProps) {
   const { app, words, system } = useShell();
   const cuts = useApp((state) => state.scenario.cuts);
   const cutFibres = useApp(useShallow((state) => Object.keys(state.summary.cutPositions)));
-  // Do not offer these partitions in the guided introduction or in a lesson, which have their own
-  // controls.
+  // Do not offer the scenario's predefined partitions in the guided introduction or in a lesson,
+  // which have their own controls.
   const canCut = useApp((state) => !inOpening(state) && !inLesson(state) && !isInputLocked(state));
   const isUntouched = useApp(({ run, guided }) => run.interventions.length === 0 && !guided);
   if (!canCut || cuts.length === 0) return null;

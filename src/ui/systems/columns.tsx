@@ -1,6 +1,7 @@
 /**
- * A system (a model of a real service) has a table of results, with a column for each metric. This
- * file selects those columns and renders their values. The side-by-side view uses them too.
+ * A system (a model of a real service) has a table of results, with a column for each reading (a
+ * named number measured from the run). This file selects those columns and renders their values.
+ * The side-by-side view uses them too.
  */
 import { useState } from 'react';
 import { useStore } from 'zustand';
@@ -25,9 +26,9 @@ import { useReadings } from './system.ts';
 import './columns.css';
 
 /**
- * Returns the table's columns. A system's demos are grouped into chapters, and a chapter can choose
- * its own columns. If the user has watched a demo, the columns of that demo's chapter are used.
- * Otherwise the default columns for the displayed data are used.
+ * Returns the columns of the system's table of results. A system's demos (prepared runs) are
+ * grouped into chapters, and a chapter can choose its own columns. If the user has watched a demo,
+ * the latest one's chapter decides. Otherwise the default columns for the displayed data are used.
  */
 export function useSystemColumns(): readonly ScoreboardRow[] {
   const { app, mainApp = app, system: opened } = useShell();

@@ -8,7 +8,8 @@ import { useReadings } from './system.ts';
 
 /**
  * Checks the invariants of the open system (a model of a real service) at the current time. Returns
- * the names of the metrics that violate an invariant, or null while the metrics are being measured.
+ * the names of the readings (numbers measured from the run) that violate an invariant, or null
+ * while they are being measured.
  */
 export function useBrokenInvariants(): readonly string[] | null {
   const record = useShell().system?.record;

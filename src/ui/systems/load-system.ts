@@ -48,8 +48,8 @@ export async function loadSystem(
   if (!found) return { system: undefined, notice: omissionNotice(own) };
   const { record, builtIn } = found;
   const baseScenario = baseScenarioOf(scenario);
-  // The scenario may be a variant of another scenario, its base. Report only the problems of the
-  // base's system, because a variant may leave parts out on purpose.
+  // A scenario may be a variant of a base scenario, and may leave out parts of the base's system on
+  // purpose. So report only the problems that the base itself has.
   const ofBase = baseScenario === scenario ? own : readEmbeddedSystem(baseScenario);
   const base = ofBase.carried?.record ?? record;
   const [words, text] = await Promise.all([

@@ -13,7 +13,10 @@ function repriced<R extends Reading>(reading: R, prices: Prices): R {
 const priceIn = (prices: Prices, name: string): number | undefined =>
   Object.hasOwn(prices, name) ? prices[name] : undefined;
 
-/** Returns the metric definitions with the user's prices in place of the default ones. */
+/**
+ * Returns the definitions of the readings (numbers measured from a run), with the user's prices in
+ * place of the default ones.
+ */
 export const withPrices = (readings: Readings, prices: Prices): Readings =>
   Object.fromEntries(
     Object.entries(readings).map(([name, reading]) => {

@@ -1,4 +1,7 @@
-/** Default scoreboard metrics for the displayed data type, used if the system defines none. */
+/**
+ * The scoreboard's default readings (numbers measured from a run) for the displayed data type. They
+ * are used if the system defines none.
+ */
 import { allScoreboardColumns, defaultColumns } from '../../engine/internal.ts';
 import type { Readings, ScoreboardRow } from '../../engine/internal.ts';
 import { currentSystemView } from '../../app/run/choices.ts';
@@ -20,8 +23,8 @@ const USUAL_ROWS: Readonly<Record<NonNullable<DisplayedData['invariant']>, Score
 };
 
 /**
- * Returns the metrics to show for the run on screen, with their definitions and labels. `including`
- * names one extra metric to show even if it is not among the defaults, such as a metric from
+ * Returns the readings to show for the run on screen, with their definitions and labels.
+ * `including` names one more reading to show even if it is not among the defaults, such as one from
  * another chapter.
  */
 export function useScoreboard(

@@ -1,7 +1,6 @@
 /**
- * The custom meters of a system (a model of a real service). Each meter is a card for one column of
- * the system's table of results. The card shows the value that this column has in the table's
- * current row.
+ * The custom meters of a system (a model of a real service). Each meter is a card that shows one
+ * cell from the current row of the system's table of results.
  */
 import { unmetConditionKindOf } from '../../engine/internal.ts';
 import type { ScoreboardRow } from '../../engine/internal.ts';

@@ -91,8 +91,9 @@ export async function loadSystemWords(language: Language): Promise<RewordMessage
       if (!settings) return words;
       const group = keySettingsOf(settings, key);
       const table = group?.flow ?? DATA_KINDS[group?.kind ?? 'wallet'].flow;
-      // The key of a multi-step payment starts with the name of a service. Use that service's
-      // vocabulary. For example, a checkout uses the vocabulary of the stock service.
+      // The key of a flow (a payment handled in stages) starts with the name of a service, so use
+      // that service's vocabulary. For example, a checkout uses the vocabulary of the stock
+      // service.
       const [named = ''] = key.split(':');
       const own = wordsOf(
         subjectOf(system, scenario, table && named in scenario.services ? named : service, key),

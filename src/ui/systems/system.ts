@@ -27,7 +27,10 @@ export function useMeasurementSubscription(requests: readonly string[]): void {
   }, [requestTimeline, json]);
 }
 
-/** Returns the operations or accounts that make up the metric `reading`. Null until the worker replies. */
+/**
+ * Returns the operations or accounts that `reading` counts, or null until the worker replies. A
+ * reading is a named number measured from the run.
+ */
 export function useMetricCases(
   reading: NamedReading | undefined,
 ): readonly MetricCaseGroup[] | null {
@@ -40,9 +43,8 @@ export function useMetricCases(
 }
 
 /**
- * Returns the values of the named metrics at the playhead, or null until all of them are measured.
- * The metrics' definitions are looked up in `among` if it is given, and otherwise in the open
- * system.
+ * Returns the values of the named readings at the playhead, or null until all of them are measured.
+ * Their definitions are looked up in `among` if it is given, and otherwise in the open system.
  */
 export function useReadings(
   names: readonly string[],
@@ -68,8 +70,8 @@ export function useReadings(
 }
 
 /**
- * The system's text for `key`, with its metrics filled in. Null if there is no such text, or until the metrics are
- * measured.
+ * Returns the system's text for `key`, with the values of its readings filled in. Returns null if
+ * there is no such text, or until the readings are measured.
  */
 export function useSystemText(key: string | undefined): string | null {
   const { system, words } = useShell();

@@ -4,7 +4,7 @@ import { useReadings } from './system.ts';
 
 /**
  * Returns two counts of pending payments: those that are pending `now`, and those that have `ever`
- * been pending. The counts come from the same metrics as the system's table of results, so that the
+ * been pending. They are measured in the same way as in the system's table of results, so that the
  * numbers match.
  */
 export function usePendingPaymentCounts(): { readonly now: number; readonly ever: number } {

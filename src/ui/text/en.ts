@@ -34,8 +34,8 @@ export type Messages = typeof en & {
    */
   readonly about?: (request: Pick<OperationRecord, 'service' | 'op'>) => Messages;
   /**
-   * Describes the status of a multi-step payment, as its client learned it from the reply or from a
-   * later status check. This function exists only for a key that holds such payments.
+   * Describes the status of a flow (a payment handled in stages), as its client learned it from the
+   * reply or from a later status check. This function exists only for a key that holds flows.
    */
   readonly flowReply?: (
     request: OperationRecord,
@@ -43,7 +43,7 @@ export type Messages = typeof en & {
   ) => { headline: string; detail: string };
   /**
    * Describes what a call between services asks the called service to do. This function exists only
-   * for a key that holds multi-step payments.
+   * for a key that holds flows.
    */
   readonly flowCall?: (call: OperationId) => string;
 };

@@ -21,8 +21,8 @@ export const homePlaceName = (words: Messages, client: string, site: string): st
   Object.hasOwn(words.homes, client) ? nameOrId(words.homes, client) : placeName(words, site);
 
 /**
- * Returns the display name of a link. A link without a name of its own is named after the two
- * places in its id, as in "Mumbai-Delhi".
+ * Returns the display name of a fibre (a network connection between two sites). One without a name
+ * of its own is named after the two places in its id, as in "Mumbai-Delhi".
  */
 export function fibreName({ fibres, places }: Messages, id: string): string {
   const ends = id.split('-');
@@ -30,6 +30,7 @@ export function fibreName({ fibres, places }: Messages, id: string): string {
   return joinsPlaces ? ends.map((end) => nameOrId(places, end)).join('-') : nameOrId(fibres, id);
 }
 
+/** Returns the display name of one of a scenario's predefined partitions. */
 export const cutName = (words: Messages, id: string): string =>
   Object.hasOwn(words.cuts, id) ? nameOrId(words.cuts, id) : placeName(words, id);
 /** Lists the names of a partition's sides. An id that is not in `table` is read as site ids joined by "+". */

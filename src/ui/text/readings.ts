@@ -4,6 +4,10 @@ import { count, metres, rupees, shortDuration } from './format.ts';
 import type { OutcomeMessages } from './page/outcomes/en.ts';
 import { metricResultCountsText, resultCountTexts } from './scoreboard.ts';
 
+/**
+ * The value of each of a system's readings, by name. A reading is a named number measured from a
+ * run.
+ */
 export type SystemReadingValues = Readonly<Record<string, number | null>>;
 
 const FORMATS: Readonly<Record<NamedReading['unit'], (value: number) => string>> = {
@@ -18,7 +22,10 @@ const FORMATS: Readonly<Record<NamedReading['unit'], (value: number) => string>>
 export const formatReading = ({ unit }: NamedReading, value: number | null): string =>
   value === null ? '—' : FORMATS[unit](value);
 
-/** Fills a template's placeholders with metric values. A placeholder that names no metric stays as it is. */
+/**
+ * Fills a template's placeholders with the values of `readings`. A placeholder that names no
+ * reading stays as it is.
+ */
 export function fillMetricTemplate(
   words: OutcomeMessages,
   template: string,
@@ -38,15 +45,15 @@ export function fillMetricTemplate(
 }
 
 /**
- * The metrics that come from a consistency checker. If one of them is null, no checker applies to
- * the data.
+ * The measures that come from a consistency checker. A null value for one of them means that no
+ * checker applies to the data.
  */
 const CHECKS = ['staleReads', 'staleness', 'violations'];
 
 /**
- * Returns the figure and the note for a metric's cell in a table of results. For lost writes, the
- * figure counts only the writes that no live replica holds. Writes that some live replica still
- * holds appear in the note as "at risk".
+ * Returns the figure and the note for a reading's cell in a table of results. For lost writes, the
+ * figure counts only the writes that no live replica holds. The others appear in the note as "at
+ * risk".
  */
 export function metricCellText(
   words: OutcomeMessages,

@@ -40,8 +40,8 @@ export const resultCountTexts = (
  * Describes the unanswered requests that reduce availability in a time window. Normally each result
  * has its own count, as in "48 refused, 6 timed out".
  *
- * Requests to a replica that was down do not reduce availability, but the counts per result include
- * them. If there were such requests, a single total is given instead.
+ * Those counts also include requests to a replica that was down, which do not reduce availability.
+ * If there were such requests, the counts would be too high, so a single total is given instead.
  */
 export function unansweredCountText(
   words: OutcomeMessages,
@@ -58,17 +58,16 @@ export function unansweredCountText(
  * Returns the column heading for a count of `results`. Normally the heading names them all, as in
  * "refused or timed out".
  *
- * The `lostWrites` metric counts both writes that are lost and writes that are at risk, so its
- * heading would be "lost or at risk". That is shortened to "lost", because each cell names the two
- * counts itself, as in "2 lost, 1 at risk".
+ * "Lost or at risk", the heading for `lostWrites`, is shortened to "lost", because each cell
+ * already names the two counts, as in "2 lost, 1 at risk".
  */
 const headingOf = (words: OutcomeMessages, results: readonly ProblemResult[]): string =>
   resultName(words, ...(results.includes('lost') ? (['lost'] as const) : results));
 
 /**
- * Formats a metric that counts request results, with the name of each result. `values` must include
- * the per-result parts that `withResultBreakdowns` adds. Returns null if the metric does not count named
- * results.
+ * Formats a reading (a named number measured from a run) that counts request results, with the name
+ * of each result. `values` must include the per-result counts that `withResultBreakdowns` adds.
+ * Returns null for any other reading.
  */
 export function metricResultCountsText(
   words: OutcomeMessages,
@@ -85,8 +84,8 @@ export function metricResultCountsText(
 }
 
 /**
- * Adds a default label, under the key `reading.NAME`, for each metric that counts request results.
- * A label that the text already has is kept.
+ * Adds a default label, under the key `reading.NAME`, for each reading that counts request results.
+ * A label that `text` already has is kept.
  */
 export function withDefaultMetricLabels(
   words: OutcomeMessages,

@@ -4,9 +4,9 @@ import { useActions, useApp, useShell } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
 
 /**
- * Half of 0.1 s, in µs. The clock rounds the time down to whole seconds, whereas other views round
- * it to the nearest tenth. So 19.96 s would be "19 s" on the clock but "20.0 s" elsewhere. To avoid
- * that, the clock adds this value before rounding.
+ * 0.05 s in µs, which the clock adds to the time before rounding it down to whole seconds. Other
+ * views round to the nearest tenth, so without this, 19.96 s would be "19 s" on the clock but "20.0
+ * s" elsewhere.
  */
 const HALF_A_TENTH = 50_000;
 

@@ -56,9 +56,9 @@ function marksOf(
     const right = pixelOf(at) + (endsThere ? -2 : width / 2);
     return { left: right - width, right };
   };
-  // Marks for individual lost writes are often close together, so add the word "lost" to at most
-  // one of them, `onlyLabelled`. The others show only their counts. Together, the counts add up to
-  // the meter's total.
+  // Marks for individual lost writes are often close together, so at most one of them
+  // (`onlyLabelled`) gets the word "lost". The others show only their counts. All the counts add up
+  // to the meter's total of lost writes.
   const onlyLabelled = losses.some(({ endsStretch }) => endsStretch) ? undefined : losses.at(-1);
   const lossMarks = losses.map((loss): Mark => {
     const { at, count, endsStretch } = loss;

@@ -28,9 +28,9 @@ export function separateMarks<Mark extends PixelExtent>(
     left: mark.left + distance,
     right: mark.right + distance,
   });
-  // First separate the marks by shifting them to the left. Shifting them to the right could put a
-  // mark after the current time. Then, if any marks were pushed past the start of the lane, shift
-  // those back to the right.
+  // Separate the marks by shifting them to the left, because a shift to the right could put a mark
+  // after the current time. A second pass then shifts back any marks that were pushed past the
+  // start of the lane.
   let limit = laneWidth;
   const fromTheRight = marks
     .toSorted((earlier, later) => later.right - earlier.right)

@@ -8,9 +8,9 @@ import { faultTotalsText } from './wording.ts';
 
 /**
  * Renders a note while the run is paused at an earlier time. The note shows the request totals for
- * the fault that was active then. It also offers to explain a request that went wrong in the second
- * at the playhead. `pressedLane` is the row of the time line that the user clicked, and a request
- * from that row is preferred.
+ * the fault that was active then. If a request went wrong during that second, the note offers to
+ * explain it. It prefers a request from `pressedLane`, the row of the time line that the user
+ * clicked.
  */
 export function PausedNote(
   props: Omit<TimeLineDrawingProps, 'scale'> & { readonly pressedLane: number },

@@ -3,11 +3,11 @@
  * The result consists of stretches and marks. A stretch is a period with the same outcome. Marks
  * show lost writes and the user's requests.
  *
- * Each second is classified by its worst outcome, and adjacent seconds of the same class form a
- * stretch. Replication lag makes occasional answers stale, and each of those would become a thin
- * stripe. To avoid that, two stretches with failures are joined if they are too close to tell apart
- * on screen. The joined stretch includes the correct answers between them. The number of stretches
- * therefore depends on the time line's resolution, and not on the run's length.
+ * Each second (a "cell") is classified by its worst outcome, and adjacent seconds of the same class
+ * form a stretch. Replication lag makes occasional answers stale, and each of those would become a
+ * thin stripe. So two stretches with failures are joined, together with the correct answers between
+ * them, if they are too close to tell apart on screen. The number of stretches therefore depends on
+ * the time line's resolution, and not on the run's length.
  *
  * Every request is counted exactly once, either in a stretch or in a mark for lost writes. A
  * `right` stretch contains only correct answers.
@@ -21,6 +21,7 @@ const STRETCH_KINDS = ['stale', 'refused', 'agreed', 'right'] as const;
 export type StretchKind = (typeof STRETCH_KINDS)[number];
 type Counts = Readonly<Record<StretchKind, number>>;
 
+/** A period on a lane whose requests are drawn as having the same outcome. */
 export interface OutcomeStretch {
   readonly from: Micros;
   readonly to: Micros;
@@ -42,8 +43,8 @@ interface Loss {
   readonly at: Micros;
   readonly count: number;
   /**
-   * True if this one mark represents all the lost writes of a stale stretch. It is then drawn at the end of that
-   * stretch.
+   * True if this mark stands for all the lost writes of a `stale` stretch. It is then drawn at the
+   * end of that stretch.
    */
   readonly endsStretch: boolean;
 }
@@ -115,7 +116,8 @@ function groupsOf(
     const isNear = (group: Group): boolean => cell.from - endOf(group) < resolution;
     const joins = (group: Group): boolean => {
       if (!isFailure(kind)) return group === groups.at(-1) && group.kind === kind;
-      // A fault or a repair starts a new stretch, so that the failures of two faults are not averaged.
+      // Start a new stretch wherever a fault began or ended (`edges`), so that the failures of two
+      // faults are not averaged.
       const isAcrossEdge = edges.some((edge) => startOf(group) < edge && edge <= cell.from);
       return group.kind === kind && !isAcrossEdge;
     };
@@ -132,12 +134,12 @@ function groupsOf(
 }
 
 /**
- * Splits a group of seconds if it contains a long period in which every request failed. That period
- * becomes a group of its own, together with the partly failed second at each end.
+ * If a group of seconds contains a long period in which every request failed, makes that period a
+ * group of its own. The partly failed second at each end of the period goes with it.
  *
  * For example, one stale answer shortly before a partition is grouped with the partition's stale
- * answers. The group then includes the correct answers in between. Without the split, the whole
- * partition would appear as "some stale".
+ * answers, and with the correct answers in between. Without the split, the whole partition would
+ * appear as only "some stale".
  */
 function splitAtSolidPart(group: Group, edges: readonly Micros[], resolution: Micros): Group[] {
   const { kind, cells } = group;

@@ -7,8 +7,8 @@ import type { Metrics } from '../../worker/shared/metrics.ts';
 
 /**
  * During playback, the time line is redrawn each time the run has advanced by this share of the
- * line's length. A longer run takes more work to draw, but is drawn less often, so the average cost
- * per frame stays the same.
+ * line's duration. A longer run takes more work to draw, but is drawn less often, so the average
+ * cost per frame stays the same.
  */
 const REDRAW_SHARE = 1 / 200;
 
@@ -22,9 +22,9 @@ function useFurthestShown(span: Micros, keepsLater: boolean): Metrics {
   const scenario = useApp((state) => state.scenario);
   const isPlaying = useApp((state) => state.playing);
   const isSeeking = useApp((state) => state.isSeeking || state.seekStatus !== null);
-  // `isOfRun` is true if the retained metrics are known to belong to `run`. It is false for metrics
-  // that were retained while a newly opened run was still seeking. Those may still come from the
-  // previous run.
+  // While a newly opened run is still seeking, the latest metrics may come from the previous run.
+  // `isOfRun` is false for metrics that were retained during that time, and true if they are known
+  // to belong to `run`.
   const [retained, retain] = useState({ run, scenario, metrics: latest, isOfRun: !isSeeking });
   const isRetainedValid =
     retained.isOfRun && retained.run === run && retained.scenario === scenario;
@@ -42,8 +42,8 @@ interface DrawingOptions {
   /** If false, the drawing ends at the playhead. */
   readonly keepsLater: boolean;
   /**
-   * True to ask the worker for metrics that the page has not received. The time line extends to the
-   * furthest time played. But a run can open at an earlier time, for example after a reload. The
+   * True to ask the worker for any metrics that the page lacks. The time line extends to the
+   * furthest time played, but a run can open at an earlier time, for example after a reload. The
    * page then has no metrics for the later part of the line.
    */
   readonly asksWorker: boolean;

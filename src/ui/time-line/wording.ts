@@ -17,6 +17,7 @@ import type { OutcomeStretch, StretchKind } from './stretches.ts';
 import type { TimeLineText } from './text/en.ts';
 import { loadTimeLineText } from './text/load.ts';
 
+/** The text catalogues and the scenario from which the time line's labels are built. */
 export interface TimeLineWording extends LiveTextContext {
   readonly labels: TimeLineText;
   readonly timeText: TimelinePanelMessages;
@@ -80,8 +81,8 @@ export function faultTotalsText(
   const { words, text, labels, scenario } = wording;
   const { availability, sides, anomalies, down } = totals;
   if (availability.closed + anomalies + down === 0) return null;
-  // Name a side only if it is the only one with poor availability. Naming one side implies that the
-  // requests on all other sides were answered.
+  // Name a side only if no other side had poor availability, because naming one side implies that
+  // the others were answered.
   const [side, another] = sides.filter((candidate) => availabilityGrade(candidate) === 'bad');
   const share =
     side && !another && sides.length > 1

@@ -77,9 +77,9 @@ function NoticeToast({ notice, text }: { readonly notice: Notice; readonly text:
     <div
       ref={place}
       className="toast"
-      // Do not treat a touch as hovering. A touch fires `pointerleave` before `click`, so its hover
-      // would end just before the click. The toast may move as soon as a hover ends, and the tap
-      // would then miss its button.
+      // Do not treat a touch as hovering. The toast may move as soon as a hover ends, and a touch
+      // ends its hover (`pointerleave`) just before its `click`. The tap would then miss the
+      // toast's button.
       onPointerEnter={({ pointerType }) => setOver(pointerType !== 'touch')}
       onPointerLeave={() => setOver(false)}
       onFocus={() => setFocused(true)}

@@ -9,7 +9,7 @@ import { BREAKPOINTS } from '../kit/breakpoints.ts';
 const STEP = 8;
 const MARGIN = 4;
 /**
- * Covering a control, a replica or a replica's row counts this many times as much as covering the
+ * How many times worse it is to cover a control, a replica or a replica's row than to cover the
  * same area of text.
  */
 const CONTROL_WEIGHT = 1000;

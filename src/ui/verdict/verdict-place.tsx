@@ -12,9 +12,9 @@ import './verdict.css';
 export const verdictModule = lazyModule(() => import('./verdict.tsx'));
 
 export function LazyVerdictBox() {
-  // `wanted` is falsy until the linearizability result is needed. After that it is the id of the
-  // introduction's current step. A failed load is retried whenever `wanted` changes, so each new
-  // step retries it.
+  // `wanted` is falsy until the linearizability result is needed, and is then the id of the guided
+  // introduction's current step. A failed load is retried whenever `wanted` changes, which means at
+  // each new step.
   const wanted = useApp((state) => !isBeforeFirstPrompt(state) && layoutStepOf(state));
   const { store } = useShell().app;
   // If loading fails, show a notice but leave any open panel open.

@@ -8,7 +8,8 @@ import { useAcrossRuns } from '../compare/compared-apps.ts';
 
 /**
  * Returns true if the run needs a special picture instead of the grid of writes. This applies to a
- * run with a blockchain, multi-step payments, a waiting room, or a value that is a sum of writes.
+ * run with a blockchain, flows (payments handled in stages), a waiting room, or a value that is a
+ * sum of writes.
  */
 export const needsSpecialMechanismView = ({ scenario, summary }: State): boolean =>
   (summary.blockTree ?? summary.flows ?? scenario.waitingRoom) !== undefined ||

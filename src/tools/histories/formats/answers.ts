@@ -22,7 +22,10 @@ export function expandShortReads(value: unknown): unknown {
   return value.map((step: unknown) => (isShortRead(step) ? [...step, null] : step));
 }
 
-/** For each data model, the operation that may return `nil` to mean "empty", and the matching empty value. */
+/**
+ * For each data model, the operation (`f`) whose `nil` result means "empty", and the value that
+ * replaces that `nil`.
+ */
 const EMPTY: Partial<Record<RecordedModel, readonly [f: string, value: unknown]>> = {
   'kv-append': ['get', ''],
   set: ['read', []],

@@ -105,9 +105,9 @@ export class HistoryBuilder {
   private notFoundIndexes = new Set<number>();
   private timeoutIndexes: number[] = [];
   /**
-   * A history that begins with a completed transaction is assumed to record only completions. In
-   * that case, this field holds an error that is prepared in advance. The error applies if an
-   * `invoke` event appears later and disproves the assumption (see `turnIntoExcerpt`).
+   * Set while the history is assumed to record only completions, which is the case if it begins
+   * with a completed transaction. A later `invoke` event disproves that assumption. This error is
+   * then thrown, unless the input may be an excerpt (see `turnIntoExcerpt`).
    */
   private lateInvokeError: HistoryFileError | null = null;
   private readonly invokers = new Set<number | string>();
@@ -119,8 +119,8 @@ export class HistoryBuilder {
   extent: HistoryExtent;
   private readonly processes = new Set<number | string>();
   /**
-   * The positions of the invocations that were synthesised because an excerpt contains only their
-   * completions.
+   * The positions of invocations that are not in the file. They were added because an excerpt holds
+   * only the completions of those operations.
    */
   private readonly earlyInvocations = new Set<number>();
   private nemesisCount = 0;
@@ -226,9 +226,9 @@ export class HistoryBuilder {
   }
 
   /**
-   * Returns true if the events' indexes show that some transactions were left out. In a complete
-   * history, the indexes count the events. So an index that is higher than the number of events
-   * reveals a gap. This test is used only for input that consists of completed transactions.
+   * Returns true if the events' `index` fields show that some transactions were left out. A
+   * complete history numbers its events consecutively, so an index above the number of events
+   * reveals a gap. This test applies only to input that records completions but no invocations.
    */
   private hasIndexGaps(): boolean {
     const indexes = this.origins.flatMap((origin) => origin?.index ?? []);
@@ -427,9 +427,9 @@ export class HistoryBuilder {
       ...(stamps.some((stamp) => stamp && stamp.time !== null) && {
         timing: { stamps, faults: this.nemesis.spans },
       }),
-      // If a file identifies operations by number, their meaning is a guess, which normally causes
-      // a warning. Drop that warning if the data model was named explicitly, because the model
-      // confirms what the numbers mean.
+      // Some files give a number instead of an operation's name. The parser guesses what each
+      // number means, and warns about the guess. Drop that warning if the data model was named
+      // explicitly, because the model confirms the guess.
       warnings: this.warnings.all.filter(({ kind }) => !named || kind !== 'numbered-operations'),
     };
   }

@@ -9,6 +9,10 @@ import type { RecordedOrder } from './recorded-order.ts';
 import type { FileTiming } from './timing.ts';
 import type { HistoryWarning } from './warnings.ts';
 
+/**
+ * What is known about a history apart from its events: its name, its data model and its initial
+ * state (`init`).
+ */
 export interface HistoryMetadata {
   readonly id: string;
   readonly model: RecordedModel | undefined;
@@ -19,6 +23,7 @@ export interface HistoryMetadata {
   readonly declaresModel: boolean;
 }
 
+/** A validated history, together with what the builder had to infer, add or reorder. */
 export interface BuiltHistory {
   readonly history: RecordedHistory;
   /** Candidates for the initial state, overall or per key. Empty if the file declares the initial state. */

@@ -42,9 +42,9 @@ const isAddition = ({ f, value }: RecordedEvent): boolean =>
   ADDITIONS.includes(f) || (isTransaction(value) && value.some(([step]) => step === 'append'));
 
 /**
- * Returns a warning for each value that was considered as a key's initial value and rejected. A
- * wrong rejection could cause a false violation, so the warnings are given only if the verdict is
- * `violated`.
+ * If a file gives no initial state, the state is inferred, and suspicious candidate values are
+ * rejected. Returns a warning for each rejected value. A wrong rejection can only cause a false
+ * violation, so there are no warnings unless the verdict is `violated`.
  */
 export function initialValueWarnings(
   candidates: readonly InitialValueCandidates[],
@@ -60,12 +60,11 @@ export function initialValueWarnings(
 }
 
 /**
- * Returns a warning about a write that is recorded as failed, although it only timed out and may
- * have taken effect. `timeouts` lists such writes, and the warning normally names the first of
- * them.
+ * Warns that a write recorded as `fail` only timed out, and so may have taken effect. `timeouts`
+ * has the positions of such `fail` events, and the warning normally points to the first.
  *
- * The exception is a violation in which a read saw the value of a failed write. The warning then
- * names that write, or is omitted if that write did not time out.
+ * If the violation is that a read saw a failed write's value (the flaw `refused`), only that write
+ * matters. The warning then points to that write if it timed out, and is omitted otherwise.
  */
 export function timeoutWarnings(
   timeouts: readonly number[],
@@ -135,9 +134,9 @@ const MAY_HIDE_VIOLATION: Readonly<Record<HistoryWarningKind, boolean | 'unless-
   unchecked: true,
   behind: true,
   'not-registers': true,
-  // These two warnings prevent a pass. A history without results, or without reads, is trivially
-  // linearizable, but it may look that way only because it was parsed wrongly. The exception is a
-  // file that declares its data model, because such a file is in this app's own format.
+  // A history with no results, or with no reads, is trivially linearizable. It may look that way
+  // only because it was parsed wrongly, so these two warnings prevent a pass. They do not if the
+  // file declares its data model, because such a file is in this app's own format.
   'no-answers': 'unless-declared',
   'no-reads': 'unless-declared',
   // These cannot hide a violation, because the history is checked under every possible
@@ -153,6 +152,10 @@ const MAY_HIDE_VIOLATION: Readonly<Record<HistoryWarningKind, boolean | 'unless-
   'timeout-as-fail': false,
 };
 
+/**
+ * Returns true if the warning's cause could hide a violation, in which case the history must not
+ * pass.
+ */
 export const mayHideViolation = ({ kind }: HistoryWarning, declaresModel: boolean): boolean =>
   MAY_HIDE_VIOLATION[kind] === 'unless-declared' ? !declaresModel : MAY_HIDE_VIOLATION[kind];
 

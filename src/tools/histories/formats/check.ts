@@ -177,9 +177,9 @@ function withCounts(record: HistoryRecord, judged: JudgedHistory): JudgedRecord 
 }
 
 /**
- * Checks an excerpt again, leaving out each key that depends on writes from outside the excerpt.
- * Such a key makes the verdict of the whole excerpt unknown, which could hide a real violation on
- * another key. Returns the new result if it is a violation, and null otherwise.
+ * Checks an excerpt again without the keys whose reads depend on writes from outside the excerpt.
+ * One such key makes the whole verdict unknown, even if another key has a real violation. Returns
+ * the new result if it is a violation, and null otherwise.
  */
 function violationOnShownKey(
   record: HistoryRecord,
@@ -210,10 +210,10 @@ function doubtAbout(
 ) {
   if (verdict === 'violated' && hasGuessedOperations(record)) return 'guessed';
   const { model, events, isUntimed } = record.history;
-  // An excerpt can prove a violation, but never that there is none. So doubt every verdict on an
-  // excerpt, unless it shows a violation and has no gap. Outside transactions, the excerpt must
-  // also explain every value that is read. Otherwise a missing write could be the cause of the
-  // violation.
+  // An excerpt can prove a violation, but not the absence of one. So trust its verdict only if that
+  // is a violation and no lines were left out in the middle (`hasGap`). Unless the history consists
+  // of transactions, `explainsAllReadValues` must hold too, because a missing write could cause a
+  // false violation.
   const isShown =
     verdict === 'violated' && (isTransactional(model) || explainsAllReadValues(model, events));
   if (record.excerpt && (!isShown || record.excerpt.hasGap)) return 'excerpt';
@@ -233,6 +233,10 @@ function doubtAbout(
   return record.otherReadings?.some((other) => verdictOf(other) !== 'ok') ? 'ambiguous' : null;
 }
 
+/**
+ * Returns one verdict for a checked history: the worst, if it has several, or `broken` if the
+ * history could not be parsed.
+ */
 export function verdictOfRecord(judged: JudgedRecord): Verdict | 'broken' {
   if (judged.kind === 'broken') return 'broken';
   if (judged.kind === 'history') return judged.judgement.verdict;

@@ -385,6 +385,7 @@ function atom(token: string): Edn | undefined {
   return new EdnSymbol(token);
 }
 
+/** Converts an EDN map key, which can be any value, to a JavaScript property name. */
 export function ednKeyName(key: Edn): string {
   if (key instanceof EdnSymbol) return key.word;
   return typeof key === 'string' ? key : JSON.stringify(withSortedKeys(key));
@@ -454,10 +455,10 @@ export class ExactFormParser {
    */
   of(f: unknown, value: unknown, source: string): Edn | undefined {
     this.isSet ||= f === 'add' || f === 'broadcast';
-    // Decide from `parts` whether the value needs a second parse. For a read of a set, look at the
-    // elements and not at the whole set, because the checker compares only the elements. They are
-    // usually plain integers, which need no exact form. This saves much time, because such reads
-    // make up most of a set's history.
+    // `parts` are the values that the checker will compare, so only they decide whether a second
+    // parse is needed. For a read of a set, they are the set's elements. These are usually
+    // integers, which need no exact form. Skipping the parse saves much time, because reads make up
+    // most of a set's history.
     const parts: readonly unknown[] =
       this.isSet && f === 'read' && Array.isArray(value) ? value : [value];
     const areNumbers = parts.every((part) => typeof part === 'number');

@@ -10,6 +10,7 @@ import { HistoryFileError } from './problem.ts';
 import { toBrokenRecord, buildRecord } from './record.ts';
 import type { HistoryParser, HistoryReadOptions, ParsedHistoryRecord } from './record.ts';
 
+/** Matches the `T1 =` that precedes a transaction's map in Elle's report, and captures the name. */
 export const QUOTED_TRANSACTION_PATTERN =
   /(?<![\w"])(T\d{1,6})\s{0,9}=\s{0,9}(?=(?:#[\w.]{1,99})?\{)/g;
 

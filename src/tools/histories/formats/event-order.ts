@@ -57,6 +57,10 @@ export const eventOrdersByStamp = (
   stamps: Stamps,
 ): EventOrderConflict['orders'] => [sorted(events, stamps, true), sorted(events, stamps, false)];
 
+/**
+ * The result of telling apart clients that share a process number, with the possible orders of
+ * their events.
+ */
 export interface ClientAssignment {
   /** The client of each event. */
   readonly processes: readonly Process[];
@@ -106,9 +110,9 @@ export function findOrderConflict(
   const isIndexed = !byIndex && indexes.some((index) => index !== null);
   if (byTime?.isSlight && isIndexed) return null;
   if (byTime) return { field: 'time', ...byTime, orders: eventOrdersByStamp(events, times) };
-  // At this point any times are in order, so only the indexes can conflict. Ignore a decreasing
-  // index if the events have times and some indexes repeat. Repeated indexes show that each client
-  // numbers its own events.
+  // The times, if any, are in order here, so only the indexes can conflict. Repeated indexes mean
+  // that each client numbers its own events. A decreasing index is then no conflict, provided that
+  // the events have times to order them.
   const given = indexes.filter((index) => index !== null);
   const isTimed = times.some((time) => time !== null);
   if (!byIndex || (isTimed && new Set(given).size < given.length)) return null;
@@ -127,12 +131,12 @@ const MAX_LOGS = 8;
 
 /**
  * Splits a file that consists of several concatenated logs. A new log starts wherever the index
- * decreases. Returns the event positions of each log. If there are more than `MAX_LOGS` logs, only
- * the longest are returned.
+ * decreases. Returns the event positions of each log, or of the `MAX_LOGS` longest logs if there
+ * are more.
  *
- * If the logs share one numbering, the indexes show how they interleave, and this returns
- * undefined. There are two signs of separate numberings: two processes use the same index, or one
- * process's indexes decrease.
+ * Returns undefined if all logs share one sequence of indexes, because the indexes then show how
+ * the logs interleave. The logs count as separately numbered if two processes use the same index,
+ * or if one process's indexes decrease.
  */
 export function splitConcatenatedLogs(events: readonly RecordedEvent[], indexes: Stamps) {
   const logs: number[][] = [];

@@ -14,9 +14,9 @@ import { isTransaction } from '../../../formats/history/transaction-steps.ts';
  * Makes up a write transaction for each value that the excerpt reads but never writes. Each made-up
  * write has an unknown outcome, and is returned with the position of the event that read its value.
  *
- * `startsLate` is true if the history is taken for an excerpt only because its first index is high.
- * That is weak evidence, so more care is taken. If a key is read as empty, the history is assumed
- * to cover it from the beginning, and no writes are made up for that key.
+ * `startsLate` means that a high first index is the only sign that the history is an excerpt. That
+ * is weak evidence, so in this case no writes are made up for a key that is read as empty: the
+ * history is assumed to cover that key from the beginning.
  */
 export function synthesizeOutsideWrites(events: readonly RecordedEvent[], startsLate: boolean) {
   const stepsOf = ({ value }: RecordedEvent) => {
@@ -52,10 +52,11 @@ export function synthesizeOutsideWrites(events: readonly RecordedEvent[], starts
 }
 
 /**
- * An excerpt may hold the completion of an operation, but not its invocation. `added` lists the
- * invocations that were made up for such operations, each directly before its completion. The real
- * invocation may have been much earlier. So this function moves each of them as early as possible
- * within `positions`: right after its process's previous completion, or else to the start.
+ * Moves made-up invocations as early as possible within the order `positions`.
+ *
+ * If an excerpt holds only an operation's completion, an invocation is made up directly before it.
+ * `added` has the positions of those invocations. The real one may have been much earlier, so each
+ * is moved to right after its process's previous completion, or else to the start.
  */
 export function withEarliestInvocations(
   events: readonly RecordedEvent[],

@@ -67,8 +67,8 @@ export function traceToFailedWrite(
       ...begun.filter(({ type }) => type !== 'fail').flatMap(valuesWritten),
     ].map((value) => JSON.stringify(value)),
   );
-  // Do not blame a failed write for a value that the read could validly have returned. A valid
-  // string may contain the failed write's value by chance.
+  // Do not blame a failed write if the read's value is valid anyway. For example, a valid string
+  // may contain the failed write's value by chance.
   const isRight = (value: unknown): boolean =>
     explained.has(JSON.stringify(value)) ||
     (reader.f === 'txn' &&

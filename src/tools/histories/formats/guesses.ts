@@ -42,9 +42,9 @@ export function dependsOnGuessedInitialState(
   const values = isTable && isMap(init) ? Object.values(init) : [init];
   const guessed = new Set(values.map((value) => JSON.stringify(value)));
   const usual = [...guessed].filter((value) => USUAL_STARTS.has(value));
-  // `isShared` means that all keys start with the same usual value, so the guess can be trusted.
-  // This cannot be concluded for a `multi-register`. Its initial state omits the keys that start as
-  // nil, so those keys may differ from the one value that it lists.
+  // If all keys start with the same usual value (`isShared`), the guess can be trusted. A
+  // `multi-register` is excluded because its `init` omits the keys that start as nil, so a single
+  // value in `init` does not mean that all keys have it.
   const isShared = guessed.size === 1 && usual.length === 1 && model !== 'multi-register';
   if (guessed.size === 0 || isShared) return false;
   const startWith = (value: unknown): unknown =>
@@ -60,8 +60,8 @@ export function dependsOnGuessedInitialState(
  * doubtful if an operation has fields that do not fit its assumed meaning.
  */
 export const hasGuessedOperations = ({ compatibleModels, warnings }: BuiltHistory): boolean =>
-  // Never doubt the operations if the user named the model, because that confirms the meaning of
-  // the numbers. `compatibleModels` is empty in that case.
+  // `compatibleModels` is empty if the user named the data model. That confirms what the numbers
+  // mean, so the operations are not doubted.
   compatibleModels.length > 0 &&
   warnings.some(({ kind }) => kind === 'numbered-operations') &&
   warnings.some(

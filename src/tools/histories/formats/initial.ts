@@ -5,9 +5,9 @@
  * first read. For a register, the candidates are nil and the values that were read before any write
  * completed.
  *
- * A candidate is rejected if it seems to have leaked from another key, or if only failed writes
- * tried to store it. Both are signs of a bug, and accepting the value as the initial one would hide
- * that bug.
+ * A candidate is rejected if it was written only to other keys (it "leaked"), or if only failed
+ * writes tried to store it. Reading such a value is a sign of a bug in the tested system, and
+ * accepting it as the initial value would hide that bug.
  */
 
 import { groupByKey, operationsOf } from '../../../engine/internal.ts';
@@ -61,16 +61,17 @@ export function inferInitialCandidates(
     if (!origins.wasWritten(key, null)) {
       const isJepsen = model === 'cas-jepsen';
       if (absent.has(key) || (!isJepsen && answers.some(isNil))) return { key, values: [null] };
-      // In Jepsen's register model, a read of nil can also mean "result unknown". If that model was
-      // only inferred, take a first read of nil literally, and assume that the register started
-      // empty. If the model was named explicitly, assume nothing.
+      // In Jepsen's register model, a read of nil can mean either "empty" or "result unknown". If
+      // that model was only inferred, take a first read of nil to mean that the register started
+      // empty. If the model was named explicitly (`isNamed`), conclude nothing from that read.
       if (isJepsen && !isNamed && answers.slice(0, 1).some(isNil)) {
         const unwritten = candidates.filter((value) => origins.wasReadBeforeWritten(key, value));
         return { key, values: [null], rejectedValues: unwritten.map((value) => ({ key, value })) };
       }
     }
     const possible = candidates.filter((value) => !origins.leakedFromOtherKey(key, value));
-    // A value that is also written to this key is less likely to be the initial one, so sort it last.
+    // `isGiven` is 1 for a value that some operation writes to this key. Such a value is less
+    // likely to be the initial one, so sort it last.
     const isGiven = (value: unknown): number => Number(origins.wasWritten(key, value));
     return {
       key,

@@ -225,9 +225,9 @@ export class JsonHistoryParser implements HistoryParser {
     const builder = new HistoryBuilder();
     const { model: asked, init: begun = init } = this.options;
     const declaresModel = model !== undefined;
-    // Leave `independent` undefined for a record without an `id` or a model. Such a record may come
-    // from Jepsen, where values can be [key, value] pairs. An undefined `independent` tells the
-    // builder to detect such pairs itself.
+    // A record with neither an `id` nor a model may come from Jepsen, where each value can be a
+    // [key, value] pair ("independent keys"). Leave `independent` undefined for such a record, so
+    // that the builder detects the pairs itself.
     const independent = 'id' in fields || declaresModel ? false : undefined;
     const metadata = { id, model: asked ?? model, init: begun, independent, declaresModel };
     try {

@@ -28,6 +28,7 @@ export function bracketDepthChange(line: string): number {
   return visitBrackets(line, (step) => (change += step)) ? change : NaN;
 }
 
+/** Where a list or object lies in a JSON text: its character offsets and its first line. */
 export interface JsonSpan {
   readonly start: number;
   readonly end: number;

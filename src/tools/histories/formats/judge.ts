@@ -64,8 +64,8 @@ export function withBestInitialState(
 }
 
 /**
- * Returns the initial value, among `values`, under which the history stays valid longest. On a tie the earlier value
- * wins, since `values` is ordered most likely first.
+ * Returns the initial value, among `values`, with which the first violation comes latest, or never.
+ * On a tie the earlier value wins, since `values` is ordered most likely first.
  */
 function bestOf(history: RecordedHistory, values: readonly unknown[], options: JudgeOptions) {
   let best = values[0];

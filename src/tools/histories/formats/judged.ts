@@ -27,6 +27,7 @@ export type TransactionLevel = (typeof TRANSACTION_LEVELS)[number];
 export const WEAKER_MODELS = ['sequential', 'causal'] as const;
 export type WeakerModel = (typeof WEAKER_MODELS)[number];
 
+/** The result of checking one history, or the problem that kept it from being parsed. */
 export type JudgedRecord = { readonly id: string; readonly line: number } & (
   | {
       readonly kind: 'history';
@@ -85,8 +86,8 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
       readonly violationEvent?: number;
       readonly divergenceKind?: DivergenceKind;
       /**
-       * The eventual consistency model that the history satisfies. It is set only for a history of
-       * a set or counter that was not shown to be linearizable, and is otherwise null.
+       * For a history of a set or counter that was not shown to be linearizable: the eventually
+       * consistent model that it does satisfy, if any. Null for all other histories.
        */
       readonly satisfiedEventualModel: RecordedModel | null;
       /**

@@ -2,9 +2,9 @@
  * Keeps distinct EDN values from comparing as equal after they are converted to JSON.
  *
  * EDN distinguishes values that look the same in JSON: `#{1 2}` and `[1 2]`, `:a` and `"a"`, `1`
- * and `1.0`. A history may contain both values of such a pair. The one that JSON cannot express,
- * such as the set `#{1 2}`, is then stored as EDN text. To find such pairs, this module compares
- * each value's "exact form", a second parse that preserves the differences.
+ * and `1.0`. If a history contains both values of such a pair, the one that JSON cannot express,
+ * such as the set `#{1 2}`, is stored as EDN text. To find these pairs, this module compares each
+ * value's "exact form", a second parse that preserves the differences.
  */
 import { wrapEdnText } from '../../../engine/internal.ts';
 import type { RecordedEvent, RecordedModel } from '../../../engine/internal.ts';
@@ -22,8 +22,8 @@ export function eventsInExactForm(
 ): RecordedEvent[] | null {
   if (origins.every((origin) => origin?.exactValue === undefined)) return null;
   return events.map((event, at) => {
-    // A synthetic invocation has no origin in the file. It was copied from the completion after it,
-    // so use that event's origin.
+    // `origins` has null for an invocation that is not in the file. Such an invocation is a copy of
+    // the completion after it, so use that completion's origin.
     const { exactValue } = origins[at] ?? origins[at + 1]!;
     return exactValue === undefined ? event : { ...event, value: withSortedKeys(exactValue) };
   });
@@ -64,8 +64,8 @@ function inOperation(model: RecordedModel, f: string, replace: Replace): Replace
 }
 
 /**
- * The data models in which two different EDN values cannot be confused. Each of them either holds
- * only numbers, holds only strings, or does not have its values checked.
+ * The data models in which two different EDN values cannot be confused, because their values are
+ * all numbers, all strings, or not checked.
  */
 const WITHOUT_LOOKALIKES: readonly RecordedModel[] = [
   'bank',

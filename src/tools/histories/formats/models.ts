@@ -11,6 +11,7 @@ import {
   isTransaction,
 } from '../../../formats/history/transaction-steps.ts';
 
+/** A kind of value that an operation or an initial state can be required to have. */
 export type ValueShape =
   | 'anything'
   | 'pair'
@@ -43,6 +44,7 @@ const carries = (
 });
 const CAS = { read: READ, write: READ, cas: carries('pair') };
 
+/** For each data model, the operations that it allows and the shapes of their values. */
 export const OPERATIONS_BY_MODEL: Readonly<
   Record<RecordedModel, Readonly<Record<string, ValueShapes>>>
 > = {
@@ -148,7 +150,10 @@ export function findInitialStateMismatch(model: RecordedModel, init: unknown): V
 /** The history's source format. Tools give the same operation names different meanings. */
 export type HistoryFormat = 'jsonl' | 'edn' | 'log';
 
-/** Infers the model from micro-operation names: Elle uses `r` and `w`, Knossos `read` and `write`. */
+/**
+ * Infers a transactional history's model from the names of its transactions' steps: Elle uses `r`
+ * and `w`, Knossos `read` and `write`.
+ */
 function modelOfSteps(events: readonly RecordedEvent[]): RecordedModel {
   let model: RecordedModel = 'multi-register';
   let readsLists = false;
@@ -176,14 +181,14 @@ const REGISTER_NAMES: Readonly<Record<string, string>> = {
 };
 
 /**
- * Converts `get` and `put` operations to a register's `read` and `write`, and returns the events
+ * Renames `get` and `put` operations to a register's `read` and `write`, and returns the events
  * with their model.
  *
- * `get` and `put` also belong to the `kv-append` model, which allows only string values and has no
- * `cas`. So events that fit `kv-append` are normally left alone. If the model was `named`
- * explicitly, that model decides instead: the events are converted only if it is a register model.
+ * If the user `named` a model, the events are converted only if that is a register model. Otherwise
+ * they are converted unless they fit `kv-append`, which also has `get` and `put`, but only string
+ * values and no `cas`.
  *
- * Returns null if there is no conversion, or if the events have operations that a register lacks.
+ * Returns null if nothing is converted, or if the events have operations that a register lacks.
  */
 export function convertToRegisterEvents(
   events: readonly RecordedEvent[],
@@ -233,10 +238,10 @@ export function inferModel(events: readonly RecordedEvent[], origin: HistoryForm
   const isOnlyRead = !used.has('write') && !used.has('cas') && answers.length > 0;
   if (isOnlyRead && answers.every(({ value }) => FITS.balances(value))) return 'bank';
   if (origin === 'log') return 'cas-strict';
-  // Choose Jepsen's register model if the history has a compare-and-set, or if an EDN history reads
-  // nil. In that model, which Knossos uses, a read of nil matches any value. This leniency is safe:
-  // any violation that it finds is real, and a pass is checked again later with nil as an ordinary
-  // value.
+  // `cas-jepsen` is the register model of Jepsen's checker Knossos, in which a read of nil matches
+  // any value. Choose it if the history has a compare-and-set, or if an EDN history reads nil. Its
+  // leniency is safe: any violation that it finds is real, and a pass is checked again later with
+  // nil as an ordinary value.
   const nil = origin === 'edn' && answers.some(({ value }) => value === null);
   return used.has('cas') || nil ? 'cas-jepsen' : 'register';
 }

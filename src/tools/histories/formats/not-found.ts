@@ -4,9 +4,9 @@ import type { HistoryWarningCollector } from './warnings.ts';
 const WRITES = new Set(['write', 'put', 'append', 'cas', 'update', 'add']);
 
 /**
- * Returns the keys that some operation reported as "not found". It also adds a warning if such a
- * key was known to exist at the time. The checker cannot catch that contradiction, because "not
- * found" counts as a failed operation, and the checker ignores those.
+ * Returns the keys that some operation reported as "not found", and warns if such a key was known
+ * to exist at the time. The checker would miss that contradiction, because it treats "not found" as
+ * a failed operation and ignores it.
  */
 export function keysReportedNotFound(
   events: readonly RecordedEvent[],
@@ -16,10 +16,9 @@ export function keysReportedNotFound(
 ): ReadonlySet<string | null> {
   const absent = new Set<string | null>();
   if (notFoundIndexes.size === 0) return absent;
-  // A "not found" is suspicious only if the key already existed when the read began. Two maps track
-  // this. `existing` has the keys known to exist so far, each with the kind of operation that
-  // showed it. `before` has, for each process, the key's entry in `existing` at the time of the
-  // process's latest invocation.
+  // A "not found" is suspicious only if the key already existed when the read began. `existing`
+  // maps each key known to exist so far to the kind of operation that showed it. When a process
+  // invokes an operation, `before` saves that key's entry for the process.
   const existing = new Map<string | null, 'write' | 'read'>();
   const before = new Map<number | string, 'write' | 'read' | undefined>();
   events.forEach(({ process, type, f, key, value }, at) => {

@@ -8,9 +8,9 @@ import { HistoryFileReader } from './reader.ts';
 
 interface OffenceStep {
   /**
-   * The request's part in the anomaly. For an addition of the number, it is `confirmed` or
-   * `unconfirmed`. For a read, it is `shows` or `lacks`, depending on whether the result has the
-   * number. `final` is the history's final read, which lacks the number.
+   * What the request did with the example's number. An `add` of it was `confirmed` or
+   * `unconfirmed`. A read's result `shows` or `lacks` it. `final` is the history's final read,
+   * which lacks it.
    */
   readonly act: 'confirmed' | 'unconfirmed' | 'shows' | 'lacks' | 'final';
   readonly side: string | null;

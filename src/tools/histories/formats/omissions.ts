@@ -1,10 +1,9 @@
 /**
- * Recognizes lines such as `...`, with which people and tools mark that they left out a part of a
- * history.
+ * Recognizes omission marks: lines such as `...` that stand for a left-out part of a history.
  *
- * A mark before the first event or after the last event makes the history an excerpt. A mark
- * between events also means that there is a gap. The omitted operations could explain any result,
- * so a history with a gap always gets the verdict `unknown`.
+ * Any mark makes the history an excerpt. A mark between two events is also a "gap". The operations
+ * omitted there could explain any result, so a history with a gap always gets the verdict
+ * `unknown`.
  */
 import { binarySearchFirst } from '../../../engine/internal.ts';
 import { isNemesisEvent } from './recorded-order.ts';
@@ -54,8 +53,9 @@ export function findGapLine(events: readonly FileEvent[], markLines: readonly nu
 }
 
 /**
- * Gives each process a new name after each mark. An operation may begin or end in the omitted lines, so a completion
- * after a mark must not be paired with an invocation before it.
+ * Gives each process a new name after each omission mark in `markLines`. An operation may begin or
+ * end in the omitted lines, so a completion after a mark must not be paired with an invocation
+ * before it.
  */
 export function renameProcessesAfterGaps(
   events: readonly FileEvent[],

@@ -85,8 +85,9 @@ export function parsePorcupineRequest(
   warnOfUnknownFields(input, ['op', 'key', 'value', 'version'], 'Input.', place);
   const isNumbered = /^\d$/.test(name);
   const request = { f, key, value, version: versionOf('Input', version, line), isNumbered };
-  // Numeric operation codes are assumed to mean what they do in Porcupine's example. If that gives a read with an input
-  // value, or a write without one, the assumption is wrong, so reject the history.
+  // A numeric operation code (`isNumbered`) is assumed to mean what it does in Porcupine's example.
+  // The assumption is wrong if it yields a read with an input value or a write without one. Reject
+  // the history in that case.
   if (isNumbered && (isRead(request) ? !isZero(value) : value === undefined)) {
     throw new HistoryFileError('operation-number', line, { number: name, f });
   }
@@ -203,8 +204,8 @@ export function parsePorcupineResponse(
   const { status } = outcome;
   const { value } = fields;
   const isOnlyKnown = Object.keys(fields).every((name) => FLAGS.has(name));
-  // A read with no `Value` field normally means an empty value. But if the output has an unrecognised field, the value
-  // may be in that field, so report an error.
+  // A read whose output has no `Value` field normally returned an empty value. But if the output
+  // has an unrecognised field, the value may be there instead, so report an error.
   if (status === 'ok' && reads && value === undefined && !isOnlyKnown) {
     throw new HistoryFileError('missing', line, { field: 'Output.Value' });
   }

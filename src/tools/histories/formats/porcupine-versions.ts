@@ -57,9 +57,8 @@ export function translateToCompareAndSet(
     const next = [value, version + 1];
     const pair = [stateAt(key, version), next];
     const cas = { f: 'cas', invokedValue: pair, returnedValue: pair };
-    // Record a put as a failed `cas` only if its version did not match, because that is what a
-    // failed `cas` tells the checker. A put that failed for any other reason becomes this failed
-    // `write`.
+    // The checker takes a failed `cas` to mean that the expected version did not match. So a put
+    // that failed for any other reason is recorded as `nothing`, a failed `write`.
     const nothing = { f: 'write', invokedValue: next, returnedValue: next, type: 'fail' } as const;
     switch (answer.status) {
       case 'ok':

@@ -20,6 +20,7 @@ import { translateToCompareAndSet } from './porcupine-versions.ts';
 import type { RequestAndResponse, TranslatedOperation } from './porcupine-versions.ts';
 import { HistoryFileError, inputExcerpt, wrongTypeError } from './problem.ts';
 
+/** Returns true if a JSON value looks like an operation or an event in Porcupine's format. */
 export function isPorcupineItem(value: unknown): boolean {
   const { call, input, kind, id, events } = normalizedFields(value);
   if (call !== undefined && input !== undefined) return true;
@@ -180,7 +181,8 @@ export class PorcupineHistoryCollector {
     });
     moments.sort((a, b) => compared(a.at, b.at) || Number(a.isCompletion) - Number(b.isCompletion));
     for (const { at, event, line } of moments) {
-      // Omit the time if the file is in the event form, which has an order but no real times.
+      // Omit the time if the file lists Porcupine events rather than operations. Events have an
+      // order but no real times.
       const time = this.eventCount > 0n ? null : writtenTimeOf(at);
       this.builder.add({ ...event, otherFields: { time } }, line);
     }
@@ -188,9 +190,8 @@ export class PorcupineHistoryCollector {
   }
 
   /**
-   * Returns two other interpretations of a history that has unrecognized statuses. Such statuses
-   * normally count as timeouts. One interpretation treats them as replies, and the other as
-   * failures.
+   * An unrecognized status normally counts as a timeout. If the history has such statuses, this
+   * returns copies of it that interpret them differently: one as replies, and one as failures.
    */
   otherReadings(): PorcupineHistoryCollector[] {
     const meanings = [

@@ -52,8 +52,8 @@ export interface HistoryFileProblem {
   /** The 0-based index of the faulty event, if the whole history is on one line. Otherwise null. */
   readonly eventIndex: number | null;
   /**
-   * Values to insert into the error message. The key `since` refers to an earlier line, or to an earlier event if the
-   * whole history is on one line.
+   * Values to insert into the error message. The value named `since` is the number of an earlier
+   * line, or of an earlier event if the whole history is on one line.
    */
   readonly parameters: Readonly<Record<string, string | number>>;
   /**

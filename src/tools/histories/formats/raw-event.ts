@@ -4,6 +4,10 @@ import { expandShortReads } from './answers.ts';
 import { isTransaction } from '../../../formats/history/transaction-steps.ts';
 import { HistoryFileError, inputExcerpt, wrongTypeError } from './problem.ts';
 
+/**
+ * An event as a parser found it in a file, before validation. `f` is Jepsen's term for the
+ * operation's name.
+ */
 export interface RawEvent {
   readonly process: unknown;
   readonly type: unknown;

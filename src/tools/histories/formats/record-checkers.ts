@@ -74,8 +74,8 @@ export function judgeHistory(record: HistoryRecord, options: HistoryCheckOptions
   const undecided = lacksTimes ? 'untimed' : 'why' in judgement ? judgement.why : undefined;
   const proof =
     verdict === 'violated' ? explainHistoryViolation(history, judgement, options) : null;
-  // Do not trace a counter's violation to a failed write. A read of a counter returns only a total,
-  // which does not show which additions it includes.
+  // For a counter, do not look for a failed write that caused the violation. A read of a counter
+  // returns only a total, which does not show which additions it includes.
   const explanation =
     proof && !model.endsWith('counter')
       ? traceToFailedWrite(proof, operationsOf(history.events), init)
@@ -209,9 +209,9 @@ export function judgeAgainstWeakerModel(
   if (found === null) {
     return toBrokenRecord(new HistoryFileError('not-causal', line, { model: history.model }), id);
   }
-  // If the check of the weaker model ran out of its search budget, try linearizability instead.
-  // Linearizability can be checked one key at a time, which is cheaper, and it implies every weaker
-  // model.
+  // If the check of the weaker model ran out of its search budget, try linearizability, because a
+  // linearizable history also satisfies the weaker model. That check is cheaper, since it handles
+  // one key at a time.
   const isLinearizable =
     found.why === 'budget' && judgeLinearizable(history, { explained: false }).verdict === 'ok';
   const { verdict, why: unknownBecause, proof } = isLinearizable ? IMPLIED : found;

@@ -41,6 +41,10 @@ export interface HistoryReadOptions {
   readonly init?: unknown;
 }
 
+/**
+ * A streaming parser for one file format. Both methods return the histories that they finished
+ * parsing.
+ */
 export interface HistoryParser {
   push(text: string): ParsedHistoryRecord[];
   end(): ParsedHistoryRecord[];

@@ -38,6 +38,7 @@ export const isNemesisEvent = ({ process }: RawEvent): boolean => process === 'n
 /** Returns the time by which an event is sorted: that of its log line, or else its `time` field. */
 export const eventSortTime = (raw: RawEvent): number | null => raw.loggedAt ?? eventTimeField(raw);
 
+/** Returns the event's `index` field, or null if it has no usable one. */
 export function eventIndexField({ otherFields }: RawEvent): number | null {
   const index = otherFields?.['index'];
   return typeof index === 'number' ? index : null;
@@ -75,9 +76,9 @@ export function sortIntoRecordedOrder(events: readonly FileEvent[]): RecordedOrd
 }
 
 /**
- * Removes duplicate events, which occur when rotated log files overlap. Two different events can
- * also look identical, if several logs each count from 0 or if the clock is coarse. To be safe,
- * identical events are removed only if the remaining events then have a single consistent order.
+ * Removes duplicate events, which occur when rotated log files overlap. But two different events
+ * can look identical too, if each log starts its indexes at 0 or the clock is coarse. So identical
+ * events are removed only if the remaining events then have a single consistent order.
  */
 function withoutCopies(events: readonly FileEvent[]): readonly FileEvent[] {
   const byIndex = withoutIdentical(events, eventIndexField);
@@ -127,8 +128,8 @@ function byTime(events: readonly FileEvent[], clients: readonly RawEvent[]): Rec
   const mayCrossMidnight =
     clients.some(isTimeOfDay) && eventSortTime(own.at(-1)!)! - eventSortTime(own[0]!)! > HALF_A_DAY;
   if (mayCrossMidnight || !takeTurns(own)) return null;
-  // Ties are ambiguous only if several logs were joined. In a single log, whether oldest or newest
-  // first, the lines give the order of events with equal times.
+  // Equal times leave the order in doubt only if several logs were joined. In a single log, whether
+  // oldest or newest first, the order of the lines settles it.
   const isOneLog = isNewestFirst || disorder.isSlight;
   return { events: sorted, sortedBy: 'time', hasTies: !isOneLog && hasTies(own) };
 }

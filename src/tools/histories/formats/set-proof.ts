@@ -21,7 +21,7 @@ const elementsOf = ({ f, value }: RecordedEvent): readonly unknown[] =>
 
 interface Restriction {
   readonly history: RecordedHistory;
-  /** The position of each event in the unrestricted history. */
+  /** For each event that was kept, its position in the whole history. */
   readonly positions: readonly number[];
 }
 
@@ -111,8 +111,8 @@ export function findShortSetProof(
     operations: proof.operations.map(({ at }) =>
       describe(indexByCall.get(clash.positions[at!.call]!)!),
     ),
-    // Do not list the results that the read could validly have returned. They were computed for a
-    // history that was reduced to a few elements, and would be wrong for the whole set.
+    // Leave out the results that the read could validly have returned. They were computed from only
+    // a few of the set's elements, and would be wrong for the whole set.
     validResults: [],
     elements: clash.elements,
   };

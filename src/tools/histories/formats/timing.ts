@@ -6,6 +6,7 @@ import type { EventMetadata, FaultSpan, HistoryTiming } from '../../../engine/in
 import { inputExcerpt } from './problem.ts';
 import type { RawEvent } from './raw-event.ts';
 
+/** An event's metadata for the timeline chart, with its time as the file gives it. */
 export interface FileEventStamp extends EventMetadata {
   /**
    * The time exactly as it is written in the file. The `time` field can differ, because it has
@@ -98,9 +99,9 @@ export class NemesisFaultTracker {
     const isSecond = this.acting === f;
     this.acting = isSecond ? null : f;
     if (isSecond) {
-      // The operation's second event is logged after it has acted, so move the start of the new
-      // fault to this time. If the operation began no new fault, `justBegun` is null. A fault that
-      // was already active thus keeps its start time.
+      // This is the second of the nemesis operation's two events. It is logged after the operation
+      // has acted, so its time is the real start of the new fault. If the fault was already active,
+      // `justBegun` is null and the start time stays.
       if (this.justBegun) this.justBegun.from = time;
       return;
     }

@@ -64,9 +64,8 @@ export class HistoryWarningCollector {
   ) {
     const subjects = this.subjects.get(kind) ?? new Set();
     const [subject = ''] = Object.values(parameters);
-    // Do not limit the number of warnings about unknown fields, because each of them prevents a
-    // pass. The user can choose to ignore the first few fields, and the warnings about the other
-    // fields must then still exist.
+    // Keep every `unread-field` warning, because each one prevents a pass. With a limit, a user who
+    // chose to ignore the first few unknown fields would get a pass despite the rest.
     const isFull = subjects.size === MAX_WARNINGS_PER_KIND && kind !== 'unread-field';
     if (subjects.has(subject) || isFull) return;
     this.subjects.set(kind, subjects.add(subject));
@@ -75,8 +74,8 @@ export class HistoryWarningCollector {
 }
 
 /**
- * Returns the name of the ignored field that a warning is about, or null for other kinds of
- * warning.
+ * If a warning is about a field that the parser did not understand, returns the field's name.
+ * Otherwise returns null.
  */
 export function unreadFieldOfWarning({ kind, parameters }: HistoryWarning): string | null {
   if (kind === 'unread-field') return String(parameters['field']);
@@ -84,8 +83,8 @@ export function unreadFieldOfWarning({ kind, parameters }: HistoryWarning): stri
 }
 
 /**
- * Removes the warnings about fields that the user chose to ignore, and limits the remaining
- * warnings about unknown fields.
+ * Removes the warnings about the `ignoredFields`, which the user chose to ignore, and caps the
+ * number of warnings about other unknown fields.
  */
 export function withoutIgnoredFieldWarnings(
   warnings: readonly HistoryWarning[],

@@ -100,9 +100,9 @@ export async function judgeFile(question: CheckFileRequest, ports: JudgePorts): 
         indexInFile: here,
         finding: verdictOfRecord(judged),
         judged,
-        // Build the timeline chart for only one history: the requested one, or the file's first if
-        // none was requested. A file often has just one history, which the page then shows
-        // immediately.
+        // Build the timeline chart (`lanes`) for only one history: the requested one, or else the
+        // file's first. The first is worth building because a file often has just one history,
+        // which the page shows immediately.
         lanes: here === (onlyIndex ?? 0) ? historyTimelineLanes(record, judged) : null,
         ...(here === (onlyIndex ?? 0) && { typedText: toTextbookNotation(judged) }),
         compatibleModels,

@@ -37,6 +37,7 @@ export interface CheckFileRequest {
   readonly onlyIndex: number | null;
 }
 
+/** One checked history of a file, as the worker sends it to the page. */
 export interface JudgedHistory {
   readonly indexInFile: number;
   readonly finding: HistoryFinding;
@@ -57,6 +58,10 @@ export interface JudgedHistory {
   readonly compatibleModels: readonly RecordedModel[];
 }
 
+/**
+ * Why a file could not be checked: it could not be read (`unreadable`), or the checker itself
+ * failed (`broke`).
+ */
 export type CheckFailure = 'unreadable' | 'broke';
 
 export type CheckFileResponse =

@@ -4,6 +4,7 @@ import { valueNounsFor, MONEY_NOUNS } from '../../text/datatypes/en.ts';
 import type { ValueSubject } from '../../text/datatypes/record.ts';
 import type { ValueNounsEn } from '../../text/datatypes/en.ts';
 
+/** The respects in which the compared runs differ. */
 export interface DifferingAspects {
   readonly systems: boolean;
   readonly interventions: boolean;
@@ -54,8 +55,9 @@ const compareMessages = (nouns: ValueNounsEn) => ({
   ownInterventions: 'as it went',
   otherInterventions: 'other interventions',
   /**
-   * The notice shown when a client cannot send a new request, because its previous request has no
-   * reply yet. `waitingSystems` lists the compared runs in which the client is still waiting.
+   * Shown when a client cannot send a new request, because its previous one has no reply yet. The
+   * interface calls each compared run a "system", and `waitingSystems` lists those in which the
+   * client is still waiting.
    */
   busy: (p: { clientName: string; waitingSystems: readonly string[] }) =>
     `One ${nouns === MONEY_NOUNS ? 'payment' : 'request'} at a time: ${p.clientName} still waits in system ${list(p.waitingSystems, 'and')}.`,
@@ -102,6 +104,7 @@ const compareMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type CompareMessages = ReturnType<typeof compareMessages>;
+/** Returns the messages, worded for the kind of value that the run stores, such as money. */
 export const forValueKind = (subject: ValueSubject): CompareMessages =>
   compareMessages(valueNounsFor(subject));
 export const en = forValueKind('rupees');

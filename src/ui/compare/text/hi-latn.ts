@@ -64,6 +64,7 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
   broke: 'Is system se engine ruk gaya, isko dikhaya nahi ja sakta. Doosra mode chuniye.',
 });
 
+/** Returns the messages, worded for the kind of value that the run stores, such as money. */
 export const forValueKind = (subject: ValueSubject): CompareMessages =>
   compareMessages(valueNounsFor(subject));
 export const hiLatn = forValueKind('rupees');

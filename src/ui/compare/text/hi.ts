@@ -60,6 +60,7 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
   broke: 'इस सिस्टम से इंजन रुक गया, इसे दिखाया नहीं जा सकता। दूसरा mode चुनिए।',
 });
 
+/** Returns the messages, worded for the kind of value that the run stores, such as money. */
 export const forValueKind = (subject: ValueSubject): CompareMessages =>
   compareMessages(valueNounsFor(subject));
 export const hi = forValueKind('rupees');

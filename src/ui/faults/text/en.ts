@@ -193,8 +193,8 @@ export const en = {
       `${p.messageName}, for ${p.clientName}`,
     notHere: (p: { messageName: string }) => `Not in this system: ${p.messageName}`,
     /**
-     * Shown when the user has applied a fault to a message, but a replay in another replication
-     * mode has no such message to act on.
+     * Shown when the user applied a fault to a message, and a replay in another replication mode
+     * has no such message to act on.
      */
     inVain: (p: { messageName: string }) =>
       `No effect in this mode: there is no such message here, or it arrived before your intervention. It was ${p.messageName}.`,

@@ -14,7 +14,7 @@ export interface HostPairNames {
 /**
  * Whether messages from one host reach another. Three values need explaining:
  * - `hears`: the messages arrive.
- * - `both`: one fault blocks the messages, and another holds them.
+ * - `both`: one fault blocks the messages, and another holds them back.
  * - `still`: one of the two hosts has crashed or is paused.
  */
 export type LinkState = 'hears' | 'blocked' | 'held' | 'both' | 'cut' | 'still';

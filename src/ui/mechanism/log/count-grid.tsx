@@ -18,8 +18,8 @@ export interface CountGridRow {
   readonly name: ReactNode;
   readonly status: ReactNode;
   /**
-   * The row index of the replica that answered the latest read sent to this row's replica. The two
-   * replicas can differ, because a replica may pass a read on.
+   * A replica may forward a read to another replica. This is the row index of the replica that
+   * actually answered the latest read sent to this row's replica.
    */
   readonly answeredBy?: number;
 }

@@ -48,14 +48,14 @@ function Status({ labels, snapshot, row }: Props & { readonly row: number }) {
   const isNoted =
     request && (request.op.f === 'read' || !['ok', 'atRisk', 'lost'].includes(request.result));
   const refusals = unanswered > 0 && labels.custom('unanswered')?.replace('#', count(unanswered));
-  // The count of unanswered requests appears in one of two places. If the loaded system has its own
-  // label for them, it is the headline (`refusals`). Otherwise it follows the headline (`total`).
+  // The number of unanswered requests is shown either as the headline (`refusals`), if the loaded
+  // system has its own label for it, or after the headline (`total`).
   //
-  // `total` is left out if there is only one such request, and the note already describes that
-  // request.
+  // `isOnlyNoted` means that there is just one unanswered request and the note already describes
+  // it. `total` is then left out.
   const isOnlyNoted =
     unanswered === 1 && isNoted && ['refused', 'timedOut'].includes(request.result);
-  // Leave out the count of failures if the loaded system has its own summary.
+  // Leave out the number of unanswered requests if the loaded system has its own summary.
   const total = unanswered > 0 && !labels.custom('summary') && !refusals && !isOnlyNoted && (
     <b data-tone="bad"> {failures}</b>
   );
@@ -74,8 +74,8 @@ function Status({ labels, snapshot, row }: Props & { readonly row: number }) {
       {refusals && isNoted && <span className="sr-only">{words} </span>}
       <small>
         {/*
-         * There is no room for three facts, so the count of failures replaces the note about the
-         * client's request.
+         * There is no room for both, so the number of unanswered requests replaces the note about
+         * the latest request.
          */}
         {total || (isNoted ? <RequestNote labels={labels} request={request} /> : refusals && words)}
         {late > 0 && !isNoted && !refusals && !total && text.log.caughtUp(late)}

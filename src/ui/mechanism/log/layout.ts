@@ -15,7 +15,7 @@ const GAP_WIDTH = 1.5;
 type Row = WritesSnapshot['rows'][number];
 
 export interface PlacedRow extends Row {
-  /** The indexes of this row's replicas in each column's `cells`. */
+  /** The replicas that share this row, as indexes into each column's `cells`. */
   readonly at: readonly number[];
   readonly side: number;
   readonly startsGroup: boolean;

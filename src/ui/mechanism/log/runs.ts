@@ -95,7 +95,7 @@ export function layOutCountColumns(
   const runsIn = (row: number) =>
     runsOf(
       columns,
-      // Keep two kinds of missing write in separate cells: those that are lost or at risk, and
+      // Do not merge two kinds of missing write into one cell: those that are lost or at risk, and
       // those that may still arrive.
       (a, b) =>
         isAlike(a, b, row) &&

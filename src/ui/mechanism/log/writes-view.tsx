@@ -42,8 +42,8 @@ function shapeOf({ state, isAcknowledger, isLate }: LogCell, { cells }: WriteCol
 }
 
 /**
- * Returns the clients and the amount of a write. These are shown so that the user can work out the
- * balances.
+ * Returns the facts that a write's cell shows: its clients and its amount. They let the user work
+ * out the balances.
  */
 const factsOf = (
   { words }: MechanismTextContext,
@@ -161,8 +161,8 @@ export function WriteLogView(props: {
       request: cell.request,
       colour: UNCOLOURED.includes(shape) ? undefined : colourOf(cell.side),
       name: [...names, ...factsOf(labels, cell, personName)].join(', '),
-      // Show a cell's text only in a row that has a label. With many replicas, the rows have little
-      // height, and only one row per region has a label: the region's name.
+      // With many replicas, the rows are short and only one row per region has a label (the
+      // region's name). Show a cell's text only in rows that have a label.
       text: row.label && !isBare ? textOf(cell) : undefined,
     };
   };

@@ -253,7 +253,7 @@ const proofMessages = (nouns: ValueNounsEn) => ({
   },
   cause: {
     label: 'Cause',
-    /** Explains a write whose replication message was dropped on a cut link. */
+    /** Explains a write whose replication message was dropped on a cut fibre. */
     died: (p: MissedWriteParams & { fibre: string; place: string }) =>
       `The message about ${nouns.changeByAuthor(p)} was lost in the cut ${p.fibre} cable, so the replica in ${p.place} answered ${p.reader} without it.`,
     /** Explains a write that was never sent to a replica, because a partition had already been detected. */
@@ -262,7 +262,7 @@ const proofMessages = (nouns: ValueNounsEn) => ({
     ) =>
       `${cablesCut(p.fibres)}, causing a network partition: ${p.sourceReplica} could not replicate ${nouns.changeByAuthor(p)} to ${p.place}, so the replica in ${p.place} answered ${p.reader} without it.`,
     /**
-     * Explains a missed write in the case where no link was cut, but traffic from one host to
+     * Explains a missed write in the case where no fibre was cut, but traffic from one host to
      * another was blocked.
      */
     closed: (p: MissedWriteParams & { sender: string; receiver: string }) =>
@@ -279,8 +279,8 @@ const proofMessages = (nouns: ValueNounsEn) => ({
     raced: (p: MissedWriteParams) =>
       `Not a partition: the replicas that answered ${p.reader} had not heard of ${nouns.changeByAuthor(p)}.`,
     /**
-     * `parted`, `faulty` and `late` name no write. They are used when the missed write is unknown,
-     * or is not part of the proof.
+     * The causes `parted`, `faulty` and `late` mention no particular write. They are used when the
+     * missed write is unknown, or is not part of the proof.
      */
     parted: 'A network partition: each side answered without hearing of the other’s writes.',
     faulty: 'A fault kept a confirmed write from the replica that answered.',
@@ -371,6 +371,7 @@ const proofMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type ProofMessages = ReturnType<typeof proofMessages>;
+/** Returns the messages, worded for the kind of value that the run stores, such as money. */
 export const forValueKind = (subject: ValueSubject): ProofMessages =>
   proofMessages(valueNounsFor(subject));
 export const en = forValueKind('rupees');

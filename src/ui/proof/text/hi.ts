@@ -267,6 +267,7 @@ const proofMessages = (nouns: ValueNounsHi): ProofMessages => {
   };
 };
 
+/** Returns the messages, worded for the kind of value that the run stores, such as money. */
 export const forValueKind = (subject: ValueSubject): ProofMessages =>
   proofMessages(valueNounsFor(subject));
 export const hi = forValueKind('rupees');

@@ -145,6 +145,7 @@ const shareMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type ShareMessages = ReturnType<typeof shareMessages>;
+/** Returns the messages, worded for the kind of value that the run stores, such as money. */
 export const forValueKind = (subject: ValueSubject): ShareMessages =>
   shareMessages(valueNounsFor(subject));
 export const en = forValueKind('rupees');

@@ -124,6 +124,7 @@ const shareMessages = (nouns: ValueNounsHi): ShareMessages => ({
   },
 });
 
+/** Returns the messages, worded for the kind of value that the run stores, such as money. */
 export const forValueKind = (subject: ValueSubject): ShareMessages =>
   shareMessages(valueNounsFor(subject));
 export const hi = forValueKind('rupees');

@@ -99,8 +99,8 @@ export function attachAnnouncer(
 ): () => void {
   const region = createRegion();
   /**
-   * For each topic on the page, the time at which it appeared, or 'spoken' once it has been
-   * announced.
+   * For each statement (marked text) on the page, keyed by its `topic`: the time at which it
+   * appeared, or 'spoken' once it has been announced.
    */
   let known = new Map<string, number | 'spoken'>(
     statementsOnPage().map(({ topic }) => [topic, 'spoken']),

@@ -4,9 +4,9 @@
  *
  * Whenever a control gets the focus, this module records the control's ancestors and the page's Tab
  * stops. If the control later disappears, the focus goes to the first of the following that exists:
- * - a control that is marked with `TAKES_FOCUS_PROPS`
+ * - a control that asks for the focus with `TAKES_FOCUS_PROPS` (called `asked` in this file)
  * - a neighbouring control
- * - a container, which holds the focus until a marked control appears
+ * - a container, which holds the focus until a control asks for it
  */
 import { CLICKER_ATTRIBUTE, canHoldFocus } from '../../kit/focus.ts';
 import type { PointerFocusTracker } from '../keys/pointer-focus.ts';
@@ -116,13 +116,13 @@ export function attachFocusKeeper(pointer: PointerFocusTracker): () => void {
     const isSpent = control.matches('[data-focus-waits]') || (wasAsked && !control.matches(ASKED));
     if (!isGone && !isSpent) return;
     const isPressed = isByPointer || document.documentElement.hasAttribute(CLICKER_ATTRIBUTE);
-    // If the last input was a pointer press or a key on a presentation remote, move the focus only
-    // to a button. A focused map or radio group would consume the arrow keys that the remote sends.
+    // After a pointer press or a key on a presentation remote (`isPressed`), move the focus only to
+    // a button. The remote sends arrow keys, which a focused map or radio group would consume.
     const wanted = all(isPressed ? `button${ASKED}` : ASKED).filter(canHoldFocus);
     const hasResult = !isPressed && control.matches('[data-leads-to-result]');
-    // If the control that disappeared belonged to a guided step (`wasAsked`), never move the focus
-    // to its neighbour. The neighbour is the Pause button, which a second Enter would press by
-    // accident.
+    // `wasAsked` means that the control that disappeared belonged to a guided step. Never move the
+    // focus to such a control's neighbour: that is the Pause button, which a second Enter would
+    // press by accident.
     const next =
       (wasAsked ? wanted[0] : wanted.find((candidate) => !asked.includes(candidate))) ??
       (isGone && !wasAsked && !isPressed && !hasResult ? neighbourOf(place) : undefined) ??

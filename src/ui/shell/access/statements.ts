@@ -25,9 +25,9 @@ function textOf(node: Node): string {
 }
 
 /**
- * Returns whether an element is rendered. This is more lenient than `isElementVisible`. It is also
- * true for an element with `display: contents`, and for an element that is only hidden because a
- * full page is open.
+ * Returns whether an element is rendered. Unlike `isElementVisible`, this is also true for an
+ * element with `display: contents`, and for one that is hidden only because a full-screen page
+ * covers it.
  */
 const isDrawn = (element: Element): boolean =>
   !element.hasAttribute('hidden') && getComputedStyle(element).display !== 'none';

@@ -40,8 +40,8 @@ export function attachKeys(
   const handle = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     const target = event.target instanceof Element ? event.target : null;
-    // Returns true if the focused element should handle Enter or Space itself. For that, it must
-    // match the selector `kinds`. It must also not have got the focus from a click or tap.
+    // Returns true if the focused element should handle Enter or Space itself: it matches the
+    // selector `kinds`, and it did not get the focus from a click or tap.
     const own = (kinds: string): boolean =>
       !pointed.wasFocusedByPointer(target) && target?.closest(kinds) != null;
     if (handleKey(app, screen, event, target, own)) event.preventDefault();
@@ -81,7 +81,8 @@ function handleKey(
 ): boolean {
   const { guided, panel, page } = app.store.getState();
   if (event.key === 'Enter') {
-    // Enter advances the opening, but not on key repeat or while a panel is open.
+    // Enter advances the opening (the guided introduction), but not on key repeat or while a panel
+    // is open.
     if (event.repeat || !inOpening({ guided }) || panel !== null || target?.closest('dialog'))
       return false;
     if (own('button, a, input, select, summary, [tabindex]:not(.stage)')) return false;
@@ -89,8 +90,8 @@ function handleKey(
     return true;
   }
   if (!shortcutsActive(app, target)) return false;
-  // While a full page is open, allow only the keys that open panels, so that no key changes the run
-  // hidden behind the page.
+  // A `page` (a main section of the app) hides the run. While one is open, allow only the keys that
+  // open panels, so that no key changes the hidden run.
   if (page !== null && !isPanelKey(event.key)) return false;
   // If a control has keyboard focus, Space must activate that control, so do not treat it as a shortcut.
   if (event.key === ' ' && own('button, a, input, summary, [role=button]')) return false;

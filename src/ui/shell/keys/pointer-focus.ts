@@ -7,8 +7,8 @@ const MOVES = new Set(['Tab', 'ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight',
 export interface PointerFocusTracker {
   readonly wasFocusedByPointer: (target: Element | null) => boolean;
   /**
-   * Marks a control as focused by pointer. Use it when the control inherits the focus from a
-   * clicked control.
+   * Marks a control as focused by pointer. Use it when code moves the focus from a clicked control
+   * to this one.
    */
   readonly add: (control: Element) => void;
   readonly stop: () => void;

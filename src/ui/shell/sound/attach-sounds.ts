@@ -1,4 +1,7 @@
-/** Plays sound effects for a cut link (with vibration if supported), a partition and a repair. */
+/**
+ * Plays sound effects when a cable is cut (with vibration if supported), when the network
+ * partitions, and when it is repaired.
+ */
 import type { App } from '../../../app/state/app.ts';
 import type { Sound } from './sound.ts';
 

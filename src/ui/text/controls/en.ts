@@ -9,7 +9,10 @@ export const en = {
   readings: { label: 'Results', must: 'invariant broken', goal: 'the price', soFar: 'so far' },
   cases: {
     title: 'Cases',
-    /** `reconciliation`, `moneyCreated` and `reading` are default metric names, used if the system gives none. */
+    /**
+     * The next three entries are default names for a reading (a number measured from the run). They
+     * are used if the system gives none.
+     */
     reconciliation: 'Reconciliation',
     moneyCreated: 'Rupees created',
     reading: 'Reading',

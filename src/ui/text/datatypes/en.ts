@@ -134,6 +134,7 @@ const NOUNS: Readonly<Record<ValueKind, (terms: ValueTerms) => ValueNounsEn>> = 
   text: other(of('letter', 'letters'), ['write', 'writes', 'text', 'Write']),
 };
 
+/** Returns the English words for a kind of stored value, such as money or seats. */
 export function valueNounsFor(subject: ValueSubject): ValueNounsEn {
   const [kind, terms] = kindAndTermsOf(subject);
   return NOUNS[kind](terms);

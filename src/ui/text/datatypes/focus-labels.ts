@@ -12,6 +12,7 @@ interface FocusLabels {
   readonly keyNames: Readonly<Record<string, string>>;
 }
 
+/** For each language, the labels that say which service and key the page displays. */
 export const FOCUS_LABELS: Readonly<Record<Language, FocusLabels>> = {
   en: {
     label: 'What replicas and phones show',

@@ -82,6 +82,7 @@ const NOUNS: Readonly<Record<ValueKind, (terms: ValueTerms) => ValueNounsHi>> = 
   text: other((n) => plural(n, 'letter'), ['write', 'page', 'haal']),
 };
 
+/** Returns the Hinglish words for a kind of stored value, such as money or seats. */
 export function valueNounsFor(subject: ValueSubject): ValueNounsHi {
   const [kind, terms] = kindAndTermsOf(subject);
   return NOUNS[kind](terms);

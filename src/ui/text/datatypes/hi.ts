@@ -111,6 +111,7 @@ const NOUNS: Readonly<Record<ValueKind, (terms: ValueTerms) => ValueNounsHi>> = 
   ),
 };
 
+/** Returns the Hindi words for a kind of stored value, such as money or seats. */
 export function valueNounsFor(subject: ValueSubject): ValueNounsHi {
   const [kind, terms] = kindAndTermsOf(subject);
   return NOUNS[kind](terms);

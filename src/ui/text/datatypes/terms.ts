@@ -10,6 +10,7 @@ const counted =
     return (form ?? forms.at(-1)!).replace('#', format(n));
   };
 
+/** Turns a system's templates, such as "# seat|# seats", into labels and formatting functions. */
 export function compileTermTemplates({ value, write, read, noun, format }: TermTemplates) {
   const mapLabel = value ? counted(value, format) : undefined;
   // A `value` template with three or more forms gives each value its own name. Show that name on
@@ -25,5 +26,8 @@ export function compileTermTemplates({ value, write, read, noun, format }: TermT
 
 export type ValueTerms = ReturnType<typeof compileTermTemplates>;
 
+/**
+ * Splits a subject into its kind of value and the system's own words for that value, if it has any.
+ */
 export const kindAndTermsOf = (subject: ValueSubject): readonly [ValueKind, ValueTerms] =>
   typeof subject === 'string' ? [subject, {}] : [subject.kind, compileTermTemplates(subject)];

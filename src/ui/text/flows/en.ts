@@ -1,4 +1,7 @@
-/** Messages common to all multi-step payments. Each system's own text names its stages and calls. */
+/**
+ * Messages common to all flows, which are payments handled in stages that call other services. Each
+ * system's own text names its stages and calls.
+ */
 import { count, duration, rupees, formatWholeSeconds, plural } from '../format.ts';
 
 export const en = {

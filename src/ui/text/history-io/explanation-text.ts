@@ -26,14 +26,13 @@ interface OrderingEdge {
   readonly to: number;
   readonly why: keyof HistoryIoMessages['explanation']['because'];
   /**
-   * The index of the read that proves this order. It is set if `why` is `overwrite`. The read came
-   * after the write `from`, yet returned the value that `to` wrote. So `to` must have overwritten
-   * `from`.
+   * Set if `why` is `overwrite`: the index of the read that proves this order. That read came after
+   * the write `from`, yet returned the value that `to` wrote, so `to` must have overwritten `from`.
    */
   readonly reader?: number;
   /**
-   * Set if `from` is a stale read that missed the write `to`. It is the index of the older write
-   * whose value the read returned.
+   * Set if `from` is a stale read that missed the write `to`: the index of the older write whose
+   * value the read returned instead.
    */
   readonly replaced?: number;
 }
@@ -126,6 +125,7 @@ function resultsText({ explanation: say }: HistoryIoMessages, result: Explanatio
   return list([...few, say.more({ moreCount: String(all.length - few.length) })], say.or);
 }
 
+/** Returns the sentences that explain why a proof's operations cannot be put into a valid order. */
 export function reasonSentences(words: HistoryIoMessages, result: ExplanationLike): string[] {
   const { validResults, offendingIndex } = result;
   const say = words.explanation;

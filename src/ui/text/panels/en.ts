@@ -138,6 +138,7 @@ const panelMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type PanelMessages = ReturnType<typeof panelMessages>;
+/** Returns the messages, worded for the kind of value that the run stores, such as money. */
 export const forValueKind = (subject: ValueSubject): PanelMessages =>
   panelMessages(valueNounsFor(subject));
 export const en = forValueKind('rupees');

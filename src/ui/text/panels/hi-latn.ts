@@ -135,6 +135,7 @@ const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
   },
 });
 
+/** Returns the messages, worded for the kind of value that the run stores, such as money. */
 export const forValueKind = (subject: ValueSubject): PanelMessages =>
   panelMessages(valueNounsFor(subject));
 export const hiLatn = forValueKind('rupees');

@@ -132,6 +132,7 @@ const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
   },
 });
 
+/** Returns the messages, worded for the kind of value that the run stores, such as money. */
 export const forValueKind = (subject: ValueSubject): PanelMessages =>
   panelMessages(valueNounsFor(subject));
 export const hi = forValueKind('rupees');

@@ -1,4 +1,7 @@
-/** Map layer that shows, next to each replica, its value in the compared branch if that differs. */
+/**
+ * A map layer for comparing the run with another branch (an alternative version of the run). Next
+ * to each replica, it shows the value that the replica has in that branch, if the value differs.
+ */
 import type { Micros } from '../../../engine/internal.ts';
 import type { HighlightLayers } from '../../map/components/map-stage.tsx';
 import { MapTags } from '../../map/components/map-tags.tsx';

@@ -53,8 +53,8 @@ const COLLAPSED_GAP: Micros = 600_000;
 const LABEL_WIDTH = 14;
 
 /**
- * A time interval on the axis. `width` is the space that the interval takes, expressed in µs. For a
- * collapsed interval, `width` is less than the real duration.
+ * A time interval on the axis. `width` is the duration in µs that the interval is drawn as having.
+ * For a collapsed interval, that is less than its real duration.
  */
 interface AxisStretch {
   readonly from: Micros;

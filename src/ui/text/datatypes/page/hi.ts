@@ -66,6 +66,9 @@ const BRIEF: Readonly<Record<ValueKind, ValueKindLabels>> = {
   },
 };
 
+/**
+ * Returns the messages that replace the usual ones when the displayed key holds this kind of value.
+ */
 export function forValueKind(subject: ValueSubject): DeepPartialMessages<Messages> {
   const [name, terms] = kindAndTermsOf(subject);
   const valueNouns = valueNounsFor(subject);

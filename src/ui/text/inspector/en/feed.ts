@@ -297,5 +297,9 @@ const eventLogMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type EventLogMessages = ReturnType<typeof eventLogMessages>;
+/**
+ * Returns the event log's messages, worded for the kind of value that the run stores, such as
+ * money.
+ */
 export const forValueKind = (subject: ValueSubject): EventLogMessages =>
   eventLogMessages(valueNounsFor(subject));

@@ -1,5 +1,6 @@
 import { count } from '../../format.ts';
 
+/** The text of the model card, which says what the simulator models and what it leaves out. */
 export const modelCard = {
   lead: 'Each replica runs the protocol itself, message by message, in this page. Nothing is drawn that did not happen in the run.',
   scenario: 'Scenario',

@@ -250,5 +250,9 @@ const eventLogMessages = (nouns: ValueNounsHi): EventLogMessages => ({
   },
 });
 
+/**
+ * Returns the event log's messages, worded for the kind of value that the run stores, such as
+ * money.
+ */
 export const forValueKind = (subject: ValueSubject): EventLogMessages =>
   eventLogMessages(valueNounsFor(subject));

@@ -8,6 +8,10 @@ import { inspector } from './inspector.ts';
 import { modelCard } from './model-card.ts';
 import { paxos } from './paxos.ts';
 
+/**
+ * Returns the inspector's messages, worded for the kind of value that the run stores, such as
+ * money.
+ */
 export const forValueKind = (subject: ValueSubject): InspectorMessages => ({
   asShipped: realDefaultsText,
   feed: feedForValueKind(subject),

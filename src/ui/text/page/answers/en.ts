@@ -59,9 +59,9 @@ export const en = {
     refusedBy: (p: { place: string }) => `refused by ${p.place}`,
     declined: 'Not enough money',
     /**
-     * Explains why a request for `requestedAmount` was declined. Under escrow, a request can be
-     * declined even though `balanceLeft` is larger, because each replica may sell only its own
-     * share of the stock.
+     * Explains why a request for `requestedAmount` was declined. Under escrow, each replica may
+     * sell only its own share of the stock, so a request can be declined even if `balanceLeft`
+     * would cover it.
      */
     onlyLeft: (p: { balanceLeft: number; requestedAmount: number }) =>
       `only ${rupees(p.balanceLeft)} left`,

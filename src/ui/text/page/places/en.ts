@@ -174,7 +174,10 @@ export const en = {
     cannotConfirm: 'cannot confirm',
     term: (p: { term: number }) => `term ${p.term}`,
     leaderIn: (p: { term: number }) => `leader, term ${p.term}`,
-    /** Text for the two status lines (role and lag) on a replica's map label, in a service with Raft learners. */
+    /**
+     * Text for the two status lines (role and lag) on a replica's sign (its label on the map), in a
+     * service with Raft learners.
+     */
     replication: {
       primary: 'primary',
       takesWrites: 'takes the writes',

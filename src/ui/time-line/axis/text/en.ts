@@ -161,6 +161,7 @@ const timelineMessages = (nouns: ValueNounsEn) => ({
 });
 
 export type TimelinePanelMessages = ReturnType<typeof timelineMessages>;
+/** Returns the messages, worded for the kind of value that the run stores, such as money. */
 export const forValueKind = (subject: ValueSubject): TimelinePanelMessages =>
   timelineMessages(valueNounsFor(subject));
 export const en = forValueKind('rupees');

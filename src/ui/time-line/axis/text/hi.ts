@@ -137,6 +137,7 @@ const timelineMessages = (nouns: ValueNounsHi): TimelinePanelMessages => ({
   later: (p) => `${p.intervention}: ${duration(p.timeShift)} बाद में`,
 });
 
+/** Returns the messages, worded for the kind of value that the run stores, such as money. */
 export const forValueKind = (subject: ValueSubject): TimelinePanelMessages =>
   timelineMessages(valueNounsFor(subject));
 export const hi = forValueKind('rupees');
