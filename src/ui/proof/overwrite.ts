@@ -29,7 +29,7 @@ export interface PaymentChain {
 }
 
 /**
- * How last-write-wins lost a payment: two chains of payments started from `startBalance`, and only
+ * How last-write-wins lost a payment: two chains of payments began at `startBalance`, and only
  * one was retained.
  */
 export interface PaymentOverwrite {

@@ -9,7 +9,7 @@ import { faultTotalsText } from './wording.ts';
 /**
  * Renders a note while the run is paused at an earlier time. The note shows the request totals for
  * the fault that was active then. If a request went wrong during that second, the note offers to
- * explain it. It prefers a request from `pressedLane`, the row of the time line that the user
+ * explain it. It prefers a request in `pressedLane`, the row of the time line that the user
  * clicked.
  */
 export function PausedNote(

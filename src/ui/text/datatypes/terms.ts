@@ -27,7 +27,7 @@ export function compileTermTemplates({ value, write, read, noun, format }: TermT
 export type ValueTerms = ReturnType<typeof compileTermTemplates>;
 
 /**
- * Splits a subject into its kind of value and the system's own words for that value, if it has any.
+ * Splits a subject into its kind of value and the system's own words for that value, if any.
  */
 export const kindAndTermsOf = (subject: ValueSubject): readonly [ValueKind, ValueTerms] =>
   typeof subject === 'string' ? [subject, {}] : [subject.kind, compileTermTemplates(subject)];
