@@ -18,7 +18,7 @@ export function TrafficLevelSelect() {
   const usedPointer = useRef(false);
   const [size, scripted] = useApp(
     useShallow(({ run, scenario }) => [
-      // Prefer the number of background clients in `run`, if it has one. After the user changes that
+      // Prefer the number of background clients in `run`, if any. After the user changes that
       // number, `scenario.crowd.size` is out of date until the run has been replayed.
       scenario.crowd && (backgroundClientCount(run) ?? scenario.crowd.size),
       hasScriptedClients(scenario),
