@@ -6,7 +6,7 @@
  * queued, so actions take effect in order. If a script such as a lesson is waiting for the user to
  * act, the action goes to the script's player instead.
  */
-import type { Change as Asked, OverwriteRequest } from '../engine/internal.ts';
+import type { Change, OverwriteRequest } from '../engine/internal.ts';
 import type { Refusal, UntimedIntervention } from '../worker/shared/messages.ts';
 import { lastUndoGroup } from '../worker/shared/undo-group.ts';
 import { WRITE_KIND_BY_VALUE_KIND, isAwaitingReply, displayedDataOf } from './run/focus.ts';
@@ -126,7 +126,7 @@ export class InterventionController {
     this.invoke({ client, request: this.steppedAct });
   };
 
-  readonly changeValue = (client: string, change: Asked | OverwriteRequest): void => {
+  readonly changeValue = (client: string, change: Change | OverwriteRequest): void => {
     const key = this.keyOf(client);
     if (key !== undefined) this.invoke({ client, request: { kind: 'change', key, change } });
   };

@@ -18,7 +18,7 @@ import { PLAYBACK_START_TIME } from './run/first-run.ts';
 import { REWIND_MS } from './run/pacing.ts';
 import { isSettingOrSeedChange } from './run/trial.ts';
 import type { LoadOptions } from './run/session-ports.ts';
-import type { State, SettingChange as Setting, RunWithSavedSettings } from './state/state.ts';
+import type { State, SettingChange, RunWithSavedSettings } from './state/state.ts';
 import type { LazyCode } from './lazy-code.ts';
 import { inOpening, isInputPrompted } from './player/guided.ts';
 import type { ComparisonRuns } from './compare/comparison-runs.ts';
@@ -211,7 +211,7 @@ export class ReplayController implements RunReplacer {
    * Replays the run with changed settings, once any pending intervention has been applied. A replay in progress is
    * interrupted, so that rapid changes stay responsive.
    */
-  changeSettings(changes: readonly Setting[], mode?: Mode, rewind = true): void {
+  changeSettings(changes: readonly SettingChange[], mode?: Mode, rewind = true): void {
     const { session } = this.app;
     if (isInputPrompted(this.state)) return;
     this.whenCodeLoads(({ applySettingChanges, isRunnable }) => {

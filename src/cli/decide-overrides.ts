@@ -4,7 +4,7 @@
  * values that the table lacks.
  */
 import { parseMicros } from '../engine/internal.ts';
-import { DECISION_LIMITS as MOST, HOURS_A_YEAR } from '../tools/model.ts';
+import { DECISION_LIMITS, HOURS_A_YEAR } from '../tools/model.ts';
 import type { DecisionFile } from '../tools/model.ts';
 import type { CliWords } from './text/index.ts';
 import type { DecideMessages } from '../tools/test-layout/text/decide/en.ts';
@@ -40,16 +40,16 @@ export function applyDecideOptions(
     return file.sites.map((_, i) => read(items[i] ?? items[0]!));
   };
   const rates = perSite('rate', (given) =>
-    /^\d*\.?\d+$/.test(given) && Number(given) <= MOST.rate
+    /^\d*\.?\d+$/.test(given) && Number(given) <= DECISION_LIMITS.rate
       ? Number(given)
-      : refuse(cli.badRate({ given, most: String(MOST.rate) })),
+      : refuse(cli.badRate({ given, most: String(DECISION_LIMITS.rate) })),
   );
   const replicas = perSite('replicas', (given) =>
-    parseIntegerOption(words, '--replicas', given, 0, MOST.replicas),
+    parseIntegerOption(words, '--replicas', given, 0, DECISION_LIMITS.replicas),
   );
   const deadlineOf = (given: string): number => {
     const micros = Math.round(parseMicros(given) ?? parseMicros(`${given} ms`) ?? 0);
-    return micros >= MOST.deadlineMin && micros <= MOST.deadline
+    return micros >= DECISION_LIMITS.deadlineMin && micros <= DECISION_LIMITS.deadline
       ? micros
       : refuse(cli.badDeadline({ given }));
   };

@@ -85,7 +85,7 @@ export type { TendermintMessage } from './protocol/tendermint/messages.ts';
 export type { TendermintInspection } from './protocol/tendermint/record.ts';
 export type { TendermintConfig } from './protocol/tendermint/state.ts';
 export { isMajority, majorityThreshold, quorumOverlap } from './quorum.ts';
-export { metricCasesOf, type MetricCase, type MetricCaseGroup } from './reading/cases.ts';
+export { readingCasesOf, type ReadingCase, type ReadingCaseGroup } from './reading/cases.ts';
 export {
   OUTCOMES,
   areAllConditionsMet,

@@ -14,7 +14,7 @@ export {
   boardAt,
   deliverAll,
   emptyBoard,
-  openingBoard,
+  firstVisitBoard,
 } from './model/board.ts';
 export { BOARD_GOALS, meetsGoal } from './model/goals.ts';
 export {

@@ -23,7 +23,7 @@ import type { PlaybackLimits } from '../run/session-ports.ts';
 import type { RunSession } from '../run/session.ts';
 import { isHopByHop } from '../run/watched.ts';
 import type { State, StoreAndActions } from '../state/state.ts';
-import { initialSliderStop, moveToAdjacentSliderStop } from './dial-stops.ts';
+import { initialDialStop, moveToAdjacentDialStop } from './dial-stops.ts';
 import { guidedStateAtStep, isActionAwaited, isInputPrompted, isNarrated } from './guided.ts';
 import { waitsForPress } from './waits-for-press.ts';
 import { performAsUser } from './perform.ts';
@@ -138,7 +138,7 @@ export class Player {
     }
     if (guided.phase === 'waiting') this.answerPrompt(guided, guided.step.actions);
     else if (guided.phase === 'playing') this.skipWaiting(guided);
-    else if (!moveToAdjacentSliderStop(this.app, 1) && guided.step.onNext?.() !== true)
+    else if (!moveToAdjacentDialStop(this.app, 1) && guided.step.onNext?.() !== true)
       this.move(guided, 1);
   }
 
@@ -182,7 +182,7 @@ export class Player {
   back(): boolean {
     const { guided } = this.state;
     if (!guided || guided.script.inputMode === 'free') return false;
-    if (moveToAdjacentSliderStop(this.app, -1)) return true;
+    if (moveToAdjacentDialStop(this.app, -1)) return true;
     if (guided.script.inputMode === 'locked') this.move(guided, -1);
     else if (this.takesInput()) this.restore(this.checkpoints.pop());
     return true;
@@ -409,10 +409,7 @@ export class Player {
     if (step.addsEntry) this.app.actions.pushHistoryEntry('step');
     const keptRun = direction > 0 && step.keepsRun?.() === true;
     const entered = { ...guided, index, step, chosenOption: this.answerFor(step) };
-    this.enterStep(
-      { ...entered, dialStop: initialSliderStop(this.state, step, direction) },
-      keptRun,
-    );
+    this.enterStep({ ...entered, dialStop: initialDialStop(this.state, step, direction) }, keptRun);
   }
 
   private saveCheckpoint(guided: GuidedState): void {

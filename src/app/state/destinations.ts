@@ -37,7 +37,7 @@ const pageAddresses = (): Record<PanelId, string> =>
  * Returns the page that is on screen once `panel` has opened, or null if the run is shown. `page`
  * is the page that was open before, if any.
  */
-export function pageAfterOpening(panel: PanelId | null, page: PanelId | null): PanelId | null {
+export function pageOnceOpened(panel: PanelId | null, page: PanelId | null): PanelId | null {
   if (panel === null || isPage(panel)) return panel;
   return panelDescriptorOf(panel).overPage ? page : null;
 }

@@ -1,4 +1,4 @@
-import type { Change as Asked, Mode, Run, Scenario, Setting } from '../../engine/internal.ts';
+import type { Change, Mode, Run, Scenario, Setting } from '../../engine/internal.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
 import type { RunSummary } from '../../worker/shared/summary-types.ts';
@@ -68,7 +68,7 @@ export interface RunActions {
   /** Sends the payments at the same instant and as one undo step. */
   readonly payTogether: (payments: readonly { client: string; amount: number }[]) => void;
   /** Makes `client` send a non-numeric write, such as adding a list item or a line of text. */
-  readonly change: (client: string, change: Asked) => void;
+  readonly change: (client: string, change: Change) => void;
   readonly read: (client: string) => void;
   /** Selects which service and key the UI displays. */
   readonly setFocus: (shown: NonNullable<Scenario['shown']>) => void;

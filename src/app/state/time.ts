@@ -1,7 +1,7 @@
 import type {
   Intervention,
   Micros,
-  MetricCaseGroup,
+  ReadingCaseGroup,
   MechanismSnapshot,
   RequestList,
   Scenario,
@@ -76,7 +76,7 @@ export interface TimelineResults {
    * The items that each subscribed reading counted, such as operations. Each key is the JSON of `{
    * casesOf: reading }`.
    */
-  readonly cases?: Readonly<Record<string, readonly MetricCaseGroup[]>>;
+  readonly cases?: Readonly<Record<string, readonly ReadingCaseGroup[]>>;
   /** The requests that a metric counts, keyed by the JSON of `{ requestsOf: query }`. */
   readonly requests?: Readonly<Record<string, RequestList>>;
   /** The data for the views of a protocol's internals, keyed by the JSON of a `MechanismQuery`. */

@@ -4,7 +4,7 @@
  */
 import { lessonControllerOf } from '../lesson/lessons.ts';
 import { isExerciseDone } from '../lesson/progress.ts';
-import { setSliderStop } from '../../app/player/dial-stops.ts';
+import { setDialStop } from '../../app/player/dial-stops.ts';
 import type { Script } from '../../app/player/script.ts';
 import type { App } from '../../app/state/app.ts';
 import type { State } from '../../app/state/state.ts';
@@ -55,7 +55,7 @@ async function restore(app: App, { guided, run, playhead }: State): Promise<void
     await finishStep(app);
   }
   player.goTo(guided.index);
-  setSliderStop(app, guided.dialStop ?? 0);
+  setDialStop(app, guided.dialStop ?? 0);
   if (guided.chosenOption !== null) player.choose(guided.chosenOption);
   if (guided.phase === 'waiting') return;
   // If the step had finished, finish it again, unless the script allows free input, as a system's
@@ -110,7 +110,7 @@ export async function captureDeck(
       if (leadsOn) continue;
       await finishStep(app, signal);
       for (let stop = 0; stop < dialStops; stop++) {
-        setSliderStop(app, stop);
+        setDialStop(app, stop);
         await addPage();
       }
       if (isTalk && (await showSolution(app, signal))) await addPage();

@@ -38,7 +38,7 @@ interface Storm {
   readonly until: Micros;
 }
 
-export class LinkConditions {
+export class FibreConditions {
   private readonly initialSettings: readonly FibreSetting[];
   /**
    * The history of each fibre's loss and delay settings. The inner lists are immutable, so clones
@@ -49,7 +49,7 @@ export class LinkConditions {
   /** For each fibre, true if it is lossless and was never changed, which allows a fast path. */
   private readonly isUnimpairedByLink: boolean[];
 
-  constructor(fibres: readonly { readonly loss: number }[], original?: LinkConditions) {
+  constructor(fibres: readonly { readonly loss: number }[], original?: FibreConditions) {
     this.initialSettings =
       original?.initialSettings ?? fibres.map(({ loss }) => ({ since: 0, loss, extra: 0 }));
     this.settingsByFibre = original?.settingsByFibre.slice() ?? fibres.map(() => []);
@@ -108,8 +108,8 @@ export class LinkConditions {
     return draws.uniform(FLAP, fibre, 0, 0, 0, window, 0) < FLAP_SHARE;
   }
 
-  clone(): LinkConditions {
-    return new LinkConditions([], this);
+  clone(): FibreConditions {
+    return new FibreConditions([], this);
   }
 
   private settingAt(fibre: number, at: Micros): FibreSetting {

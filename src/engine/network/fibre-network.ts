@@ -22,8 +22,8 @@ import { lossOnLeg } from '../kernel/transit.ts';
 import type { MessageLoss, TransitMessage } from '../kernel/transit.ts';
 import { asSmallInteger } from '../model.ts';
 import type { Micros } from '../model.ts';
-import { LinkConditions } from './conditions.ts';
-import { LinkLatencies } from './latency.ts';
+import { FibreConditions } from './conditions.ts';
+import { FibreLatencies } from './latency.ts';
 import type { PathSpec } from './latency.ts';
 import { FastPath } from './fast-path.ts';
 import { routingTable } from './routing.ts';
@@ -57,7 +57,7 @@ export class FibreNetwork implements Network {
    * table until it is lost at a cut.
    */
   private readonly faultFreeRoutes: RoutingTable;
-  private readonly latencies: LinkLatencies;
+  private readonly latencies: FibreLatencies;
   private cutPositions: Int16Array;
   private changedAt: Float64Array;
   /** For each fibre, 1 if the routing tables consider it cut, and 0 otherwise. */
@@ -74,7 +74,7 @@ export class FibreNetwork implements Network {
    * changes.
    */
   private fastPaths: (FastPath | null | undefined)[];
-  private readonly conditions: LinkConditions;
+  private readonly conditions: FibreConditions;
   private readonly hasDuplication: boolean;
 
   constructor(spec: NetworkSpec, original?: FibreNetwork) {
@@ -82,7 +82,7 @@ export class FibreNetwork implements Network {
     this.faultFreeRoutes =
       original?.faultFreeRoutes ?? routingTable(spec.sites, spec.fibres, () => false);
     this.latencies =
-      original?.latencies ?? new LinkLatencies(spec.sites, spec.fibres, spec.paths ?? []);
+      original?.latencies ?? new FibreLatencies(spec.sites, spec.fibres, spec.paths ?? []);
     this.table = original?.table ?? this.faultFreeRoutes;
     this.pathCache = original?.pathCache ?? new Array<LinkPath>(this.table.length);
     this.fastPaths = original?.fastPaths ?? new Array<FastPath>(this.table.length);
@@ -91,7 +91,7 @@ export class FibreNetwork implements Network {
       original?.cutPositions.slice() ?? new Int16Array(spec.fibres.length).fill(NOT_CUT);
     this.changedAt = original?.changedAt.slice() ?? new Float64Array(spec.fibres.length);
     this.isKnownCut = original?.isKnownCut.slice() ?? new Uint8Array(spec.fibres.length);
-    this.conditions = original?.conditions.clone() ?? new LinkConditions(spec.fibres);
+    this.conditions = original?.conditions.clone() ?? new FibreConditions(spec.fibres);
   }
 
   get detectionDelay(): Micros {

@@ -62,7 +62,7 @@ function delayOf(
   return classes[classOf(transit)];
 }
 
-export class LinkLatencies {
+export class FibreLatencies {
   private readonly fibres: readonly FibreSpec[];
   private readonly siteCount: number;
   private readonly paths: ReadonlyMap<number, Path>;

@@ -35,7 +35,7 @@ interface CaseOperation {
 }
 
 /** One item behind a reading's value, such as a single overdraft. */
-export interface MetricCase {
+export interface ReadingCase {
   readonly service: string;
   readonly key: Key;
   /**
@@ -53,7 +53,7 @@ export interface MetricCase {
   readonly postedAt?: Micros | undefined;
 }
 
-export interface MetricCaseGroup {
+export interface ReadingCaseGroup {
   readonly kind: NonNullable<DiscrepancyFilter['kind']> | 'unanswered' | null;
   /** The number of cases in the group, including those that are left out of `listedCases`. */
   readonly count: number;
@@ -63,11 +63,11 @@ export interface MetricCaseGroup {
    * The cases to display. Cases with a manual or scripted request come first. Apart from that, the
    * list is in time order.
    */
-  readonly listedCases: readonly MetricCase[];
+  readonly listedCases: readonly ReadingCase[];
 }
 
-interface Found extends Omit<MetricCase, 'operations'> {
-  readonly kind: MetricCaseGroup['kind'];
+interface Found extends Omit<ReadingCase, 'operations'> {
+  readonly kind: ReadingCaseGroup['kind'];
   readonly operations: readonly OperationRecord[];
 }
 
@@ -162,7 +162,7 @@ function find(reading: Reading, run: Simulation): Found[] {
  * Lists, in groups, the operations or accounts that make up a reading. Does not modify the
  * simulation.
  */
-export function metricCasesOf(reading: Reading, run: Simulation): MetricCaseGroup[] {
+export function readingCasesOf(reading: Reading, run: Simulation): ReadingCaseGroup[] {
   const { clients, sites } = run.scenario;
   const described = (record: OperationRecord): CaseOperation => ({
     operationId: record.id,

@@ -79,7 +79,7 @@ export function dataCentreBlockInterventions(
 }
 
 /** Returns the ids of the fibres (network connections) between data centres. */
-export function interDataCentreLinkIds(scenario: Scenario): string[] {
+export function interDataCentreFibreIds(scenario: Scenario): string[] {
   const places = failureDomainsWithHosts(scenario);
   return scenario.fibres
     .filter((fibre) => places.some((place) => leaves(place, fibre)))
@@ -94,6 +94,6 @@ export function dataCentreStormInterventions(
   scenario: Scenario,
   { from, to }: FailureSpan,
 ): Intervention[] {
-  const fibres = interDataCentreLinkIds(scenario);
+  const fibres = interDataCentreFibreIds(scenario);
   return fibres.length === 0 ? [] : [{ kind: 'storm', at: from, fibres, duration: to - from }];
 }

@@ -72,7 +72,11 @@ export function createServiceCallClients(
 export const serviceCallTrackerOf = ({ observers }: Kernel): ServiceCallTracker | undefined =>
   observers.find((observer) => observer instanceof ServiceCallTracker);
 
-export function serviceCallQueriesOf(
+/**
+ * Returns functions that look up the calls that services have made to each other, or null if the
+ * scenario has no such calls.
+ */
+export function createServiceCallQueries(
   simulation: Simulation,
   kernel: Kernel,
 ): ServiceCallQueries | null {

@@ -9,7 +9,11 @@ import { LeadershipMeter } from '../measure/leadership.ts';
 import { InterventionMonitor } from './intervention-monitor.ts';
 import { findUnsupportedTarget } from '../scenario/key-operations.ts';
 import { createCallRouter } from './calls-on.ts';
-import { serviceCallTrackerOf, createServiceCallClients, serviceCallQueriesOf } from './flows.ts';
+import {
+  serviceCallTrackerOf,
+  createServiceCallClients,
+  createServiceCallQueries,
+} from './flows.ts';
 import { createReadStatusPredictor } from './read-availability.ts';
 import { messageFaults } from './message-name.ts';
 import { measuresOfSubset } from '../money/missing.ts';
@@ -30,7 +34,7 @@ export const fullEngineParts: FullEngineParts = {
   calls: createCallRouter,
   flows: {
     flowing: createServiceCallClients,
-    of: serviceCallQueriesOf,
+    of: createServiceCallQueries,
     calls: serviceCallTrackerOf,
   },
   messageFaults,

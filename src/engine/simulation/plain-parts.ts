@@ -20,7 +20,7 @@ import type { findUnsupportedTarget } from '../scenario/key-operations.ts';
 import type {
   serviceCallTrackerOf,
   createServiceCallClients,
-  serviceCallQueriesOf,
+  createServiceCallQueries,
 } from './flows.ts';
 import type { createReadStatusPredictor } from './read-availability.ts';
 import type { measuresOfSubset } from '../money/missing.ts';
@@ -50,7 +50,7 @@ export interface FullEngineParts extends PartsOf<ProtocolRecord> {
   readonly calls: (stage: Pick<Topology, 'services' | 'hosts' | 'network'>) => CallBuilderFactory;
   readonly flows: {
     readonly flowing: typeof createServiceCallClients;
-    readonly of: typeof serviceCallQueriesOf;
+    readonly of: typeof createServiceCallQueries;
     readonly calls: typeof serviceCallTrackerOf;
   };
   readonly messageFaults: (scenario: Scenario, kernel: Kernel) => Pick<Faults, 'messages'>;

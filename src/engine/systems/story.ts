@@ -4,10 +4,7 @@
  * writing them.
  */
 
-import {
-  areAllConditionsMet,
-  readingNamesIn as readingsOfConditions,
-} from '../reading/conditions.ts';
+import { areAllConditionsMet, readingNamesIn } from '../reading/conditions.ts';
 import type { ReadingCondition } from '../reading/conditions.ts';
 import type { Mechanism } from '../mechanism/types.ts';
 import type { Micros } from '../model.ts';
@@ -267,6 +264,6 @@ export const readingsForEndings = (
   text: SystemText,
 ): string[] =>
   [...(demo?.endings ?? []), ...(story.endings ?? [])].flatMap((ending) => [
-    ...readingsOfConditions(ending.if ?? []),
+    ...readingNamesIn(ending.if ?? []),
     ...readingsInTemplate(text[ending.caption] ?? ''),
   ]);

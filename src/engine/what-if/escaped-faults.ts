@@ -6,7 +6,7 @@
 import { faultSpansOf } from '../analysis/fault-timeline.ts';
 import type { Micros } from '../model.ts';
 import { idsAbsentFromLayout } from '../scenario/layout/absent.ts';
-import { rackLinkOf } from '../scenario/layout/maps.ts';
+import { rackFibreIdOf } from '../scenario/layout/maps.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 
 /**
@@ -31,7 +31,7 @@ export function findFaultLayoutMismatch(
 ): FaultLayoutMismatch | null {
   const absent = idsAbsentFromLayout(scenario, run);
   const absentIn = (ids: readonly string[]) =>
-    absent.find((host) => ids.includes(host) || ids.includes(rackLinkOf(host)));
+    absent.find((host) => ids.includes(host) || ids.includes(rackFibreIdOf(host)));
   const spans = faultSpansOf(scenario, run.interventions)
     .filter((span) => span.since <= now && span.until > since)
     .map((span) => ({ ...span, ids: span.target.split(' ') }));

@@ -105,10 +105,10 @@ export function ComparisonColumn(
         <div className="lane-said">
           {!blank && <SeekProgress />}
           {/*
-           * `MomentPlate` tells the user that the map is showing a past consistency violation. The
+           * `ViolationMomentToast` tells the user that the map is showing a past consistency violation. The
            * first run needs none here, because its plate appears in the toast area.
            */}
-          {index > 0 && shown && <shown.MomentPlate {...shown} />}
+          {index > 0 && shown && <shown.ViolationMomentToast {...shown} />}
           {hasCrashed && <p className="lane-broke">{text.broke}</p>}
         </div>
       </div>

@@ -1,7 +1,7 @@
 import { typicalLatencyOf } from '../../engine/internal.ts';
 import type { Fibre, LatencySpec, Scenario } from '../../engine/internal.ts';
 import { withValue, removeEntity } from './draft/edits.ts';
-import { defaultLink } from './draft/draft.ts';
+import { defaultFibre } from './draft/draft.ts';
 import { shortDuration, durationRange } from '../../ui/text/format.ts';
 import type { EditorMessages } from '../../ui/text/editor/en.ts';
 import { fibreName, placeName } from '../../ui/text/names.ts';
@@ -90,7 +90,7 @@ export function FibresSection() {
   const append = useAppendItem();
   const places = useEntityOptions()(draft.sites);
   const ends = endsForNewLink(draft);
-  const add = () => ends && append('fibres', defaultLink(draft, ...ends));
+  const add = () => ends && append('fibres', defaultFibre(draft, ...ends));
   return (
     <CollapsibleSection
       name="fibres"

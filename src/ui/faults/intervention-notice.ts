@@ -1,5 +1,5 @@
 import type { Notice } from '../../app/state/state.ts';
-import { interventionNoticeText as noticeOfDeed } from '../wording/intervention-text.ts';
+import { interventionNoticeText } from '../wording/intervention-text.ts';
 import { messageText } from '../wording/message-intervention-text.ts';
 import type { FaultTextContext } from '../wording/fault-text-context.ts';
 
@@ -17,5 +17,5 @@ export function faultNoticeText(context: FaultTextContext, notice: Notice): stri
   const { intervention, parameters } = notice;
   return intervention?.kind === 'message' && parameters['inVain'] === 1
     ? context.text.message.inVain({ messageName: messageText(context, intervention.message) })
-    : noticeOfDeed(context, notice);
+    : interventionNoticeText(context, notice);
 }

@@ -3,7 +3,7 @@ import type { Micros } from '../../engine/internal.ts';
 import { useApp } from '../kit/context.ts';
 import { useModeName } from '../choices/controls.ts';
 import { safeguardsSwitchedOff, modeWithoutSafeguardsText } from '../wording/safeguards.ts';
-import type { DashboardView } from './view.ts';
+import type { DashboardData } from './view.ts';
 
 /**
  * The displayed run is also simulated in the other replication mode, in the background. That
@@ -15,7 +15,7 @@ const LAG_ALLOWED: Micros = 1.5 * SECOND;
  * Returns the results of the same run in the other replication mode, which is simulated in the
  * background. Returns null while that simulation has not caught up with the time on screen.
  */
-export function useOtherModeResults({ words, metrics }: DashboardView) {
+export function useOtherModeResults({ words, metrics }: DashboardData) {
   const other = useApp(({ otherMode, showOtherMode, replayProgress, speed }) =>
     showOtherMode &&
     !replayProgress &&

@@ -6,7 +6,7 @@ import { systemMessage } from '../choices/controls.ts';
 import { useVerdicts } from './use-verdict.ts';
 import { showsWrongBalanceOnPhone } from '../wording/expected-balance.ts';
 import { availabilityMeter, consistencyMeter } from '../wording/meters.ts';
-import type { DashboardView } from './view.ts';
+import type { DashboardData } from './view.ts';
 
 /**
  * Returns the name of the service whose requests the meters count, or undefined if the page already
@@ -24,7 +24,7 @@ function useCountedService(scenario: Scenario): string | undefined {
 }
 
 /** Returns the contents of the Availability and Consistency meters for the run on screen. */
-export function useMeterReadings(view: DashboardView) {
+export function useMeterReadings(view: DashboardData) {
   const { text, scenario, metrics } = view;
   const verdicts = useVerdicts(scenario, metrics, metrics.live.judged);
   const expectedBalance = useApp(({ summary }) => summary.expectedBalance);

@@ -6,17 +6,17 @@ import { useApp, useMessages } from '../kit/context.ts';
 import type { MeteredRun } from '../wording/meters.ts';
 
 /** The scenario, metrics and text that the dashboard displays. */
-export type DashboardView = MeteredRun;
+export type DashboardData = MeteredRun;
 
 export interface DashboardViewProps {
-  readonly view: DashboardView;
+  readonly view: DashboardData;
 }
 
 /**
  * Returns the scenario, metrics and text that the dashboard displays. During a replay, the metrics
  * are those of the part that has been replayed so far.
  */
-export function useDashboardView(text: DashboardMessages): DashboardView {
+export function useDashboardView(text: DashboardMessages): DashboardData {
   const [scenario, metrics, mode] = useApp(
     useShallow((state) => [
       (state.replayProgress ?? state).scenario,

@@ -15,7 +15,7 @@ import type {
 } from '../../engine/internal.ts';
 import type { RunSummary } from '../../app/state/state.ts';
 import { selectedOutcomes } from '../../worker/shared/metrics.ts';
-import type { CaptionedRun } from '../wording/caption-facts.ts';
+import type { CaptionInput } from '../wording/caption-facts.ts';
 import type { EvidenceContext } from '../wording/evidence.ts';
 import { headlineAnomalyKind } from '../wording/outcome-caption.ts';
 import { linksBetween, periodOverlapsSpan, findSeparatingSides } from './separation.ts';
@@ -73,7 +73,7 @@ function explainedLoss({ violations }: RunSummary, lost: LostWrite): Explanation
  * and so skips many stale reads.
  */
 function staleReadViolation(
-  { scenario, summary }: CaptionedRun,
+  { scenario, summary }: CaptionInput,
   read: OperationRecord,
   missed: OperationRecord,
 ): FoundViolation | undefined {
@@ -116,7 +116,7 @@ function staleReadViolation(
   };
 }
 
-function explainedRequest(state: CaptionedRun, request: JudgedRequest): ExplanationSubject {
+function explainedRequest(state: CaptionInput, request: JudgedRequest): ExplanationSubject {
   const { summary } = state;
   const { outcome, record, missedWrite, lostWrite } = request;
   if (outcome === 'lostWrite' && lostWrite) return explainedLoss(summary, lostWrite);
@@ -156,7 +156,7 @@ function leadingLoss(summary: RunSummary, { window }: Outcomes): LostWrite | und
  * caption reports.
  */
 export function chooseExplanationSubject(
-  state: CaptionedRun,
+  state: CaptionInput,
   chosen?: JudgedRequest,
 ): ExplanationSubject {
   if (chosen) return explainedRequest(state, chosen);

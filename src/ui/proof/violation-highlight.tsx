@@ -32,7 +32,7 @@ function useEvidence({ moment }: ShownViolationMoment): EvidenceContext {
  * Renders a toast that describes the moment that caused a violation. The user has rewound to this
  * moment, and the toast's button returns to where they were before.
  */
-export function MomentPlate(shown: ShownViolationMoment) {
+export function ViolationMomentToast(shown: ShownViolationMoment) {
   const { text, moment } = shown;
   const evidence = useEvidence(shown);
   const { leaveViolationMoment } = useActions();
@@ -61,7 +61,10 @@ export function MomentPlate(shown: ShownViolationMoment) {
  * Returns map layers that highlight a violation's cables and replicas while the playhead is at
  * `shown.moment`.
  */
-export const litBy = (shown: ShownViolationMoment, frame: App['frame']): HighlightLayers => ({
+export const violationHighlightLayers = (
+  shown: ShownViolationMoment,
+  frame: App['frame'],
+): HighlightLayers => ({
   cableOverlay: (layout) => <HighlightedCables shown={shown} layout={layout} />,
   signOverlay: (layout) => <HighlightedReplicas shown={shown} layout={layout} frame={frame} />,
 });

@@ -3,7 +3,7 @@ import {
   pickReadings,
   readingsInTemplate,
   withResultBreakdowns,
-  type MetricCaseGroup,
+  type ReadingCaseGroup,
   type NamedReading,
   type Readings,
 } from '../../engine/internal.ts';
@@ -33,7 +33,7 @@ export function useMeasurementSubscription(requests: readonly string[]): void {
  */
 export function useMetricCases(
   reading: NamedReading | undefined,
-): readonly MetricCaseGroup[] | null {
+): readonly ReadingCaseGroup[] | null {
   const request = JSON.stringify({ casesOf: reading });
   useMeasurementSubscription(reading ? [request] : []);
   return useApp(

@@ -44,7 +44,7 @@ export function Notices() {
   const shown = useViolationMoment();
   return (
     <>
-      {shown && <shown.MomentPlate {...shown} />}
+      {shown && <shown.ViolationMomentToast {...shown} />}
       {notice && late !== undefined && (
         <NoticeToast
           notice={notice}

@@ -14,7 +14,7 @@ import { sideId, sideName } from './sides.ts';
 import { sumAvailability } from './figures.ts';
 
 /** The parts of the app's state from which a run's caption is built. */
-export type CaptionedRun = Pick<
+export type CaptionInput = Pick<
   State,
   'summary' | 'mode' | 'scenario' | 'run' | 'playhead' | 'lock'
 > &
@@ -36,7 +36,7 @@ export const MIN_REQUESTS_FOR_OUTAGE = 15;
 export const MAX_HEADLINE_LENGTH = 40;
 
 /** Returns the side of the partition whose live hosts form a majority, if any. */
-export function majoritySide(state: CaptionedRun): PartitionSide | undefined {
+export function majoritySide(state: CaptionInput): PartitionSide | undefined {
   const out = state.summary.downHosts;
   return state.summary.groups.find(({ voterSets, hosts }) =>
     hasVoterMajority(voterSets, withoutHosts(hosts, out)),
@@ -46,21 +46,21 @@ export function majoritySide(state: CaptionedRun): PartitionSide | undefined {
 export const withoutHosts = (hosts: readonly string[], out: readonly string[]): readonly string[] =>
   hosts.filter((host) => !out.includes(host));
 
-export const workingHosts = ({ scenario, summary }: CaptionedRun): readonly string[] =>
+export const workingHosts = ({ scenario, summary }: CaptionInput): readonly string[] =>
   withoutHosts(mainService(scenario).hosts, summary.downHosts);
 
 /**
  * Returns the sides of the partition that have a working replica of the displayed data. A side with
  * only other services' hosts does not count.
  */
-export function workingSides({ scenario, summary }: CaptionedRun): readonly PartitionSide[] {
+export function workingSides({ scenario, summary }: CaptionInput): readonly PartitionSide[] {
   const own = [mainService(scenario), ...shardsOf(scenario)].flatMap(({ hosts }) => hosts);
   const working = withoutHosts(own, summary.downHosts);
   return summary.groups.filter(({ hosts }) => hosts.some((host) => working.includes(host)));
 }
 
 /** Returns, for each working replica, which requests it refuses because it has no quorum. */
-export const refusalsOf = (state: CaptionedRun) =>
+export const refusalsOf = (state: CaptionInput) =>
   workingHosts(state).map((host) => state.summary.refusedByHost?.[host]);
 
 /**
@@ -69,13 +69,13 @@ export const refusalsOf = (state: CaptionedRun) =>
  */
 export const availabilitySinceLatestFault = ({
   summary,
-}: Pick<CaptionedRun, 'summary'>): Availability =>
+}: Pick<CaptionInput, 'summary'>): Availability =>
   sumAvailability(summary.series.filter(({ at }) => at >= summary.faultsChangedAt));
 
 /**
  * Returns true if the dashboard is showing the time window of a fault, and that fault has ended.
  */
-export const isRepaired = ({ summary: { outcomes } }: Pick<CaptionedRun, 'summary'>): boolean =>
+export const isRepaired = ({ summary: { outcomes } }: Pick<CaptionInput, 'summary'>): boolean =>
   outcomes.window.kind === 'fault' && outcomes.window.until !== null;
 
 /**
@@ -83,7 +83,7 @@ export const isRepaired = ({ summary: { outcomes } }: Pick<CaptionedRun, 'summar
  * are normally counted from the latest fault. If answers continued after that fault and stopped
  * only when a delay or loss rate changed, requests are counted from that change.
  */
-export function isOutageMeasured({ run, summary }: CaptionedRun): boolean {
+export function isOutageMeasured({ run, summary }: CaptionInput): boolean {
   const { series, faultsChangedAt } = summary;
   const answeredAt = series.findLast(({ answered }) => answered > 0)?.at ?? -1;
   const since =
@@ -116,7 +116,7 @@ export const hostsAsSubject = (words: Messages, hosts: readonly string[]) => ({
  * Names the part of the network that is cut off. Uses the name of a matching predefined partition if there is one.
  * Otherwise names every side except the majority (or largest) side.
  */
-export function cutOffName(words: Messages, state: CaptionedRun): string {
+export function cutOffName(words: Messages, state: CaptionInput): string {
   const { summary, scenario } = state;
   const named = scenario.cuts.find(
     (cut) =>

@@ -5,12 +5,12 @@
 import type { CaptionText } from '../../app/player/script.ts';
 import type { Messages } from '../text/en.ts';
 import { cutOffName } from './caption-facts.ts';
-import type { CaptionedRun } from './caption-facts.ts';
+import type { CaptionInput } from './caption-facts.ts';
 import { plainCaption } from './caption-text.ts';
 import { describeActiveFaults } from './fault-sentences.ts';
 import { latestMissedTargetText } from './miss-text.ts';
 
-export function faultCaption(words: Messages, state: CaptionedRun): CaptionText {
+export function faultCaption(words: Messages, state: CaptionInput): CaptionText {
   // If clients are stranded (they can reach no replica), do not name the cut-off side. The sentence
   // about the stranded clients already names that place.
   const namesSide = !state.summary.strandedSites?.length;

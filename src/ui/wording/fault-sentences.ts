@@ -1,7 +1,7 @@
 /** Builds a short sentence for each active fault, so that a caption can name them all. */
 import type { Messages } from '../text/en.ts';
 import { hostNameList, hostsAsSubject, withoutHosts, workingHosts } from './caption-facts.ts';
-import type { CaptionedRun } from './caption-facts.ts';
+import type { CaptionInput } from './caption-facts.ts';
 
 export interface FaultDescription {
   readonly kind: 'partition' | 'clients' | 'down' | 'block' | 'detour' | 'cable' | 'disk' | 'skew';
@@ -31,7 +31,7 @@ function pairSentences(words: Messages, pairs: readonly Pair[]): string[] {
   return about(words, [...new Set(pairs.flat())], words.fault.blockedAmong);
 }
 
-function blockSentences(words: Messages, { scenario, summary }: CaptionedRun): string[] {
+function blockSentences(words: Messages, { scenario, summary }: CaptionInput): string[] {
   const { fault } = words;
   const pairs = [...summary.faults.blocked, ...summary.faults.held];
   const hosts = scenario.hosts.map(({ id }) => id);
@@ -50,7 +50,7 @@ function blockSentences(words: Messages, { scenario, summary }: CaptionedRun): s
   ];
 }
 
-function cableSentences({ fault }: Messages, { scenario, summary }: CaptionedRun): string[] {
+function cableSentences({ fault }: Messages, { scenario, summary }: CaptionInput): string[] {
   const kinds = scenario.fibres.flatMap(({ id, loss: usual = 0 }) => {
     const now = summary.faults.fibres[id];
     if (!now || id in summary.cutPositions) return [];
@@ -69,7 +69,7 @@ function cableSentences({ fault }: Messages, { scenario, summary }: CaptionedRun
 /**
  * Returns a sentence for each active fault. Faults that can cause the loss of a quorum come first.
  */
-export function describeActiveFaults(words: Messages, state: CaptionedRun): FaultDescription[] {
+export function describeActiveFaults(words: Messages, state: CaptionInput): FaultDescription[] {
   const { fault } = words;
   const { scenario, summary } = state;
   const { faults, groups, strandedSites = [], hostsCutFromClients = [] } = summary;

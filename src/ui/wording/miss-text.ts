@@ -7,7 +7,7 @@ import { latestMissedIntervention } from '../../engine/internal.ts';
 import type { MissedIntervention } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
 import { placeName } from '../text/names.ts';
-import type { CaptionedRun } from './caption-facts.ts';
+import type { CaptionInput } from './caption-facts.ts';
 
 /**
  * Explains why a replayed fault did not hit the leader or the request step that it was aimed at.
@@ -33,7 +33,7 @@ export function missedTargetText(
  */
 export function latestMissedTargetText(
   words: Messages,
-  { run, summary: { resolution, outcomes, absentTarget } }: Pick<CaptionedRun, 'run' | 'summary'>,
+  { run, summary: { resolution, outcomes, absentTarget } }: Pick<CaptionInput, 'run' | 'summary'>,
 ): string | null {
   const miss = resolution && latestMissedIntervention(run, resolution, outcomes.window.since);
   if (absentTarget !== undefined)

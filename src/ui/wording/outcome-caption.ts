@@ -15,13 +15,13 @@ import { quorumSizesOf, mainService } from '../../worker/shared/groups.ts';
 import { selectedOutcomes } from '../../worker/shared/metrics.ts';
 import { isRepaired, availabilitySinceLatestFault } from './caption-facts.ts';
 import { hasPlainWallets } from './plain-wallets.ts';
-import type { HeadlineAndLine, CaptionedRun } from './caption-facts.ts';
+import type { HeadlineAndLine, CaptionInput } from './caption-facts.ts';
 import { availabilityText } from './figures.ts';
 import { agreesDespiteLostWrites } from './agreement.ts';
 import { anomalyText } from './anomaly-text.ts';
 import { requestedAmountOf } from './phone-text.ts';
 
-const shownOutcomes = ({ summary, showWholeRun = false }: CaptionedRun) =>
+const shownOutcomes = ({ summary, showWholeRun = false }: CaptionInput) =>
   selectedOutcomes(summary, showWholeRun);
 
 /** Formats amounts as a sum, such as "₹400 + ₹300" or "3 × ₹400 + ₹300". */
@@ -37,7 +37,7 @@ function sumText(amounts: readonly number[]): string {
  * Describes what went wrong with the user's own requests in the time window, or returns null if
  * nothing did.
  */
-export function ownAnomalyText(words: Messages, state: CaptionedRun): string | null {
+export function ownAnomalyText(words: Messages, state: CaptionInput): string | null {
   const { example, window } = shownOutcomes(state);
   if (!example?.record?.byHand || !hasPlainWallets(state.scenario)) return null;
   const { overspent } = state.summary;
@@ -63,7 +63,7 @@ export function ownAnomalyText(words: Messages, state: CaptionedRun): string | n
  * Returns how the current mode can produce anomalies in a healthy network, or null if it cannot or
  * that is unknown.
  */
-function weaknessOf(state: CaptionedRun): 'lag' | 'race' | 'localSerial' | null {
+function weaknessOf(state: CaptionInput): 'lag' | 'race' | 'localSerial' | null {
   const mode = currentMode(state);
   if (isConsensusMode(mode) || runsUserCode(mode)) return null;
   const serial = serialLevelIn(mainService(state.scenario), mode);
@@ -82,7 +82,7 @@ function weaknessOf(state: CaptionedRun): 'lag' | 'race' | 'localSerial' | null 
  * anomalies in the dashboard's time window count, and only those since the network or the
  * replication mode last changed.
  */
-export function nonFaultAnomalyCause(state: CaptionedRun): ReturnType<typeof weaknessOf> {
+export function nonFaultAnomalyCause(state: CaptionInput): ReturnType<typeof weaknessOf> {
   const { violations, periods, epoch } = state.summary;
   const { anomalies, window } = shownOutcomes(state);
   const weakness = anomalies > 0 ? weaknessOf(state) : null;
@@ -100,7 +100,7 @@ export function nonFaultAnomalyCause(state: CaptionedRun): ReturnType<typeof wea
  * Returns a sentence about the outcomes of the window's requests. It has no numbers, because a
  * screen reader would announce every change in them.
  */
-function effectText({ caption }: Messages, state: CaptionedRun): string {
+function effectText({ caption }: Messages, state: CaptionInput): string {
   const { anomalies, availability, example } = shownOutcomes(state);
   if (availability.answered < availability.closed)
     return anomalies > 0 ? caption.unansweredAndWrong : caption.unanswered;
@@ -117,7 +117,7 @@ function effectText({ caption }: Messages, state: CaptionedRun): string {
  */
 export function unansweredSinceText(
   { caption }: Messages,
-  state: Pick<CaptionedRun, 'summary'>,
+  state: Pick<CaptionInput, 'summary'>,
 ): string {
   const { answered, closed } = availabilitySinceLatestFault(state);
   if (answered === closed) return '';
@@ -129,7 +129,7 @@ export function unansweredSinceText(
  * fault that has been repaired. In that case, only the requests since the latest fault are
  * described.
  */
-export function faultEffectText(words: Messages, state: CaptionedRun): string {
+export function faultEffectText(words: Messages, state: CaptionInput): string {
   const since = unansweredSinceText(words, state);
   const isOver = shownOutcomes(state).window.until !== null;
   return isOver || since === words.caption.allUnanswered ? since : effectText(words, state);
@@ -141,7 +141,7 @@ export function faultEffectText(words: Messages, state: CaptionedRun): string {
  */
 export function leaderlessText(
   { caption }: Messages,
-  { summary, run }: CaptionedRun,
+  { summary, run }: CaptionInput,
 ): string | null {
   const { duration, endedAt } = summary.leaderless ?? {};
   const isNews = isPlayground(run) && duration && endedAt && endedAt >= summary.faultsChangedAt;
@@ -152,7 +152,7 @@ export function leaderlessText(
  * Names the repaired fault, and says how many requests it left unanswered. Returns '' if there were
  * no requests.
  */
-function faultImpactText(words: Messages, { summary }: CaptionedRun): string {
+function faultImpactText(words: Messages, { summary }: CaptionInput): string {
   const { caption } = words;
   // If several faults overlapped, prefer the totals for their whole duration (`wholeFault`). The
   // time window may cover only the last part of it.
@@ -172,7 +172,7 @@ function faultImpactText(words: Messages, { summary }: CaptionedRun): string {
   return [availability.closed > 0 && price, down > 0 && toDown].filter(Boolean).join(' ');
 }
 
-function repairedCaption(words: Messages, state: CaptionedRun): HeadlineAndLine {
+function repairedCaption(words: Messages, state: CaptionInput): HeadlineAndLine {
   const { headline, caption, free } = words;
   const { convergedAt, agree, outcomes } = state.summary;
   const { window, lostWrite, anomalies, example } = shownOutcomes(state);
@@ -213,7 +213,7 @@ function repairedCaption(words: Messages, state: CaptionedRun): HeadlineAndLine 
   return [isClean ? headline.noneWrong : headline.repaired, price];
 }
 
-function idleLine({ free }: Messages, { lock, summary, scenario }: CaptionedRun): string {
+function idleLine({ free }: Messages, { lock, summary, scenario }: CaptionInput): string {
   // In a read-only run, do not invite the viewer to act.
   if (lock !== 'none') return free.joined;
   const isBusy = summary.phones.length === 0 || scenario.clients.some(({ workload }) => workload);
@@ -225,7 +225,7 @@ function idleLine({ free }: Messages, { lock, summary, scenario }: CaptionedRun)
  * Decides what the caption should be about while no fault is active: the last repair, or anomalies
  * that need no fault.
  */
-function healthyNews(state: CaptionedRun) {
+function healthyNews(state: CaptionInput) {
   const { example } = shownOutcomes(state);
   const { kind, until } = state.summary.outcomes.window;
   const isPlain = hasPlainWallets(state.scenario);
@@ -245,7 +245,7 @@ function healthyNews(state: CaptionedRun) {
  * Returns the kind of anomaly that the headline names. Returns null if it names none, in which case
  * the caption describes an example instead.
  */
-export function headlineAnomalyKind(state: CaptionedRun): 'lostWrite' | 'staleRead' | null {
+export function headlineAnomalyKind(state: CaptionInput): 'lostWrite' | 'staleRead' | null {
   const { kind, until } = state.summary.outcomes.window;
   if (kind === 'fault' && until === null) return null;
   const { staleRead, lostWrite } = shownOutcomes(state);
@@ -258,7 +258,7 @@ export function headlineAnomalyKind(state: CaptionedRun): 'lostWrite' | 'staleRe
 }
 
 /** Returns the caption for when every replica is running and can reach every other replica. */
-export function healthyCaption(words: Messages, state: CaptionedRun): HeadlineAndLine {
+export function healthyCaption(words: Messages, state: CaptionInput): HeadlineAndLine {
   const { headline, caption, free } = words;
   const { summary, scenario } = state;
   const { key, settings } = displayedDataOf(scenario);

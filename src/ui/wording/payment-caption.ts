@@ -8,7 +8,7 @@ import { currentMode, isConsensusMode } from '../../app/run/main-service.ts';
 import type { Messages } from '../text/en.ts';
 import { personName, placeName } from '../text/names.ts';
 import { hostsAsSubject } from './caption-facts.ts';
-import type { CaptionedRun, HeadlineAndLine } from './caption-facts.ts';
+import type { CaptionInput, HeadlineAndLine } from './caption-facts.ts';
 import { requestedAmountOf } from './phone-text.ts';
 
 /**
@@ -17,7 +17,7 @@ import { requestedAmountOf } from './phone-text.ts';
  */
 const CAPTION_DURATION = 8 * SECOND;
 
-function reasonText(words: Messages, state: CaptionedRun, effect: PaymentEffect): string {
+function reasonText(words: Messages, state: CaptionInput, effect: PaymentEffect): string {
   const { why: text } = words.unanswered;
   const host = 'host' in effect ? placeName(words, effect.host) : '';
   const facts = { host, ...hostsAsSubject(words, 'hosts' in effect ? effect.hosts : []) };
@@ -28,7 +28,7 @@ function reasonText(words: Messages, state: CaptionedRun, effect: PaymentEffect)
 
 export function unansweredPaymentCaption(
   words: Messages,
-  state: CaptionedRun,
+  state: CaptionInput,
 ): HeadlineAndLine | null {
   const { run, scenario, summary } = state;
   if (!summary.unansweredPayment) return null;

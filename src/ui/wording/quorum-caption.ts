@@ -9,7 +9,7 @@ import { currentMode, showsQuorumLevels } from '../../app/run/main-service.ts';
 import { followsQuorumRules, quorumSizesOf, mainService } from '../../worker/shared/groups.ts';
 import { MAX_HEADLINE_LENGTH, workingHosts, workingSides } from './caption-facts.ts';
 import { hasPlainWallets } from './plain-wallets.ts';
-import type { CaptionedRun, HeadlineAndLine } from './caption-facts.ts';
+import type { CaptionInput, HeadlineAndLine } from './caption-facts.ts';
 import { nonFaultAnomalyCause } from './outcome-caption.ts';
 import { sideId, sideName, sideTitle } from './sides.ts';
 
@@ -25,7 +25,7 @@ interface QuorumSide {
 
 const CAN = { all: 'nothing', writes: 'read', none: 'pay' } as const;
 
-function sidesOf(words: Messages, state: CaptionedRun): QuorumSide[] {
+function sidesOf(words: Messages, state: CaptionInput): QuorumSide[] {
   const { summary, scenario } = state;
   return workingSides(state).map((group) => {
     const working = workingHosts(state).filter((host) => group.hosts.includes(host));
@@ -43,7 +43,7 @@ function sidesOf(words: Messages, state: CaptionedRun): QuorumSide[] {
  * Returns the quorum sizes R and W if they are all that matters: that is, if the number of replicas
  * on a side of the partition decides which requests the side can answer. Otherwise returns null.
  */
-function plainQuorums(state: CaptionedRun) {
+function plainQuorums(state: CaptionInput) {
   const { scenario } = state;
   const mode = currentMode(state);
   const service = mainService(scenario);
@@ -65,7 +65,7 @@ function plainQuorums(state: CaptionedRun) {
 
 function headlineOf(
   words: Messages,
-  state: CaptionedRun,
+  state: CaptionInput,
   sides: readonly QuorumSide[],
   writeQuorum: number,
 ): string {
@@ -102,7 +102,7 @@ function headlineOf(
  * Returns the caption for a partition that is the only fault, or null if R and W alone do not
  * explain what each side can do.
  */
-export function quorumCaption(words: Messages, state: CaptionedRun): HeadlineAndLine | null {
+export function quorumCaption(words: Messages, state: CaptionInput): HeadlineAndLine | null {
   const quorums = plainQuorums(state);
   const sides = quorums ? sidesOf(words, state) : [];
   if (!quorums || sides.length < 2) return null;

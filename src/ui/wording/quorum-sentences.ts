@@ -7,11 +7,11 @@ import { shardsOf } from '../../app/run/focus.ts';
 import { currentMode, hasConsistencyLevels, isConsensusMode } from '../../app/run/main-service.ts';
 import { quorumSizesOf, mainService, countVoters } from '../../worker/shared/groups.ts';
 import { refusalsOf, hostsAsSubject, withoutHosts, workingHosts } from './caption-facts.ts';
-import type { CaptionedRun } from './caption-facts.ts';
+import type { CaptionInput } from './caption-facts.ts';
 import { hasDelays } from '../../worker/shared/situation.ts';
 
 /** Returns the number of voters, and how many of them form a majority. */
-export function majorityQuorumOf({ summary: { groups, downHosts } }: CaptionedRun) {
+export function majorityQuorumOf({ summary: { groups, downHosts } }: CaptionInput) {
   const { voterSets, hosts } = groups.at(-1)!;
   const { total } = countVoters(voterSets, withoutHosts(hosts, downHosts));
   return { kind: 'majority', need: majorityThreshold(total), total } as const;
@@ -21,7 +21,7 @@ export function majorityQuorumOf({ summary: { groups, downHosts } }: CaptionedRu
  * Returns the quorum that no replica can reach. Returns null if some replica can reach it, or if
  * the settings do not give the quorum one fixed size.
  */
-export function lostQuorum(state: CaptionedRun) {
+export function lostQuorum(state: CaptionInput) {
   const mode = currentMode(state);
   const refusals = refusalsOf(state);
   const hasOneSize = !mainService(state.scenario).policy && shardsOf(state.scenario).length === 0;
@@ -37,7 +37,7 @@ export function lostQuorum(state: CaptionedRun) {
  * Returns a sentence about the replicas that lack a quorum, or null if every working replica has
  * its quorums.
  */
-export function missingQuorumText(words: Messages, state: CaptionedRun): string | null {
+export function missingQuorumText(words: Messages, state: CaptionInput): string | null {
   const { shortage } = words;
   const { groups, downHosts, refusedByHost, mostPeers = 0 } = state.summary;
   const lost = lostQuorum(state);
@@ -68,7 +68,7 @@ export function missingQuorumText(words: Messages, state: CaptionedRun): string 
  * Returns a sentence about the followers that can reach the leader but timed out waiting for its
  * heartbeats, or null if there are none.
  */
-export function missedHeartbeatsText(words: Messages, state: CaptionedRun): string | null {
+export function missedHeartbeatsText(words: Messages, state: CaptionInput): string | null {
   const { hostsMissingHeartbeats = [], refusedByHost } = state.summary;
   const hosts = workingHosts(state).filter(
     (host) => hostsMissingHeartbeats.includes(host) && !refusedByHost?.[host],
@@ -80,7 +80,7 @@ export function missedHeartbeatsText(words: Messages, state: CaptionedRun): stri
  * Returns a sentence about the replicas that can reach a quorum but are too slow to answer any
  * request, or null if there are none.
  */
-export function slownessText(words: Messages, state: CaptionedRun): string | null {
+export function slownessText(words: Messages, state: CaptionInput): string | null {
   const { faults, unansweredByHost, refusedByHost } = state.summary;
   const late = workingHosts(state).filter(
     (host) => unansweredByHost?.[host] && !refusedByHost?.[host],
@@ -94,7 +94,7 @@ export function slownessText(words: Messages, state: CaptionedRun): string | nul
  * In Dynamo-style replication, N can be less than the number of hosts, so some hosts have no
  * replica. Returns a sentence about what those hosts do, or null if there are none.
  */
-export function hostsWithoutReplicaText(words: Messages, state: CaptionedRun): string | null {
+export function hostsWithoutReplicaText(words: Messages, state: CaptionInput): string | null {
   const mode = currentMode(state);
   const { replicaHosts } = state.summary;
   if (

@@ -44,7 +44,7 @@ import {
   withoutHosts,
 } from './caption-facts.ts';
 import { hasPlainWallets } from './plain-wallets.ts';
-import type { HeadlineAndLine, CaptionedRun } from './caption-facts.ts';
+import type { HeadlineAndLine, CaptionInput } from './caption-facts.ts';
 import {
   nonFaultAnomalyCause,
   faultEffectText,
@@ -83,7 +83,7 @@ const LINE_LENGTH = 140;
 const sentencesOf = (faults: readonly FaultDescription[]): string =>
   faults.map(({ sentence }) => sentence).join(' ');
 
-type CaptionState = CaptionedRun & Pick<State, 'guided' | 'rewinding' | 'seekStatus'>;
+type CaptionState = CaptionInput & Pick<State, 'guided' | 'rewinding' | 'seekStatus'>;
 
 /**
  * Returns the caption to show now: the guided script's caption if there is one, and otherwise one
@@ -109,7 +109,7 @@ function freeText(words: Messages, state: CaptionState, namesOnlyFaults: boolean
 }
 
 /** Returns the headline and second line that describe the run's current situation. */
-export function captionOfRun(words: Messages, state: CaptionedRun): HeadlineAndLine {
+export function captionOfRun(words: Messages, state: CaptionInput): HeadlineAndLine {
   const own = hasPlainWallets(state.scenario) ? unansweredPaymentCaption(words, state) : null;
   const [headline, line] = own ?? situationCaption(words, state);
   const miss = latestMissedTargetText(words, state);
@@ -119,7 +119,7 @@ export function captionOfRun(words: Messages, state: CaptionedRun): HeadlineAndL
   return [miss, both.length > LINE_LENGTH ? headline : both];
 }
 
-function situationCaption(words: Messages, state: CaptionedRun): HeadlineAndLine {
+function situationCaption(words: Messages, state: CaptionInput): HeadlineAndLine {
   const faults = describeActiveFaults(words, state);
   const { time, faultsChangedAt } = state.summary;
   const splitBrain = splitBrainCaption(words, state);
@@ -160,7 +160,7 @@ function situationCaption(words: Messages, state: CaptionedRun): HeadlineAndLine
  */
 function oneFaultCaption(
   words: Messages,
-  state: CaptionedRun,
+  state: CaptionInput,
   faults: readonly FaultDescription[],
 ): HeadlineAndLine | null {
   const { headline, free } = words;
@@ -181,7 +181,7 @@ function oneFaultCaption(
 }
 
 /** Describes the effect of slow or lossy cables on the replicas, as far as the run shows it. */
-function badCableLine(words: Messages, state: CaptionedRun): string {
+function badCableLine(words: Messages, state: CaptionInput): string {
   const { caption, free } = words;
   const missed = missedHeartbeatsText(words, state);
   if (missed) return `${missed} ${caption.noDetour}`;
@@ -194,7 +194,7 @@ function badCableLine(words: Messages, state: CaptionedRun): string {
 /** Returns the headline for a combination of faults. It says which requests are still answered. */
 function combinedHeadline(
   words: Messages,
-  state: CaptionedRun,
+  state: CaptionInput,
   faults: readonly FaultDescription[],
 ): string {
   const { headline } = words;
@@ -216,7 +216,7 @@ function combinedHeadline(
 /** Names every fault and, if there is room, their combined effect. */
 function combinedLine(
   words: Messages,
-  state: CaptionedRun,
+  state: CaptionInput,
   faults: readonly FaultDescription[],
 ): string {
   // If no replica has a quorum, name only the faults that caused that. A slow cable or a wrong
@@ -231,7 +231,7 @@ function combinedLine(
   return line.length > LINE_LENGTH ? named : line;
 }
 
-function splitBrainCaption(words: Messages, { summary }: CaptionedRun): HeadlineAndLine | null {
+function splitBrainCaption(words: Messages, { summary }: CaptionInput): HeadlineAndLine | null {
   const primaries = Object.entries(summary.replication ?? {}).flatMap(([host, now]) =>
     now.role === 'primary' && now.primaryCount > 1 ? [host] : [],
   );
@@ -256,7 +256,7 @@ function doubleVoteCaption(
  * Returns the caption for an election, but only in the playground, which slows elections down
  * enough for the user to read it.
  */
-function electionCaption(words: Messages, state: CaptionedRun): HeadlineAndLine | null {
+function electionCaption(words: Messages, state: CaptionInput): HeadlineAndLine | null {
   const { election } = state.summary;
   if (!election || !isPlayground(state.run)) return null;
   const { headline, caption } = words;
@@ -279,7 +279,7 @@ function electionCaption(words: Messages, state: CaptionedRun): HeadlineAndLine 
 
 function loadCaption(
   { headline, caption }: Messages,
-  { summary, scenario }: CaptionedRun,
+  { summary, scenario }: CaptionInput,
 ): HeadlineAndLine | null {
   if (!hasPlainWallets(scenario)) return null;
   if (summary.congestion?.queueRejections.some(({ isRecent }) => isRecent))
@@ -291,7 +291,7 @@ function loadCaption(
   ];
 }
 
-function partitionCaption(words: Messages, state: CaptionedRun): HeadlineAndLine | null {
+function partitionCaption(words: Messages, state: CaptionInput): HeadlineAndLine | null {
   const { free, headline } = words;
   const { scenario } = state;
   const sides = workingSides(state);
@@ -327,7 +327,7 @@ function partitionCaption(words: Messages, state: CaptionedRun): HeadlineAndLine
  */
 function leaderlessCaption(
   words: Messages,
-  state: CaptionedRun,
+  state: CaptionInput,
   lineWith: (sentence: string) => string,
   sides: readonly PartitionSide[],
 ): HeadlineAndLine {
@@ -369,7 +369,7 @@ function leaderlessCaption(
   return [title, lineWith(isRace ? free.tunableRace : free.tunable)];
 }
 
-function crashCaption(words: Messages, state: CaptionedRun): HeadlineAndLine | null {
+function crashCaption(words: Messages, state: CaptionInput): HeadlineAndLine | null {
   const { headline, free, shortage } = words;
   const { hosts } = mainService(state.scenario);
   const working = workingHosts(state);
@@ -424,12 +424,12 @@ function crashCaption(words: Messages, state: CaptionedRun): HeadlineAndLine | n
   ];
 }
 
-const withEffect = (words: Messages, state: CaptionedRun, line: string): string =>
+const withEffect = (words: Messages, state: CaptionInput, line: string): string =>
   `${line} ${faultEffectText(words, state)}`.trim();
 
 function blockCaption(
   words: Messages,
-  state: CaptionedRun,
+  state: CaptionInput,
   faults: readonly FaultDescription[],
 ): HeadlineAndLine | null {
   const { headline, caption } = words;

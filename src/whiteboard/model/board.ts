@@ -48,7 +48,7 @@ export function emptyBoard(given: Partial<BoardSettings> = {}): Board {
  * Returns the board that a first-time user sees. It is in AP mode, and the client Asha's write has
  * reached only the replica Worli.
  */
-export function openingBoard(): Board {
+export function firstVisitBoard(): Board {
   const request = { kind: 'change', key: 'x', change: { kind: 'set', amount: 1 } } as const;
   return withStep(emptyBoard(), { kind: 'request', client: 'asha', replica: 'worli', request })!;
 }

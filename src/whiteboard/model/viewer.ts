@@ -21,7 +21,7 @@ import {
   boardAt,
   deliverAll,
   emptyBoard,
-  openingBoard,
+  firstVisitBoard,
 } from './board.ts';
 import { labelsOfRun, tidyLabels, withLabels, writesReservedByLabels } from './labels.ts';
 import { boardLanes } from './settings.ts';
@@ -283,7 +283,7 @@ export function createBoardViewer() {
    */
   const recordings = new Map<string, unknown>();
   function boardFrom(source: BoardSource): ReplayedBoard | null {
-    if (source === 'opening') return { board: openingBoard(), skipped: 0, overflow: 0 };
+    if (source === 'opening') return { board: firstVisitBoard(), skipped: 0, overflow: 0 };
     if ('run' in source) return boardFromRun(source.run);
     const replayed = boardFromScript(source);
     return replayed.skipped > 0 && source.savedRun ? boardFromRun(source.savedRun) : replayed;

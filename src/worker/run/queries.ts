@@ -10,7 +10,7 @@
 import '../../entries/systems.ts';
 import {
   MechanismReader,
-  metricCasesOf,
+  readingCasesOf,
   evaluateReading,
   listRequests,
 } from '../../engine/internal.ts';
@@ -18,7 +18,7 @@ import type {
   Micros,
   Run,
   Simulation,
-  MetricCaseGroup,
+  ReadingCaseGroup,
   MechanismQuery,
   MechanismSnapshot,
   Reading,
@@ -201,12 +201,12 @@ export class QueryRunner {
     const { displayed, focusedScenario } = host;
     const simulation = replayed ?? displayed;
     const values: Record<string, number | null> = {};
-    const cases: Record<string, MetricCaseGroup[]> = {};
+    const cases: Record<string, ReadingCaseGroup[]> = {};
     const lists: Record<string, RequestList> = {};
     const mechanisms: Record<string, MechanismSnapshot> = {};
     for (const [i, json] of readings.entries()) {
       const request = requests[i]!;
-      if ('casesOf' in request) cases[json] = metricCasesOf(request.casesOf, simulation);
+      if ('casesOf' in request) cases[json] = readingCasesOf(request.casesOf, simulation);
       else if ('mechanism' in request) {
         // Ignore a request for an unknown key. The previous scenario's component may send one more
         // request before it unmounts.

@@ -7,7 +7,7 @@ import {
 } from '../../engine/internal.ts';
 import type { Measures, Scenario, Simulation, OutcomeScope } from '../../engine/internal.ts';
 import { displayedDataOf, measuredKeyFilter } from '../shared/focus.ts';
-import { assembleMetrics, shownPeriods } from '../shared/metrics.ts';
+import { assembleMetrics, periodsWithNamedSides } from '../shared/metrics.ts';
 import type { DashboardFigures, Metrics } from '../shared/metrics.ts';
 import { stockSalesOf } from '../shared/sold.ts';
 
@@ -60,7 +60,7 @@ export function measureDashboardFigures(
   const scope = outcomeScopeOf(simulation, scenario);
   const { outcomes, wholeRun, ...ofRun } = countOutcomes(simulation, scope);
   const { service, key } = displayedDataOf(scenario);
-  const periods = shownPeriods(scenario, measures.periods);
+  const periods = periodsWithNamedSides(scenario, measures.periods);
   // Give each side the same order and colour as it had on the map.
   const partition = periods.findLast(
     ({ since, sides }) =>

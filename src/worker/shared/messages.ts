@@ -8,7 +8,7 @@ import type {
   Scenario,
   OperationRecord,
   Outcome,
-  MetricCaseGroup,
+  ReadingCaseGroup,
   MechanismSnapshot,
   RequestList,
   ProtocolProblem,
@@ -188,7 +188,7 @@ export type RunQueryResult =
       readonly time: Micros;
       readonly values: Readonly<Record<string, number | null>>;
       readonly requests: Readonly<Record<string, RequestList>>;
-      readonly cases: Readonly<Record<string, readonly MetricCaseGroup[]>>;
+      readonly cases: Readonly<Record<string, readonly ReadingCaseGroup[]>>;
       readonly mechanisms: Readonly<Record<string, MechanismSnapshot>>;
     }
   | { readonly kind: 'played'; readonly metrics: Metrics }

@@ -72,7 +72,10 @@ export interface Metrics extends DashboardFigures, Pick<Measures, 'agree' | 'sam
 }
 
 /** Names and colours the sides of each period, and orders them as on the map. */
-export function shownPeriods(scenario: Scenario, periods: Measures['periods']): ShownPeriod[] {
+export function periodsWithNamedSides(
+  scenario: Scenario,
+  periods: Measures['periods'],
+): ShownPeriod[] {
   return withNamedSides(scenario, periods).map((period) => {
     // Order the sides smallest first, as on the map.
     const sides = [...assignSideColours(scenario, period.sides)]

@@ -4,7 +4,7 @@ import { renderHook } from '@testing-library/react';
 import { createElement } from 'react';
 import type { ReactNode } from 'react';
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { isPage, pageAfterOpening } from '../../../src/app/state/destinations.ts';
+import { isPage, pageOnceOpened } from '../../../src/app/state/destinations.ts';
 import type { PanelId } from '../../../src/app/state/panels.ts';
 import type { AppPorts } from '../../../src/app/ports.ts';
 import type { ShellContext } from '../../../src/ui/kit/context.ts';
@@ -22,7 +22,7 @@ let listeners: ((now: object, before: object) => void)[] = [];
 function change(next: Partial<typeof page>): void {
   const before = stateNow();
   Object.assign(page, next);
-  derived.page = pageAfterOpening(page.panel, derived.page);
+  derived.page = pageOnceOpened(page.panel, derived.page);
   for (const listener of listeners) listener(stateNow(), before);
 }
 const OPENING = 'opening';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { metricCasesOf, evaluateReading } from '../../../src/engine/internal.ts';
+import { readingCasesOf, evaluateReading } from '../../../src/engine/internal.ts';
 import type { Intervention, Run, Scenario } from '../../../src/engine/internal.ts';
 import { findingWarnings } from '../../../src/cli/findings-text.ts';
 import { reportText } from '../../../src/cli/text.ts';
@@ -101,7 +101,7 @@ describe('the invariant that payments neither create nor destroy money', () => {
       const spent = { measure: 'cancelledCreditSpent' } as const;
       expect(evaluateReading(spent, simulation).value).toBe(spentCredits[0]?.rupees ?? 0);
       expect(
-        metricCasesOf(spent, simulation).flatMap(({ listedCases }) => listedCases),
+        readingCasesOf(spent, simulation).flatMap(({ listedCases }) => listedCases),
       ).toMatchObject(
         spentCredits.map(({ account, rupees }) => ({ key: account, amount: rupees })),
       );

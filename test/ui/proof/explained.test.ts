@@ -9,7 +9,7 @@ import { evidenceContext } from '../../../src/ui/wording/evidence.ts';
 import type { EvidenceContext } from '../../../src/ui/wording/evidence.ts';
 import { requestedAmountOf } from '../../../src/ui/wording/phone-text.ts';
 import { captionOfRun } from '../../../src/ui/wording/run-caption.ts';
-import type { CaptionedRun } from '../../../src/ui/wording/caption-facts.ts';
+import type { CaptionInput } from '../../../src/ui/wording/caption-facts.ts';
 import { takeSummary } from '../../../src/worker/run/summary.ts';
 import { EN, HI, HI_LATN, ISLAND, check, ms, pay, runOf, simulated } from '../shell/runs.ts';
 import { sized } from '../../tiers.ts';
@@ -56,14 +56,14 @@ function stateAt(play: Play, [mode, read, write]: (typeof SETTINGS)[number], tim
   const simulation = simulated(runOf({ seed, mode, settings, interventions }), time);
   const { run, scenario } = simulation;
   const summary = takeSummary(simulation);
-  return { run, scenario, summary, mode, playhead: time, lock: 'none' } satisfies CaptionedRun;
+  return { run, scenario, summary, mode, playhead: time, lock: 'none' } satisfies CaptionInput;
 }
 
 const rupeesIn = (text: string): number[] =>
   Array.from(text.matchAll(/₹([\d,]*\d)/g), ([, digits]) => Number(digits!.replaceAll(',', '')));
 
 function expectProofToAgree(
-  state: CaptionedRun,
+  state: CaptionInput,
   violation: Parameters<typeof buildRunProof>[2],
 ): void {
   for (const { words, text } of [EN, HI_LATN, HI]) {
@@ -91,7 +91,7 @@ function chainTo({ operations }: EvidenceContext, id: number, startBalance: numb
 
 test('See why explains what the headline announces, with the user’s own request and the picture’s numbers', async () => {
   const met = new Set<string>();
-  const explain = (state: CaptionedRun): void => {
+  const explain = (state: CaptionInput): void => {
     const { summary, scenario } = state;
     const evidence = evidenceContext(EN.words, scenario, summary.operations);
     const isOwn = (id: number | undefined) => evidence.operations.get(id ?? -1)?.byHand === true;

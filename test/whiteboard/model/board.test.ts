@@ -9,7 +9,7 @@ import {
   boardVerdicts,
   deliverAll,
   emptyBoard,
-  openingBoard,
+  firstVisitBoard,
 } from '../../../src/whiteboard/model.ts';
 import type { Scenario } from '../../../src/engine/internal.ts';
 import type { Board, BoardAction } from '../../../src/whiteboard/model.ts';
@@ -47,7 +47,7 @@ describe('a delivery', () => {
   });
 
   test('is blocked by a later cut until the repair, while a message sent across the cut is lost', () => {
-    const board = staged([cut('asha', 'worli'), write('asha', 'worli')], openingBoard());
+    const board = staged([cut('asha', 'worli'), write('asha', 'worli')], firstVisitBoard());
     const { messages } = availableBoardActions(board);
     expect(messages.map(({ blockedBy }) => blockedBy)).toEqual(['cut', 'cut']);
     expect(deliverAll(board)).toEqual({ ok: false, why: 'not-possible' });
@@ -60,7 +60,7 @@ describe('a delivery', () => {
   });
 
   test('waits for a crashed receiver to restart', () => {
-    const board = press({ kind: 'crash', host: 'bkc' })(openingBoard());
+    const board = press({ kind: 'crash', host: 'bkc' })(firstVisitBoard());
     expect(availableBoardActions(board).messages.map(({ blockedBy }) => blockedBy)).toEqual([
       'crash',
       null,
@@ -138,7 +138,7 @@ test.each<BoardAction>([
     request: { kind: 'change', key: 'x', change: { kind: 'pay', amount: 0 } },
   },
 ])('an action that is not possible is refused: %j', (action) => {
-  expect(applyAction(openingBoard(), action)).toEqual({ ok: false, why: 'not-possible' });
+  expect(applyAction(firstVisitBoard(), action)).toEqual({ ok: false, why: 'not-possible' });
 });
 
 test('Deliver all stops after 50 messages', () => {
@@ -175,7 +175,7 @@ test('numbers are brought into their ranges', () => {
 });
 
 test('only the run of a board opens as one, and what a board cannot do is counted as skipped', () => {
-  const { run } = openingBoard();
+  const { run } = firstVisitBoard();
   const scenario = run.scenario as Scenario;
   expect(boardFromRun(newRunOf('mumbai'))).toBeNull();
   expect(

@@ -5,7 +5,7 @@ import {
   availableBoardActions,
   boardVerdicts,
   changeBoardSettings,
-  openingBoard,
+  firstVisitBoard,
 } from '../../../src/whiteboard/model.ts';
 import {
   add,
@@ -180,7 +180,7 @@ test('a write that a concurrent one overwrites is not lost', () => {
 });
 
 test('on the opening board, one read at Vashi is stale', () => {
-  const board = openingBoard();
+  const board = firstVisitBoard();
   expect(availableBoardActions(board).messages).toMatchObject([
     { from: 'worli', to: 'bkc', purpose: 'write', values: [{ key: 'x', data: 1 }] },
     { from: 'worli', to: 'vashi', purpose: 'write', values: [{ key: 'x', data: 1 }] },

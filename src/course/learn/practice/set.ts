@@ -9,20 +9,24 @@
  */
 import { SeededRandom } from '../../../engine/internal.ts';
 import {
-  drawCrashQuestion,
-  drawLatencyQuestion,
-  drawMajorityQuestion,
-  drawQuorumQuestion,
+  generateCrashQuestion,
+  generateLatencyQuestion,
+  generateMajorityQuestion,
+  generateQuorumQuestion,
 } from './kinds/availability.ts';
-import { drawChooseModeQuestion, drawChooseQuorumsQuestion } from './kinds/choices.ts';
-import { drawOverlapQuestion, drawRaceQuestion, drawReadQuestion } from './kinds/consistency.ts';
+import { generateChooseModeQuestion, generateChooseQuorumsQuestion } from './kinds/choices.ts';
 import {
-  drawClockSkewQuestion,
-  drawLostWriteQuestion,
-  drawMergeQuestion,
-  drawRepairQuestion,
+  generateOverlapQuestion,
+  generateRaceQuestion,
+  generateReadQuestion,
+} from './kinds/consistency.ts';
+import {
+  generateClockSkewQuestion,
+  generateLostWriteQuestion,
+  generateMergeQuestion,
+  generateRepairQuestion,
 } from './kinds/repair.ts';
-import { drawRetryQuestion, drawTimeoutQuestion } from './kinds/timeouts.ts';
+import { generateRetryQuestion, generateTimeoutQuestion } from './kinds/timeouts.ts';
 import { sceneBeforeAnswer, shuffledCopy } from './question.ts';
 import type { QuestionGenerator, PracticeQuestion } from './question.ts';
 import { PRACTICE_CLIENTS, sideSizeOf } from './scene.ts';
@@ -36,21 +40,21 @@ import { PRACTICE_CLIENTS, sideSizeOf } from './scene.ts';
  * generates.
  */
 export const QUESTION_GENERATORS = {
-  majority: drawMajorityQuestion,
-  read: drawReadQuestion,
-  repair: drawRepairQuestion,
-  product: drawChooseModeQuestion,
-  merge: drawMergeQuestion,
-  timeout: drawTimeoutQuestion,
-  retry: drawRetryQuestion,
-  lost: drawLostWriteQuestion,
-  crash: drawCrashQuestion,
-  latency: drawLatencyQuestion,
-  clock: drawClockSkewQuestion,
-  quorum: drawQuorumQuestion,
-  overlap: drawOverlapQuestion,
-  survive: drawChooseQuorumsQuestion,
-  race: drawRaceQuestion,
+  majority: generateMajorityQuestion,
+  read: generateReadQuestion,
+  repair: generateRepairQuestion,
+  product: generateChooseModeQuestion,
+  merge: generateMergeQuestion,
+  timeout: generateTimeoutQuestion,
+  retry: generateRetryQuestion,
+  lost: generateLostWriteQuestion,
+  crash: generateCrashQuestion,
+  latency: generateLatencyQuestion,
+  clock: generateClockSkewQuestion,
+  quorum: generateQuorumQuestion,
+  overlap: generateOverlapQuestion,
+  survive: generateChooseQuorumsQuestion,
+  race: generateRaceQuestion,
 };
 
 export type QuestionKind = keyof typeof QUESTION_GENERATORS;

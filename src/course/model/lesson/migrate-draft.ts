@@ -2,15 +2,12 @@
 import * as v from 'valibot';
 import { parseReadingName } from './reading-names.ts';
 import { LESSON_LIMITS } from '../../../formats/lesson/types.ts';
-import {
-  READING_NAME_RENAMES as named,
-  migrateReadingName,
-} from '../../../engine/migrations/old-names.ts';
+import { READING_NAME_RENAMES, migrateReadingName } from '../../../engine/migrations/old-names.ts';
 import { applyRenames } from '../../../engine/migrations/rename.ts';
 
 const bet = {
   ask: 'question',
-  reading: named,
+  reading: READING_NAME_RENAMES,
   replies: {
     to: 'feedback',
     each: {},
@@ -19,7 +16,12 @@ const bet = {
 };
 const OLD_NAMES = {
   acts: { to: 'steps', each: { fields: { say: 'caption', bet: { fields: bet } } } },
-  task: { fields: { say: 'caption', goals: { each: { fields: { reading: named, to: named } } } } },
+  task: {
+    fields: {
+      say: 'caption',
+      goals: { each: { fields: { reading: READING_NAME_RENAMES, to: READING_NAME_RENAMES } } },
+    },
+  },
 };
 
 const text = v.pipe(v.string(), v.maxLength(LESSON_LIMITS.text));

@@ -34,11 +34,7 @@ import { OUTCOMES } from '../../../engine/reading/conditions.ts';
 import { mechanismSchema } from '../../../engine/mechanism/schema.ts';
 import { migrateLesson } from '../../../engine/migrations/index.ts';
 import { scenesOf } from '../../../formats/lesson/scenes.ts';
-import {
-  EVENT_DETAILS,
-  FIGURE_KINDS,
-  LESSON_LIMITS as MOST,
-} from '../../../formats/lesson/types.ts';
+import { EVENT_DETAILS, FIGURE_KINDS, LESSON_LIMITS } from '../../../formats/lesson/types.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
 import { checkStep, failureUnderPath } from './step-checks.ts';
 
@@ -60,10 +56,10 @@ const among = v.union([
 
 const condition = v.union([
   v.strictTuple([shortTextSchema, v.picklist(['is', '>=', '<=']), value]),
-  v.strictTuple([shortTextSchema, v.literal('in'), listSchema(among, MOST.values, 1)]),
+  v.strictTuple([shortTextSchema, v.literal('in'), listSchema(among, LESSON_LIMITS.values, 1)]),
 ]);
 
-const conditions = listSchema(condition, MOST.conditions, 1);
+const conditions = listSchema(condition, LESSON_LIMITS.conditions, 1);
 
 /**
  * An intervention without a time. The engine's schema requires a time, so a dummy one is added for
@@ -86,7 +82,7 @@ const run = {
   mode: optional(modeSchema),
   settings: optional(listSchema(settingSchema, LIMITS.settings)),
   seed: integerInRange(0, Number.MAX_SAFE_INTEGER),
-  interventions: optional(listSchema(interventionSchema, MOST.interventions)),
+  interventions: optional(listSchema(interventionSchema, LESSON_LIMITS.interventions)),
 };
 
 const runChange = v.strictObject({
@@ -100,7 +96,7 @@ export const LESSON_FIELD_SCHEMAS = { time, conditions, untimedIntervention, run
 
 const option = v.strictObject({
   label: optional(identifierSchema),
-  if: optional(listSchema(condition, MOST.conditions), []),
+  if: optional(listSchema(condition, LESSON_LIMITS.conditions), []),
   feedback: optional(identifierSchema),
   explanation: optional(identifierSchema),
 });
@@ -108,10 +104,16 @@ const option = v.strictObject({
 const dimension = v.strictObject({
   label: identifierSchema,
   path: shortTextSchema,
-  values: listSchema(v.union([identifierSchema, integerInRange(0, LIMITS.money)]), MOST.values, 1),
+  values: listSchema(
+    v.union([identifierSchema, integerInRange(0, LIMITS.money)]),
+    LESSON_LIMITS.values,
+    1,
+  ),
 });
 
-const timedInterventions = optional(listSchema(v.looseObject({ after: time }), MOST.interventions));
+const timedInterventions = optional(
+  listSchema(v.looseObject({ after: time }), LESSON_LIMITS.interventions),
+);
 
 const exercise = v.strictObject({
   goal: conditions,
@@ -127,7 +129,7 @@ const exercise = v.strictObject({
     }),
   ),
   notes: optional(
-    listSchema(v.strictObject({ if: conditions, caption: identifierSchema }), MOST.notes),
+    listSchema(v.strictObject({ if: conditions, caption: identifierSchema }), LESSON_LIMITS.notes),
   ),
   misses: optional(
     listSchema(
@@ -136,17 +138,17 @@ const exercise = v.strictObject({
         caption: identifierSchema,
         ends: optional(v.literal(true)),
       }),
-      MOST.misses,
+      LESSON_LIMITS.misses,
     ),
   ),
   pauses: optional(
     listSchema(
       v.strictObject({ client: idSchema, after: time, caption: identifierSchema }),
-      MOST.notes,
+      LESSON_LIMITS.notes,
     ),
   ),
-  buttons: optional(listSchema(untimedIntervention, MOST.buttons)),
-  settings: optional(listSchema(dimension, MOST.dimensions)),
+  buttons: optional(listSchema(untimedIntervention, LESSON_LIMITS.buttons)),
+  settings: optional(listSchema(dimension, LESSON_LIMITS.dimensions)),
   capProof: optional(v.literal(true)),
 });
 
@@ -176,19 +178,19 @@ const step = v.strictObject({
   bet: optional(
     v.strictObject({
       question: optional(identifierSchema),
-      options: listSchema(option, MOST.options, 2),
-      answer: optional(integerInRange(0, MOST.options - 1)),
+      options: listSchema(option, LESSON_LIMITS.options, 2),
+      answer: optional(integerInRange(0, LESSON_LIMITS.options - 1)),
     }),
   ),
   mechanism: optional(v.nullable(mechanismSchema)),
-  comparesWith: optional(integerInRange(0, MOST.steps - 1)),
+  comparesWith: optional(integerInRange(0, LESSON_LIMITS.steps - 1)),
   exercise: optional(exercise),
 });
 
 const words = optional(
   v.pipe(
-    v.record(identifierSchema, v.pipe(v.string(), v.maxLength(MOST.text))),
-    v.maxEntries(MOST.words),
+    v.record(identifierSchema, v.pipe(v.string(), v.maxLength(LESSON_LIMITS.text))),
+    v.maxEntries(LESSON_LIMITS.words),
   ),
 );
 
@@ -198,7 +200,7 @@ const lessonSchema = v.strictObject({
   run: v.strictObject(run),
   startsAt: time,
   map: optional(v.boolean()),
-  steps: listSchema(step, MOST.steps, 1),
+  steps: listSchema(step, LESSON_LIMITS.steps, 1),
   text: optional(v.strictObject({ en: words, 'hi-Latn': words, hi: words })),
 });
 

@@ -3,11 +3,11 @@
  * they must be in. A level is a Cassandra name or a number (Dynamo's R and W). Quorum sizes are
  * computed from all of a key's owners, including unreachable owners.
  */
-import type { ConsistencyLevelName as LevelName } from '../../validation/level.ts';
+import type { ConsistencyLevelName } from '../../validation/level.ts';
 import type { ReplicaId } from '../../model.ts';
 import { majorityThreshold } from '../../quorum.ts';
 
-export type ConsistencyLevel = LevelName | number;
+export type ConsistencyLevel = ConsistencyLevelName | number;
 
 /**
  * A quorum within one region: `requiredCount` of its `replicaCount` replicas must respond. If

@@ -5,7 +5,7 @@
  */
 import { parseSetPath } from '../set-path.ts';
 import type { Intervention, Run, Scenario } from '../types.ts';
-import { LAYOUT_MAPS, possibleMachinesIn, rackLinkOf } from './maps.ts';
+import { LAYOUT_MAPS, possibleMachinesIn, rackFibreIdOf } from './maps.ts';
 
 /**
  * Returns the ids of the machines that the run's map can have, but that the run's layout leaves
@@ -16,7 +16,7 @@ export function idsAbsentFromLayout(scenario: Scenario, run: Pick<Run, 'scenario
   const machines = (map?.places.flatMap((place) => possibleMachinesIn(map, place)) ?? []).filter(
     (machine) => !scenario.hosts.some(({ id }) => id === machine),
   );
-  return map?.hasRacks ? [...machines, ...machines.map(rackLinkOf)] : machines;
+  return map?.hasRacks ? [...machines, ...machines.map(rackFibreIdOf)] : machines;
 }
 
 /**

@@ -6,7 +6,7 @@ import { nearestSites } from '../../network/nearest.ts';
 import { connectedComponentsOf } from '../sides.ts';
 import type { ClientPlace, NamedCut, Scenario } from '../types.ts';
 import type { ReplicaLayout } from './counts.ts';
-import { possibleMachinesIn, rackLinkOf } from './maps.ts';
+import { possibleMachinesIn, rackFibreIdOf } from './maps.ts';
 
 /**
  * Applies the layout by mutating `draft`, which must be an unmodified copy of the map's scenario.
@@ -24,7 +24,7 @@ export function applyLayout(draft: Scenario, { map, counts }: ReplicaLayout): vo
   if (map.hasRacks) {
     const gone = places.flatMap(({ all, used }) => all.slice(used.length));
     draft.sites = draft.sites.filter(({ id }) => !gone.includes(id));
-    draft.fibres = draft.fibres.filter(({ id }) => !gone.map(rackLinkOf).includes(id));
+    draft.fibres = draft.fibres.filter(({ id }) => !gone.map(rackFibreIdOf).includes(id));
   }
   for (const service of Object.values(draft.services)) {
     service.hosts = draft.hosts.map(({ id }) => id);

@@ -81,4 +81,4 @@ export const possibleMachinesIn = ({ hasRacks }: LayoutMap, place: string): stri
 ];
 
 /** Returns the id of the fibre (network connection) that connects a machine's rack. */
-export const rackLinkOf = (machine: string): string => `${machine}-link`;
+export const rackFibreIdOf = (machine: string): string => `${machine}-link`;

@@ -112,7 +112,7 @@ export function knownSites(): readonly Site[] {
  * Returns a fibre (a network connection) between sites `a` and `b`. If a built-in scenario connects
  * the same sites, its fibre is copied. Otherwise the fibre gets a typical in-city latency.
  */
-export function defaultLink(draft: Scenario, a: string, b: string): Fibre {
+export function defaultFibre(draft: Scenario, a: string, b: string): Fibre {
   const known = BUILT_IN.flatMap(({ fibres }) => fibres).find((fibre) =>
     [a, b].every((end) => end === fibre.a || end === fibre.b),
   );
@@ -197,7 +197,7 @@ function joinedDraft(name: string, source: string, places: readonly string[]): S
   };
   const pairs = places.flatMap((a, i) => places.slice(i + 1).map((b) => [a, b] as const));
   const joined = pairs.reduce(
-    (draft, [a, b]) => ({ ...draft, fibres: [...draft.fibres, defaultLink(draft, a, b)] }),
+    (draft, [a, b]) => ({ ...draft, fibres: [...draft.fibres, defaultFibre(draft, a, b)] }),
     empty,
   );
   return places.slice(places.length === 2 ? 1 : 0).reduce((draft) => {

@@ -14,7 +14,7 @@ import {
 } from '../map-frame.ts';
 import type { Coordinates } from '../map-frame.ts';
 import { withFirstService } from './defaults.ts';
-import { defaultLink } from './draft.ts';
+import { defaultFibre } from './draft.ts';
 import { freshId, withValue } from './edits.ts';
 import { areConfusableIds } from './same-name.ts';
 
@@ -128,7 +128,7 @@ export function withConnectedSite(draft: Scenario, site: Site): Scenario {
     .sort((a, b) => distance(a, site) - distance(b, site))
     .slice(0, 2);
   return nearest.reduce(
-    (next, { id }) => withCable(next, defaultLink(next, id, site.id)),
+    (next, { id }) => withCable(next, defaultFibre(next, id, site.id)),
     withReplica({ ...withCopiesFitting(draft, site), sites: [...draft.sites, site] }, site.id),
   );
 }

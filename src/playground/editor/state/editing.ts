@@ -15,7 +15,7 @@ import type { App } from '../../../app/state/app.ts';
 import { syncCutSides } from '../draft/cuts.ts';
 import { syncDefaults } from '../draft/defaults.ts';
 import { isRunOfDraft, draftItemForRun } from '../draft/draft-storage.ts';
-import { isSameEntity, applyValidNames, invalidNameProblem } from './names.ts';
+import { isSameEntity, retryRejectedRenames, invalidNameProblem } from './names.ts';
 import type { DraftRevision, DraftEntity, InvalidName } from './names.ts';
 import type { ShownNames } from '../draft/same-name.ts';
 import { syncStrategyPaths } from '../draft/strategies.ts';
@@ -124,7 +124,7 @@ function withTypedName(now: DraftRevision, typed: InvalidName): DraftRevision {
   const others = now.invalidNames.filter((stray) => !isSameEntity(stray.entity, entity));
   const invalidNames = others.length < now.invalidNames.length ? others : now.invalidNames;
   if (text === entity.id) return { ...now, invalidNames };
-  return applyValidNames({ ...now, invalidNames: [...others, typed] });
+  return retryRejectedRenames({ ...now, invalidNames: [...others, typed] });
 }
 
 /**
@@ -171,7 +171,7 @@ function createEditor(app: App, running: Scenario): Editor {
       const draft = change(now.draft);
       if (draft === now.draft) return now;
       const { invalidNames } = now;
-      const next = applyValidNames({ draft: syncReferences(now.draft, draft), invalidNames });
+      const next = retryRejectedRenames({ draft: syncReferences(now.draft, draft), invalidNames });
       const refusedEdit = exceededLimit(next.draft);
       // Refuse an edit that takes the draft over a limit. But a draft made from a long run may be
       // over a limit from the start. Allow edits to such a draft, so that the user can shrink it.

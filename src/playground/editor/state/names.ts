@@ -114,7 +114,7 @@ export interface DraftRevision {
  * Retries the renames that were rejected earlier, in case an edit has made them valid. Drops those whose item no longer
  * exists.
  */
-export function applyValidNames({ draft, invalidNames }: DraftRevision): DraftRevision {
+export function retryRejectedRenames({ draft, invalidNames }: DraftRevision): DraftRevision {
   let now = draft;
   const left = invalidNames.filter((invalid) => {
     if (invalidNameProblem(now, invalid)) return true;

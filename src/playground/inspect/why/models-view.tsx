@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { watchConsistency } from './run-consistency.ts';
-import type { RunConsistencyReport as Judged } from './run-consistency.ts';
+import type { RunConsistencyReport } from './run-consistency.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { CheckerTextProvider, useCheckerText } from '../../../ui/consistency/checker-text.tsx';
 import { ModelCheckProgress, ModelReportView } from '../../../ui/consistency/model-report.tsx';
@@ -22,7 +22,7 @@ function CheckedRun() {
   const { app } = useShell();
   const { text } = useCheckerText();
   const summary = useApp((state) => state.summary);
-  const [checked, setChecked] = useState<Judged | 'broke' | null>(null);
+  const [checked, setChecked] = useState<RunConsistencyReport | 'broke' | null>(null);
   useEffect(() => watchConsistency(app, (found) => setChecked(found ?? 'broke')), [app]);
   if (checked === 'broke') {
     return (

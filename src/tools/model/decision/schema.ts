@@ -12,8 +12,8 @@ import { validationSuccess } from '../../../engine/validation/problem.ts';
 import type { Parsed } from '../../../engine/validation/problem.ts';
 import { parseShape } from '../../../engine/validation/shape.ts';
 import { normalizeSpelling } from '../../../engine/validation/spelling.ts';
-import { DECISION_DATA_KINDS, DECISION_LEVELS, DECISION_LIMITS as MOST } from './decision.ts';
-import { DEFAULT_DECISION as USUAL, DEFAULT_SITE, HOURS_A_YEAR } from './decision.ts';
+import { DECISION_DATA_KINDS, DECISION_LEVELS, DECISION_LIMITS } from './decision.ts';
+import { DEFAULT_DECISION, DEFAULT_SITE, HOURS_A_YEAR } from './decision.ts';
 import type { DecisionFile } from './decision.ts';
 
 /**
@@ -35,35 +35,47 @@ const numbers = (usual: Readonly<Record<string, number>>, least: number, most: n
 
 const site = v.strictObject({
   id: titleSchema,
-  replicas: v.exactOptional(integerInRange(0, MOST.replicas), DEFAULT_SITE.replicas),
-  rate: v.exactOptional(numberInRange(0, MOST.rate), DEFAULT_SITE.rate),
+  replicas: v.exactOptional(integerInRange(0, DECISION_LIMITS.replicas), DEFAULT_SITE.replicas),
+  rate: v.exactOptional(numberInRange(0, DECISION_LIMITS.rate), DEFAULT_SITE.rate),
   inIndia: v.exactOptional(v.boolean()),
 });
 
-const roundTrip = v.union([numberInRange(0, MOST.roundTripMs), v.null(), v.literal('estimate')]);
+const roundTrip = v.union([
+  numberInRange(0, DECISION_LIMITS.roundTripMs),
+  v.null(),
+  v.literal('estimate'),
+]);
 
 const schema = v.strictObject({
   version: v.literal(1),
   kind: v.literal('decision'),
-  data: v.exactOptional(v.picklist(DECISION_DATA_KINDS), USUAL.data),
-  deadline: v.exactOptional(microsInRange(MOST.deadlineMin, MOST.deadline), USUAL.deadline),
-  sites: listSchema(site, MOST.sites),
-  roundTripsMs: v.exactOptional(listSchema(listSchema(roundTrip, MOST.sites), MOST.sites)),
-  levels: v.exactOptional(listSchema(v.picklist(DECISION_LEVELS), LIMITS.strategies), USUAL.levels),
+  data: v.exactOptional(v.picklist(DECISION_DATA_KINDS), DEFAULT_DECISION.data),
+  deadline: v.exactOptional(
+    microsInRange(DECISION_LIMITS.deadlineMin, DECISION_LIMITS.deadline),
+    DEFAULT_DECISION.deadline,
+  ),
+  sites: listSchema(site, DECISION_LIMITS.sites),
+  roundTripsMs: v.exactOptional(
+    listSchema(listSchema(roundTrip, DECISION_LIMITS.sites), DECISION_LIMITS.sites),
+  ),
+  levels: v.exactOptional(
+    listSchema(v.picklist(DECISION_LEVELS), LIMITS.strategies),
+    DEFAULT_DECISION.levels,
+  ),
   allPairs: v.exactOptional(v.boolean(), false),
   keepInIndia: v.exactOptional(v.boolean()),
-  keys: v.exactOptional(integerInRange(1, MOST.keys)),
-  machine: numbers(USUAL.machine, 1, MOST.rate),
+  keys: v.exactOptional(integerInRange(1, DECISION_LIMITS.keys)),
+  machine: numbers(DEFAULT_DECISION.machine, 1, DECISION_LIMITS.rate),
   ownMachine: v.exactOptional(v.boolean()),
   survive: v.exactOptional(v.picklist(FAILURE_FAMILIES)),
-  hours: numbers(USUAL.hours, 0, HOURS_A_YEAR),
+  hours: numbers(DEFAULT_DECISION.hours, 0, HOURS_A_YEAR),
   hoursFor: v.exactOptional(
     v.strictObject({
-      sites: integerInRange(1, MOST.sites),
-      sitesWithReplicas: integerInRange(1, MOST.sites),
+      sites: integerInRange(1, DECISION_LIMITS.sites),
+      sitesWithReplicas: integerInRange(1, DECISION_LIMITS.sites),
     }),
   ),
-  prices: numbers(USUAL.prices, 0, LIMITS.money),
+  prices: numbers(DEFAULT_DECISION.prices, 0, LIMITS.money),
 });
 
 /** Validates each field separately, without cross-field checks, and fills in the defaults. */

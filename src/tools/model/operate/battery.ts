@@ -11,7 +11,7 @@ import {
   dataCentreBlockInterventions,
   isolationInterventions,
   failureDomainsOf,
-  interDataCentreLinkIds,
+  interDataCentreFibreIds,
   failureDomainsWithHosts,
   dataCentreStormInterventions,
 } from '../../../engine/scenario/failures.ts';
@@ -136,7 +136,7 @@ function leaderIn(simulation: Simulation): { service: string; host: string; lead
 }
 
 function spike(scenario: Scenario, { from, to }: FailureSpan): Intervention[] {
-  const long = interDataCentreLinkIds(scenario);
+  const long = interDataCentreFibreIds(scenario);
   return scenario.fibres
     .filter(({ id }) => long.length === 0 || long.includes(id))
     .flatMap(({ id, latency }) => {

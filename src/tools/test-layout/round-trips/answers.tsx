@@ -4,7 +4,7 @@ import { CITY_NAMES } from '../../../engine/internal.ts';
 import {
   DECISION_DATA_KINDS,
   DECISION_LEVELS,
-  DECISION_LIMITS as MOST,
+  DECISION_LIMITS,
   HOURS_A_YEAR,
   LOCAL_ROUND_TRIP_MS,
   ACTUAL_FAILURE_KINDS,
@@ -66,7 +66,7 @@ export function DecisionForm(
         hint=""
         unit="ms"
         value={file.deadline / 1000}
-        range={[MOST.deadlineMin / 1000, MOST.deadline / 1000]}
+        range={[DECISION_LIMITS.deadlineMin / 1000, DECISION_LIMITS.deadline / 1000]}
         onChange={(ms) => decisionDraft.edit({ deadline: Math.round(ms * 1000) })}
       />
       <DataResidencyFields text={text} file={file} />
@@ -102,7 +102,7 @@ function Sites({ text, file: { sites } }: Props) {
                   <DecisionNumberField
                     label={`${name}: ${strings.replicas}`}
                     value={replicas}
-                    range={[0, MOST.replicas]}
+                    range={[0, DECISION_LIMITS.replicas]}
                     isWhole
                     onChange={(value) => change(i, { replicas: value })}
                   />
@@ -112,7 +112,7 @@ function Sites({ text, file: { sites } }: Props) {
                     label={`${name}: ${strings.rate}`}
                     unit="rate"
                     value={rate}
-                    range={[0, MOST.rate]}
+                    range={[0, DECISION_LIMITS.rate]}
                     onChange={(value) => change(i, { rate: value })}
                   />
                 </td>
@@ -132,7 +132,7 @@ function Sites({ text, file: { sites } }: Props) {
         </tbody>
       </table>
       <RemovedSites text={text} />
-      {sites.length < MOST.sites && (
+      {sites.length < DECISION_LIMITS.sites && (
         <form
           className="decide-add"
           onSubmit={(event) => {
@@ -179,7 +179,7 @@ function RoundTrips({ text, file }: Props) {
             : strings.between({ a: names[i]!, b: names[j]! })
         }
         value={shownRoundTrip(file, i, j)}
-        range={[0, MOST.roundTripMs]}
+        range={[0, DECISION_LIMITS.roundTripMs]}
         placeholder={assumed === null ? '?' : `≈ ${assumed}`}
         unit="ms"
         onChange={(ms) => decisionDraft.setRoundTrip(i, j, ms)}
@@ -234,7 +234,7 @@ function More({ text, file, keyCount }: Props & { readonly keyCount: number | un
           </Checkbox>
         ))}
       </fieldset>
-      {file.sites.length > MOST.sitesWithPairs && (
+      {file.sites.length > DECISION_LIMITS.sitesWithPairs && (
         <Checkbox
           checked={file.allPairs}
           onChange={() => decisionDraft.edit({ allPairs: !file.allPairs })}
@@ -246,7 +246,7 @@ function More({ text, file, keyCount }: Props & { readonly keyCount: number | un
         label={strings.keys}
         hint={inputSourceLabel(text, file.keys !== undefined)}
         value={file.keys ?? keyCount ?? null}
-        range={[1, MOST.keys]}
+        range={[1, DECISION_LIMITS.keys]}
         isWhole
         onChange={(value) => decisionDraft.edit({ keys: value })}
       />

@@ -10,12 +10,7 @@ import { polylinePath } from '../render/geometry.ts';
 import { tagSize } from '../render/labels.ts';
 import { layOutMap, tagFontSize } from '../render/layout.ts';
 import type { MapLayout } from '../render/layout.ts';
-import type {
-  MessageDotModel,
-  ReplicaLampState as LampState,
-  SignModel,
-  TagTone,
-} from '../render/map-model.ts';
+import type { MessageDotModel, ReplicaLampState, SignModel, TagTone } from '../render/map-model.ts';
 import { paintMessages, buildMessageRoutes } from '../render/paint.ts';
 import { paintTimeoutRings } from '../render/paint-rings.ts';
 import { signBox, signMetricsFor, signSize } from '../render/sign-box.ts';
@@ -85,7 +80,7 @@ function sign(words: Messages, stale: boolean, amount = 600, isLeader = false): 
   return <ReplicaSign box={box} sign={model} layout={{ ...SAMPLE_LAYOUT, unitPx }} />;
 }
 
-const lamp = (state: LampState): ReactNode => (
+const lamp = (state: ReplicaLampState): ReactNode => (
   <g className="map-sign" data-lamp={state}>
     <rect className="map-flap" width={WIDTH} height={HEIGHT} />
     <StatusLamp {...MIDDLE} unitPx={1.2 * UNIT} lamp={state} />

@@ -113,7 +113,9 @@ function useHighlights() {
   const host = useScreen((screen) => screen.highlightedHost);
   const highlight = useLazy(host === null ? null : loadHighlight);
   return (
-    moment?.litBy(moment, app.frame) ?? differing ?? (host === null ? undefined : highlight?.(host))
+    moment?.violationHighlightLayers(moment, app.frame) ??
+    differing ??
+    (host === null ? undefined : highlight?.(host))
   );
 }
 

@@ -4,7 +4,7 @@ import { BUILT_IN_SYSTEMS } from '../../../../src/course/content/systems/index.t
 import {
   allScoreboardColumns,
   createSimulation,
-  metricCasesOf,
+  readingCasesOf,
   evaluateReading,
   freePlayRunOf,
   runOfSystem,
@@ -23,7 +23,7 @@ function play(name: string, setup: SystemSetup, seconds: number) {
   const record = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === name)!;
   const run = createSimulation(runOfSystem(record, setup, 1));
   run.runUntil(seconds * SECOND);
-  const cases = (reading: string) => metricCasesOf(record.readings[reading]!, run);
+  const cases = (reading: string) => readingCasesOf(record.readings[reading]!, run);
   return {
     run,
     cases,

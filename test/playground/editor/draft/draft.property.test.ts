@@ -12,7 +12,7 @@ import {
   knownSites,
   readDraft,
   twoSiteDraft,
-  defaultLink,
+  defaultFibre,
 } from '../../../../src/playground/editor/draft/draft.ts';
 import { newRunOf } from '../../../../src/formats/scenario/run-file.ts';
 import {
@@ -268,7 +268,7 @@ test('the three-city template has the India scenario’s latencies and a predefi
     [1, 2],
     [1, 2],
   ]);
-  const again = defaultLink(cities, 'mumbai', 'delhi');
+  const again = defaultFibre(cities, 'mumbai', 'delhi');
   expect(again).toEqual({ ...cities.fibres[0], id: 'cable-1' });
 });
 

@@ -74,7 +74,7 @@ const PREDICTION = predictionFor(
   ],
 );
 
-export const GUIDED_DEMOS: SystemStory = {
+export const STORY: SystemStory = {
   exercise: {
     // Do not offer the consistency level THREE. It brings a server so close to overload that the
     // outcome depends on the random seed.

@@ -2,7 +2,7 @@ import type { SystemRecord } from '../../../../engine/systems/system.ts';
 import { EXPECTED_RESULTS, READINGS, SCENARIO_VARIANTS } from './claims.ts';
 import { PAGE_CONTROLS } from './controls.ts';
 import { bankScenario } from './scenario.ts';
-import { GUIDED_DEMOS, DEMO_METRICS } from './story.ts';
+import { STORY, DEMO_METRICS } from './story.ts';
 
 export const BANK_SYSTEM: SystemRecord = {
   scenario: bankScenario,
@@ -12,5 +12,5 @@ export const BANK_SYSTEM: SystemRecord = {
   readings: { ...READINGS, ...DEMO_METRICS },
   claims: EXPECTED_RESULTS,
   ...PAGE_CONTROLS,
-  ...GUIDED_DEMOS,
+  ...STORY,
 };

@@ -68,7 +68,7 @@ const PREDICTION = predictionFor(
   [['lost', '>=', 2]],
 );
 
-export const GUIDED_DEMOS: SystemStory = {
+export const STORY: SystemStory = {
   prediction: PREDICTION,
   predictions: [
     { ...PREDICTION, demo: 'sync' },

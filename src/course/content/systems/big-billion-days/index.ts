@@ -2,7 +2,7 @@ import type { SystemRecord } from '../../../../engine/systems/system.ts';
 import { EXPECTED_RESULTS, READINGS, SCENARIO_VARIANTS } from './claims.ts';
 import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
 import { bigBillionDaysScenario } from './scenario.ts';
-import { GUIDED_DEMOS, DEMO_METRICS } from './story.ts';
+import { STORY, DEMO_METRICS } from './story.ts';
 
 export const BIG_BILLION_DAYS_SYSTEM: SystemRecord = {
   scenario: bigBillionDaysScenario,
@@ -12,5 +12,5 @@ export const BIG_BILLION_DAYS_SYSTEM: SystemRecord = {
   readings: { ...READINGS, ...SCOREBOARD_METRICS, ...DEMO_METRICS },
   claims: EXPECTED_RESULTS,
   ...PAGE_CONTROLS,
-  ...GUIDED_DEMOS,
+  ...STORY,
 };

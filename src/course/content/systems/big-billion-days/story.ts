@@ -59,7 +59,7 @@ const retry = (id: string, requestId: 'new' | 'same', result: DemoStep): Demo =>
   endings: [{ caption: `end.${id}` }],
 });
 
-export const GUIDED_DEMOS: SystemStory = {
+export const STORY: SystemStory = {
   prediction: predictionFor(
     'hands-off',
     [['oversold', '>=', 1]],

@@ -2,7 +2,7 @@ import type { SystemRecord } from '../../../../engine/systems/system.ts';
 import { EXPECTED_RESULTS, READINGS, SCENARIO_VARIANTS } from './claims.ts';
 import { PAGE_CONTROLS } from './controls.ts';
 import { cassandraIndiaScenario } from './scenario.ts';
-import { WRITE_ORDER_VIEW, GUIDED_DEMOS, DEMO_METRICS } from './story.ts';
+import { WRITE_ORDER_VIEW, STORY, DEMO_METRICS } from './story.ts';
 
 export const CASSANDRA_INDIA_SYSTEM: SystemRecord = {
   scenario: cassandraIndiaScenario,
@@ -12,5 +12,5 @@ export const CASSANDRA_INDIA_SYSTEM: SystemRecord = {
   readings: { ...READINGS, ...DEMO_METRICS },
   claims: EXPECTED_RESULTS,
   ...PAGE_CONTROLS,
-  ...GUIDED_DEMOS,
+  ...STORY,
 };

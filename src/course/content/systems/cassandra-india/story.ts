@@ -81,7 +81,7 @@ const PREDICTION = predictionFor(
   [['paid', 'is', 0]],
 );
 
-export const GUIDED_DEMOS: SystemStory = {
+export const STORY: SystemStory = {
   exercise: {
     options: ['local-quorum', 'all', 'local-serial', 'serial'].map((id) => ({
       id,

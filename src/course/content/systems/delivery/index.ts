@@ -2,7 +2,7 @@ import type { SystemRecord } from '../../../../engine/systems/system.ts';
 import { EXPECTED_RESULTS, READINGS, SCENARIO_VARIANTS } from './claims.ts';
 import { PAGE_CONTROLS } from './controls.ts';
 import { RIDER_TRACK, deliveryScenario } from './scenario.ts';
-import { GUIDED_DEMOS, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
+import { STORY, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
 
 export const DELIVERY_SYSTEM: SystemRecord = {
   scenario: deliveryScenario,
@@ -13,5 +13,5 @@ export const DELIVERY_SYSTEM: SystemRecord = {
   readings: { ...READINGS, ...DEMO_METRICS },
   claims: EXPECTED_RESULTS,
   ...PAGE_CONTROLS,
-  ...GUIDED_DEMOS,
+  ...STORY,
 };

@@ -102,7 +102,7 @@ const PREDICTION = predictionFor(
   [['refused', '>=', 1]],
 );
 
-export const GUIDED_DEMOS: SystemStory = {
+export const STORY: SystemStory = {
   prediction: PREDICTION,
   predictions: [{ ...PREDICTION, demo: 'refuse' }],
   further: { chapters: ['clock'] },

@@ -2,7 +2,7 @@ import type { SystemRecord } from '../../../../engine/systems/system.ts';
 import { EXPECTED_RESULTS, READINGS, SCENARIO_VARIANTS } from './claims.ts';
 import { PAGE_CONTROLS } from './controls.ts';
 import { edgeScenario } from './scenario.ts';
-import { GUIDED_DEMOS, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
+import { STORY, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
 
 export const EDGE_SYSTEM: SystemRecord = {
   scenario: edgeScenario,
@@ -22,5 +22,5 @@ export const EDGE_SYSTEM: SystemRecord = {
   readings: { ...READINGS, ...DEMO_METRICS },
   claims: EXPECTED_RESULTS,
   ...PAGE_CONTROLS,
-  ...GUIDED_DEMOS,
+  ...STORY,
 };

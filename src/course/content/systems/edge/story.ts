@@ -109,7 +109,7 @@ const payments = (strategy: string, result: ReadingCondition): Demo => ({
   endings: [{ caption: `end.${strategy}` }],
 });
 
-export const GUIDED_DEMOS: SystemStory = {
+export const STORY: SystemStory = {
   prediction: predictionFor(
     'cached',
     [

@@ -2,7 +2,7 @@ import type { SystemRecord } from '../../../../engine/systems/system.ts';
 import { EXPECTED_RESULTS, READINGS, SCENARIO_VARIANTS } from './claims.ts';
 import { PAGE_CONTROLS } from './controls.ts';
 import { CASH_ON_DELIVERY_SETTINGS, flipkartScenario } from './scenario.ts';
-import { GUIDED_DEMOS, DEMO_METRICS } from './story.ts';
+import { STORY, DEMO_METRICS } from './story.ts';
 
 export const FLIPKART_SYSTEM: SystemRecord = {
   scenario: flipkartScenario,
@@ -13,5 +13,5 @@ export const FLIPKART_SYSTEM: SystemRecord = {
   claims: EXPECTED_RESULTS,
   freePlay: true,
   ...PAGE_CONTROLS,
-  ...GUIDED_DEMOS,
+  ...STORY,
 };

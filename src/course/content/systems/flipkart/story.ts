@@ -79,7 +79,7 @@ const PREDICTION = predictionFor(
   [['sold', '>=', 61]],
 );
 
-export const GUIDED_DEMOS: SystemStory = {
+export const STORY: SystemStory = {
   prediction: PREDICTION,
   predictions: [{ ...PREDICTION, demo: 'cp' }],
   further: { chapters: ['cart'] },

@@ -44,7 +44,7 @@ const withMumbaiCutOff = (demo: Demo): Demo => ({
   mechanism: { view: 'queue', service: '*', operation: 'write', id: 'cut' },
 });
 
-export const GUIDED_DEMOS: SystemStory = {
+export const STORY: SystemStory = {
   prediction: predictionFor(
     'later',
     [['sold-twice', '>=', 1]],

@@ -97,7 +97,7 @@ const FORK_DISCARDED: DemoStep[] = [
   captionWhen('say.discarded', ['undone', '>=', 1]),
 ];
 
-export const GUIDED_DEMOS: SystemStory = {
+export const STORY: SystemStory = {
   exercise: {
     options: [1, 2, 12, 24].map((depth) => ({
       id: `deep-${depth}`,

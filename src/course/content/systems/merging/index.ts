@@ -3,7 +3,7 @@ import { EXPECTED_RESULTS, READINGS } from './claims.ts';
 import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
 import { EDITS_TYPED_BACKWARDS } from './people.ts';
 import { mergingScenario, timelineWithPartition } from './scenario.ts';
-import { GUIDED_DEMOS, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
+import { STORY, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
 
 export const MERGING_SYSTEM: SystemRecord = {
   scenario: mergingScenario,
@@ -24,5 +24,5 @@ export const MERGING_SYSTEM: SystemRecord = {
   ...PAGE_CONTROLS,
   claims: EXPECTED_RESULTS,
   freePlay: true,
-  ...GUIDED_DEMOS,
+  ...STORY,
 };

@@ -87,7 +87,7 @@ const SEAT_ENDINGS: readonly EndingSentence[] = [
   { if: [['seats-sold', '>=', 1]], caption: 'end.sold' },
 ];
 
-export const GUIDED_DEMOS: SystemStory = {
+export const STORY: SystemStory = {
   prediction: predictionFor(
     'later-wins',
     [['likes-lost', 'is', 0]],

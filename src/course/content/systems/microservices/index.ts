@@ -2,7 +2,7 @@ import { DEFAULT_CHOICE, mustBeZero } from '../../../../engine/systems/controls.
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
 import { EXPECTED_RESULTS, READINGS, SCENARIO_VARIANTS } from './claims.ts';
 import { LUNCH_PRICE, dinerKey, microservicesScenario } from './scenario.ts';
-import { GUIDED_DEMOS, DEMO_METRICS } from './story.ts';
+import { STORY, DEMO_METRICS } from './story.ts';
 
 export const MICROSERVICES_SYSTEM: SystemRecord = {
   scenario: microservicesScenario,
@@ -28,5 +28,5 @@ export const MICROSERVICES_SYSTEM: SystemRecord = {
     mustBeZero('done-twice', 'extra-points'),
     mustBeZero('no-order'),
   ],
-  ...GUIDED_DEMOS,
+  ...STORY,
 };

@@ -71,7 +71,7 @@ const list = (id: string, symptom: string): Demo => ({
   endings: [{ caption: `end.${id}` }],
 });
 
-export const GUIDED_DEMOS: SystemStory = {
+export const STORY: SystemStory = {
   prediction: predictionFor(
     'dual-write',
     [['meera-wait', 'is', null]],

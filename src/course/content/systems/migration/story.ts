@@ -59,7 +59,7 @@ const switching = (id: string, variant: string, ...steps: DemoStep[]): Demo => (
   },
 });
 
-export const GUIDED_DEMOS: SystemStory = {
+export const STORY: SystemStory = {
   prediction: predictionFor(
     'dual-writes',
     [

@@ -2,7 +2,7 @@ import type { SystemRecord } from '../../../../engine/systems/system.ts';
 import { EXPECTED_RESULTS, READINGS } from './claims.ts';
 import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
 import { monsoonScenario } from './scenario.ts';
-import { GUIDED_DEMOS, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
+import { STORY, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
 
 export const MONSOON_SYSTEM: SystemRecord = {
   scenario: monsoonScenario,
@@ -12,5 +12,5 @@ export const MONSOON_SYSTEM: SystemRecord = {
   readings: { ...READINGS, ...SCOREBOARD_METRICS, ...DEMO_METRICS },
   claims: EXPECTED_RESULTS,
   ...PAGE_CONTROLS,
-  ...GUIDED_DEMOS,
+  ...STORY,
 };

@@ -168,7 +168,7 @@ const PREDICTION = predictionFor(
   [['status', 'is', 3]],
 );
 
-export const GUIDED_DEMOS: SystemStory = {
+export const STORY: SystemStory = {
   prediction: PREDICTION,
   predictions: [
     { ...PREDICTION, demo: 'last-write' },

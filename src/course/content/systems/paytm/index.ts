@@ -2,7 +2,7 @@ import type { SystemRecord } from '../../../../engine/systems/system.ts';
 import { EXPECTED_RESULTS, READINGS } from './claims.ts';
 import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
 import { paytmScenario } from './scenario.ts';
-import { GUIDED_DEMOS, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
+import { STORY, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
 
 export const PAYTM_SYSTEM: SystemRecord = {
   scenario: paytmScenario,
@@ -14,5 +14,5 @@ export const PAYTM_SYSTEM: SystemRecord = {
   ...PAGE_CONTROLS,
   claims: EXPECTED_RESULTS,
   freePlay: true,
-  ...GUIDED_DEMOS,
+  ...STORY,
 };

@@ -123,7 +123,7 @@ const throughBank = (id: string, view: NonNullable<Demo['view']>, price: string)
   endings: [{ caption: `end.${id}` }],
 });
 
-export const GUIDED_DEMOS: SystemStory = {
+export const STORY: SystemStory = {
   prediction: predictionFor(
     'both',
     [['family-unanswered', '>=', 1]],

@@ -2,7 +2,7 @@ import { ideallyZero, onOffSlider } from '../../../../engine/systems/controls.ts
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
 import { EXPECTED_RESULTS, READINGS, SCENARIO_VARIANTS } from './claims.ts';
 import { PRICE_KEY, MONSOON_SETTINGS, PRICES_SERVICE, tiersScenario } from './scenario.ts';
-import { WRITE_SPREAD_VIEW, GUIDED_DEMOS, DEMO_METRICS } from './story.ts';
+import { WRITE_SPREAD_VIEW, STORY, DEMO_METRICS } from './story.ts';
 
 export const NETWORK_TIERS_SYSTEM: SystemRecord = {
   scenario: tiersScenario,
@@ -19,5 +19,5 @@ export const NETWORK_TIERS_SYSTEM: SystemRecord = {
     ideallyZero('unanswered'),
     ideallyZero('stale'),
   ],
-  ...GUIDED_DEMOS,
+  ...STORY,
 };

@@ -113,7 +113,7 @@ const levels = (write: number, read: number) => ({
   })),
 });
 
-export const GUIDED_DEMOS: SystemStory = {
+export const STORY: SystemStory = {
   exercise: {
     options: [levels(1, 1), levels(1, 2), levels(2, 1), levels(2, 2), levels(3, 1)],
     at: 44 * SECOND,

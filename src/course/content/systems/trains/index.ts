@@ -4,7 +4,7 @@ import type { SystemRecord } from '../../../../engine/systems/system.ts';
 import { EXPECTED_RESULTS, READINGS } from './claims.ts';
 import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
 import { CONTROL_ROOM_CABLE, announcerClient, trainsScenario } from './scenario.ts';
-import { GUIDED_DEMOS, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
+import { STORY, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
 
 const announce = (at: number, client: string, platform: number): Intervention => ({
   kind: 'invoke',
@@ -39,5 +39,5 @@ export const TRAINS_SYSTEM: SystemRecord = {
   ...PAGE_CONTROLS,
   claims: EXPECTED_RESULTS,
   freePlay: true,
-  ...GUIDED_DEMOS,
+  ...STORY,
 };

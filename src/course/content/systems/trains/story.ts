@@ -57,7 +57,7 @@ const lateTrain = (id: string, when: NonNullable<DemoStep['when']>): Demo => ({
   endings: [{ caption: `end.${id}` }],
 });
 
-export const GUIDED_DEMOS: SystemStory = {
+export const STORY: SystemStory = {
   prediction: predictionFor(
     'guess',
     [

@@ -4,7 +4,7 @@ import { LOST_REPLIES_PARTITION } from '../upi/scenario.ts';
 import { EXPECTED_RESULTS, READINGS } from './claims.ts';
 import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
 import { PARTITION_PERIOD, upiEveningScenario } from './scenario.ts';
-import { LOAD_VIEW, GUIDED_DEMOS, DEMO_METRICS } from './story.ts';
+import { LOAD_VIEW, STORY, DEMO_METRICS } from './story.ts';
 
 const { pairs } = oneWayBlockIntervention(upiEveningScenario, LOST_REPLIES_PARTITION);
 
@@ -24,5 +24,5 @@ export const UPI_EVENING_SYSTEM: SystemRecord = {
   readings: { ...READINGS, ...DEMO_METRICS, ...SCOREBOARD_METRICS },
   ...PAGE_CONTROLS,
   claims: EXPECTED_RESULTS,
-  ...GUIDED_DEMOS,
+  ...STORY,
 };

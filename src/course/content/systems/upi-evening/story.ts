@@ -74,7 +74,7 @@ const outage = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
  */
 const CUT_OFF = { after: ms(3000), caption: 'say.cut' };
 
-export const GUIDED_DEMOS: SystemStory = {
+export const STORY: SystemStory = {
   exercise: {
     // Polling intervals between 2 s and 16 s are not offered, because their outcome depends on the
     // seed.

@@ -3,7 +3,7 @@ import type { SystemRecord } from '../../../../engine/systems/system.ts';
 import { EXPECTED_RESULTS, READINGS } from './claims.ts';
 import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
 import { BENGALURU_BANK_CABLES, upiScenario } from './scenario.ts';
-import { GUIDED_DEMOS, DEMO_METRICS, paymentBetween } from './story.ts';
+import { STORY, DEMO_METRICS, paymentBetween } from './story.ts';
 
 const PAID_AT = ms(3000);
 const payment = { ...paymentBetween('meera', 'divya'), at: PAID_AT };
@@ -39,5 +39,5 @@ export const UPI_SYSTEM: SystemRecord = {
   readings: { ...READINGS, ...DEMO_METRICS, ...SCOREBOARD_METRICS },
   ...PAGE_CONTROLS,
   claims: EXPECTED_RESULTS,
-  ...GUIDED_DEMOS,
+  ...STORY,
 };

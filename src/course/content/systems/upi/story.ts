@@ -88,7 +88,7 @@ const REPAIR: DemoStep = { wait: ms(4000), action: { kind: 'repair' } };
 const DEBITED = captionWhen('say.debited', ['in-transit', '>=', 1]);
 const CREDITED = captionWhen('say.credited', ['divya-received', '>=', 1]);
 
-export const GUIDED_DEMOS: SystemStory = {
+export const STORY: SystemStory = {
   prediction: predictionFor(
     'pending',
     [['divya-received', 'is', 0]],

@@ -3,7 +3,7 @@ import type { SystemRecord } from '../../../../engine/systems/system.ts';
 import { EXPECTED_RESULTS, READINGS } from './claims.ts';
 import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
 import { whatifScenario } from './scenario.ts';
-import { GUIDED_DEMOS, DEMO_METRICS, WAITING_TIMES_VIEW } from './story.ts';
+import { STORY, DEMO_METRICS, WAITING_TIMES_VIEW } from './story.ts';
 
 const AP = { path: 'services.main.mode', value: 'ap' };
 const NO_PARTITION = whatifScenario.timeline.map(({ id }) => ({
@@ -37,5 +37,5 @@ export const WHATIF_SYSTEM: SystemRecord = {
   readings: { ...READINGS, ...SCOREBOARD_METRICS, ...DEMO_METRICS },
   claims: EXPECTED_RESULTS,
   ...PAGE_CONTROLS,
-  ...GUIDED_DEMOS,
+  ...STORY,
 };

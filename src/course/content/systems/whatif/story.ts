@@ -90,7 +90,7 @@ const PREDICTION = predictionFor(
   ],
 );
 
-export const GUIDED_DEMOS: SystemStory = {
+export const STORY: SystemStory = {
   exercise: {
     options: [
       { id: 'no-delay', ...cp('nothing') },

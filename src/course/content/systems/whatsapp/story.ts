@@ -80,7 +80,7 @@ const outage = (id: string, variant: string): Demo => ({
   endings: [{ caption: `end.${id}` }],
 });
 
-export const GUIDED_DEMOS: SystemStory = {
+export const STORY: SystemStory = {
   prediction: predictionFor(
     'vanishes',
     [

@@ -30,7 +30,7 @@ import {
 } from './parts.ts';
 
 /** Generates a question on whose payment succeeds during a partition under CP. */
-export const drawMajorityQuestion: QuestionGenerator = (random) => {
+export const generateMajorityQuestion: QuestionGenerator = (random) => {
   const { initial, firstAmount, secondAmount } = randomWalletSetup(random);
   const hasMajority = PRACTICE_CLIENTS.map(() => random.chance(50));
   const layout = randomLayout(
@@ -58,7 +58,7 @@ export const drawMajorityQuestion: QuestionGenerator = (random) => {
 /**
  * Generates a question on whether a read and a payment succeed during a partition, given R and W.
  */
-export const drawQuorumQuestion: QuestionGenerator = (random) => {
+export const generateQuorumQuestion: QuestionGenerator = (random) => {
   const { first: reader, second: payer, initial, firstAmount } = randomWalletSetup(random);
   const canRead = random.chance(50);
   const canPay = random.chance(50);
@@ -99,7 +99,7 @@ export const drawQuorumQuestion: QuestionGenerator = (random) => {
 };
 
 /** Generates a question on whether a payment succeeds under CP after some replicas have crashed. */
-export const drawCrashQuestion: QuestionGenerator = (random) => {
+export const generateCrashQuestion: QuestionGenerator = (random) => {
   const { first: payer, initial, firstAmount } = randomWalletSetup(random);
   const isCut = random.chance(50);
   const layout = randomLayout(random, (candidate) =>
@@ -140,7 +140,7 @@ export const drawCrashQuestion: QuestionGenerator = (random) => {
 const ROUND_TRIP_MS = 30;
 
 /** Generates a question on whose payment is confirmed sooner when there is no partition. */
-export const drawLatencyQuestion: QuestionGenerator = (random) => {
+export const generateLatencyQuestion: QuestionGenerator = (random) => {
   const { first, second, initial, firstAmount, secondAmount } = randomWalletSetup(random);
   const layout = randomLayout(random, hasNoPartition);
   const near = random.oneOf([...PRACTICE_CLIENTS, null]);

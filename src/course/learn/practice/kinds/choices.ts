@@ -27,7 +27,7 @@ import {
  * Generates a question that asks the learner to choose the quorum sizes R and W. During a
  * partition, the sizes must let a payment succeed and allow no stale read.
  */
-export const drawChooseQuorumsQuestion: QuestionGenerator = (random) => {
+export const generateChooseQuorumsQuestion: QuestionGenerator = (random) => {
   const { first: payer, second: reader, initial, firstAmount } = randomWalletSetup(random);
   const layout = randomLayout(
     random,
@@ -126,7 +126,7 @@ const SECOND_TRIES = {
 } as const;
 
 /** Generates a question on whether CP or AP suits a product, such as a wallet or a seat booking. */
-export const drawChooseModeQuestion: QuestionGenerator = (random) => {
+export const generateChooseModeQuestion: QuestionGenerator = (random) => {
   const { id, goal, ...rest } = random.oneOf(PRODUCTS);
   const layout = randomLayout(random, areClientsSeparated);
   return {

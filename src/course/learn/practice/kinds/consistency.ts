@@ -28,7 +28,7 @@ import { quorumOverlap } from '../../../../engine/internal.ts';
 /**
  * Generates a question on what a read returns during a partition, after another client's payment.
  */
-export const drawReadQuestion: QuestionGenerator = (random) => {
+export const generateReadQuestion: QuestionGenerator = (random) => {
   const { first: payer, second: reader, initial, firstAmount: amount } = randomWalletSetup(random);
   const hasMajority = (candidate: PartitionLayout) =>
     sideSizeOf(candidate, reader) >= MAJORITY_SIZE;
@@ -87,7 +87,7 @@ export const drawReadQuestion: QuestionGenerator = (random) => {
  * worst case: the payment reaches exactly W replicas, and the reader can reach only the other
  * replicas.
  */
-export const drawOverlapQuestion: QuestionGenerator = (random) => {
+export const generateOverlapQuestion: QuestionGenerator = (random) => {
   const { first: payer, second: reader, initial, firstAmount: amount } = randomWalletSetup(random);
   const overlaps = random.chance(50);
   // Keep R at most W, because the payment must succeed with only W replicas reachable. A payment
@@ -136,7 +136,7 @@ export const drawOverlapQuestion: QuestionGenerator = (random) => {
 /**
  * Generates a question on how many of two payments succeed, if the balance covers only one of them.
  */
-export const drawRaceQuestion: QuestionGenerator = (random) => {
+export const generateRaceQuestion: QuestionGenerator = (random) => {
   const { first, second } = randomWalletSetup(random);
   const initial = 100 * random.between(4, 7);
   const amount = initial - 100;

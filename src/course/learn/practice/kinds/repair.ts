@@ -57,7 +57,7 @@ function lostPaymentOptions(scene: PracticeScene, wallet: Wallet): QuestionOptio
 }
 
 /** Generates a question on which of two payments made during a partition is lost. */
-export const drawRepairQuestion: QuestionGenerator = (random) => {
+export const generateRepairQuestion: QuestionGenerator = (random) => {
   const wallet = randomWalletSetup(random);
   const { first, second } = wallet;
   const [setting, fits] = random.oneOf([
@@ -88,11 +88,11 @@ export const drawRepairQuestion: QuestionGenerator = (random) => {
 };
 
 /**
- * Generates the same question as `drawRepairQuestion`, but each option is right equally often. In
- * `drawRepairQuestion`, the lost payment is nearly always the first one. That function cannot be
+ * Generates the same question as `generateRepairQuestion`, but each option is right equally often. In
+ * `generateRepairQuestion`, the lost payment is nearly always the first one. That function cannot be
  * changed, because published links depend on the questions that it generates.
  */
-export const drawLostWriteQuestion: QuestionGenerator = (random) => {
+export const generateLostWriteQuestion: QuestionGenerator = (random) => {
   const wallet = randomWalletSetup(random);
   const situation = random.oneOf(['split', 'fastClock', 'together'] as const);
   const fits = situation === 'together' ? areClientsOnSameSide : areClientsSeparated;
@@ -130,7 +130,7 @@ export const drawLostWriteQuestion: QuestionGenerator = (random) => {
  * Generates a question on the final balance under last write wins, when one replica's clock is
  * ahead.
  */
-export const drawClockSkewQuestion: QuestionGenerator = (random) => {
+export const generateClockSkewQuestion: QuestionGenerator = (random) => {
   const wallet = randomWalletSetup(random);
   const { first, second, firstAmount, secondAmount, initial } = wallet;
   const layout = randomLayout(random, areClientsSeparated);
@@ -166,7 +166,7 @@ export const drawClockSkewQuestion: QuestionGenerator = (random) => {
 /**
  * Generates a question on the final count of likes, with either a CRDT counter or last write wins.
  */
-export const drawMergeQuestion: QuestionGenerator = (random) => {
+export const generateMergeQuestion: QuestionGenerator = (random) => {
   const { first, second, firstAmount, secondAmount } = randomWalletSetup(random);
   const initial = 10 * random.between(2, 8);
   const firstLikes = firstAmount / 100 + 1;

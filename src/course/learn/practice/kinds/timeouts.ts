@@ -41,7 +41,7 @@ function drawInterrupted(random: SeededRandom, how: Pick<PracticeScene, 'cutAfte
 }
 
 /** Generates a question on whether a payment that timed out was debited. */
-export const drawTimeoutQuestion: QuestionGenerator = (random) => {
+export const generateTimeoutQuestion: QuestionGenerator = (random) => {
   const when = random.oneOf(['early', 'late'] as const);
   const { payer, amount, debited } = drawInterrupted(random, {
     cutAfter: when === 'early' ? ON_THE_CABLE : AT_THE_LEADER,
@@ -57,7 +57,7 @@ export const drawTimeoutQuestion: QuestionGenerator = (random) => {
 };
 
 /** Generates a question on whether a retried payment is debited once or twice. */
-export const drawRetryQuestion: QuestionGenerator = (random) => {
+export const generateRetryQuestion: QuestionGenerator = (random) => {
   const retryId = random.oneOf(['same', 'new'] as const);
   const { payer, amount, debited } = drawInterrupted(random, { cutAfter: AT_THE_LEADER, retryId });
   return {

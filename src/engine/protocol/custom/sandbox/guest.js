@@ -19,7 +19,8 @@
    * The value that `toJson` is converting, and its name: `state`, `disk`, or the method whose
    * arguments it holds.
    */
-  let owned, ownerName;
+  let owned;
+  let ownerName;
 
   /** Returns the path from `owned` to a value inside it, such as `.votes[0]`. */
   function pathTo(wanted) {
@@ -84,7 +85,11 @@
    * `queued` holds the `node` calls that have not been sent to sandbox.ts yet. Leaving the
    * interpreter is slow, so calls that have no result are sent in batches.
    */
-  let queued, queuedCount, queuedMax, sendsStacks, isDeclaring;
+  let queued;
+  let queuedCount;
+  let queuedMax;
+  let sendsStacks;
+  let isDeclaring;
 
   function flush(name) {
     const calls = queued;
@@ -117,14 +122,24 @@
     if (part instanceof Map || part instanceof Set) return stringify([...part]);
     return typeof part === 'object' && !(part instanceof Error) ? stringify(part) : String(part);
   };
-  const [print, push, truncate] = [effect('log'), effect('list.push'), effect('list.truncate')];
+  const print = effect('log');
+  const push = effect('list.push');
+  const truncate = effect('list.truncate');
   const readClock = method('now');
 
   /**
    * The variables of the current event. `state` and `disk` are parsed only if the handler uses
    * them.
    */
-  let header, listLength, now, stateJson, diskJson, state, disk, hasCollections, isListChanged;
+  let header;
+  let listLength;
+  let now;
+  let stateJson;
+  let diskJson;
+  let state;
+  let disk;
+  let hasCollections;
+  let isListChanged;
 
   const node = {
     get id() {

@@ -3,7 +3,7 @@
  * as each overdraft.
  */
 import { useState } from 'react';
-import type { MetricCase, MetricCaseGroup, NamedReading } from '../../../../engine/internal.ts';
+import type { ReadingCase, ReadingCaseGroup, NamedReading } from '../../../../engine/internal.ts';
 import { displayedDataOf, focusOptions } from '../../../../app/run/focus.ts';
 import { count, formatSimTime, rupees } from '../../../../ui/text/format.ts';
 import type { ControlMessages } from '../../../../ui/text/controls/en.ts';
@@ -27,7 +27,7 @@ export function MetricCaseTable(props: {
   readonly text: CaseFormatting['text'];
   readonly reading: NamedReading;
   readonly title: string;
-  readonly groups: readonly MetricCaseGroup[];
+  readonly groups: readonly ReadingCaseGroup[];
 }) {
   const { text, reading, title, groups } = props;
   const isMoney = useApp(({ scenario }) => displayedDataOf(scenario).valueKind === 'rupees');
@@ -61,7 +61,7 @@ export function MetricCaseTable(props: {
   );
 }
 
-function Group({ text, format, group }: CaseFormatting & { readonly group: MetricCaseGroup }) {
+function Group({ text, format, group }: CaseFormatting & { readonly group: ReadingCaseGroup }) {
   const [isOpen, setOpen] = useState(false);
   const { kind, listedCases } = group;
   const shown = isOpen ? listedCases : listedCases.slice(0, COLLAPSED_ROWS);
@@ -100,7 +100,7 @@ function Group({ text, format, group }: CaseFormatting & { readonly group: Metri
   );
 }
 
-function CaseLines({ text, format, item }: CaseFormatting & { readonly item: MetricCase }) {
+function CaseLines({ text, format, item }: CaseFormatting & { readonly item: ReadingCase }) {
   const words = useMessages();
   const { seekAndPause, setFocus, play } = useActions();
   const { key, operations, balanceBefore, postedAt } = item;

@@ -3,9 +3,9 @@ import { list } from '../../../../ui/text/format.ts';
 import type { SpaceTimeMessages } from './text/en.ts';
 import { personName } from '../../../../ui/text/names.ts';
 import { operationName } from '../../../../ui/wording/parts.ts';
-import type { EventLogTextContext as Feed } from '../../../../ui/wording/parts.ts';
+import type { EventLogTextContext } from '../../../../ui/wording/parts.ts';
 
-export interface DiagramTextContext extends Feed {
+export interface DiagramTextContext extends EventLogTextContext {
   readonly text: SpaceTimeMessages;
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../../../../src/library.ts';
-import { metricCasesOf } from '../../../../../src/engine/reading/cases.ts';
+import { readingCasesOf } from '../../../../../src/engine/reading/cases.ts';
 import { evaluateReading } from '../../../../../src/engine/reading/evaluate.ts';
 import { MIGRATION_SYSTEM } from '../../../../../src/course/content/systems/migration/index.ts';
 import { withRecordedIntent } from '../../../../../src/engine/simulation/record-meaning.ts';
@@ -15,7 +15,7 @@ test('in a dual-write migration, the total of the lost payments equals the diffe
   const stored = (service: string) =>
     evaluateReading({ measure: 'stored', service }, simulation).value!;
 
-  const [lost] = metricCasesOf(MIGRATION_SYSTEM.readings['lost']!, simulation);
+  const [lost] = readingCasesOf(MIGRATION_SYSTEM.readings['lost']!, simulation);
   expect(lost!.count).toBeGreaterThan(250);
   expect(lost!.amount).toBe(stored('new') - stored('old'));
   for (const { key, operations, amount } of lost!.listedCases) {
