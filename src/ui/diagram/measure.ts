@@ -26,6 +26,7 @@ const widthOfLetter = (letter: string): number => {
   return widthCache.get(letter)!;
 };
 
+/** Estimates the width of one line of text, in em. */
 export const estimateTextWidth = (text: string): number =>
   text.split('').reduce((sum, letter) => sum + widthOfLetter(letter), 0);
 

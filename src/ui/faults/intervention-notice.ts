@@ -13,6 +13,7 @@ export const noSuchMessageNotice = (intervention: NonNullable<Notice['interventi
   intervention,
 });
 
+/** Returns the text of a notice about an intervention, or null for any other notice. */
 export function faultNoticeText(context: FaultTextContext, notice: Notice): string | null {
   const { intervention, parameters } = notice;
   return intervention?.kind === 'message' && parameters['inVain'] === 1

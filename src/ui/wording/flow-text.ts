@@ -94,6 +94,7 @@ export const paymentText = (
     ? rupees(amount)
     : flowContext.text.phone.to(keyOwnerName(flowContext, to), amount);
 
+/** Describes a payment by its payer, followed by its amount and payee. */
 export const paymentLabel = (flowContext: FlowTextContext, trail: PaymentSnapshot): string =>
   `${payerOf(flowContext, trail)}: ${paymentText(flowContext, trail)}`;
 

@@ -60,6 +60,7 @@ export interface PointerHandlers {
   readonly onPointerCancel: Handler;
 }
 
+/** Returns the pointer's position in pixels, relative to the element that handles the event. */
 export const pointerPosition = (event: ReactPointerEvent<HTMLElement>): Point => {
   const box = event.currentTarget.getBoundingClientRect();
   return { x: event.clientX - box.left, y: event.clientY - box.top };

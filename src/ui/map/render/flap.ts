@@ -15,6 +15,7 @@ export const DIGIT_WIDTH_EM = 0.56;
 
 const NARROW = /[,.:]/;
 
+/** Splits a value into words and single characters, and gives each piece its cells on the sign. */
 export function splitValueText(value: string): readonly ValuePiece[] {
   let firstCell = 0;
   return (value.match(/\s*[\p{L}\p{M}]+\s*|./gu) ?? []).map((text) => {

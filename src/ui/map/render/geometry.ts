@@ -93,6 +93,9 @@ export const segmentCrossing = (p: Point, q: Point, a: Point, b: Point): number 
   return fromA / (fromA - fromB);
 };
 
+/**
+ * Finds the point of segment ab nearest to `p`. Returns its fraction of ab and its distance to `p`.
+ */
 export const nearestOnSegment = (
   p: Point,
   a: Point,

@@ -24,6 +24,7 @@ import { PROJECTIONS } from './projection.ts';
 import { signBox, signMetricsFor, signRect, signSize } from './sign-box.ts';
 import type { SignSize } from './sign-box.ts';
 
+/** Whether the map is laid out for a wide screen or for a phone. */
 export type LayoutKind = 'wide' | 'phone';
 
 export interface ViewportSize {

@@ -5,6 +5,7 @@ export type DeepPartialMessages<T> = T extends string | ((...p: never[]) => unkn
 type Tree = Readonly<Record<string, unknown>>;
 const isTree = (value: unknown): value is Tree => typeof value === 'object' && value !== null;
 
+/** Returns a copy of `all` with the entries of `some` merged into it, at any depth. */
 export function withOverrides<T extends object>(all: T, some: object): T {
   const own = Object.entries(some).map(([key, value]: [string, unknown]) => {
     const before = (all as Tree)[key];
