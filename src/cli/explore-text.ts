@@ -14,6 +14,7 @@ function operationText(op: Operation): string {
   return `${op.change.kind} ${op.key} ${'amount' in op.change ? op.change.amount : ''}`;
 }
 
+/** Describes a request as its client, its replica if one was chosen, and its operation. */
 export function requestText({ client, replica, request }: ActionOf<'request'>): string {
   const from = [client, replica].filter(Boolean).join(' → ');
   return `${from}: ${operationText(operationOfManualRequest(request))}`;

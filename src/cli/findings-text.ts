@@ -9,6 +9,7 @@ type Row = [name: string, text: string];
 /** Maximum number of list items printed as text. `--json` prints all. */
 const MAX_LISTED_ITEMS = 10;
 
+/** Joins the first `most` items with semicolons, and adds how many more there are. */
 export function truncatedList(
   items: readonly string[],
   { findings }: CliWords,

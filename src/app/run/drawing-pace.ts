@@ -10,6 +10,7 @@ import type { RunSession } from './session.ts';
  */
 export const HEAVY_REQUEST_RATE = 100;
 
+/** Returns the run's average number of requests per simulated second. */
 export const requestRate = ({ operationCount, simulatedUntil }: SimulationCost): number =>
   (operationCount * SECOND) / Math.max(SECOND, simulatedUntil);
 

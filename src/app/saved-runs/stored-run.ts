@@ -78,6 +78,7 @@ export function editableContentOf(state: State): EditableContent {
   return { run, branches, comparedRuns, title, lock, savedTunableSettings };
 }
 
+/** Encodes a run for storage as a link's fragment or, failing that, as a run file's text. */
 export function encodeForStorage(content: EditableContent): string {
   const link = encodeLink({ ...content, playhead: 0 }, STORAGE_LINK_LIMITS);
   // If the run cannot be encoded as a link, store it as a run file, so that the user can still

@@ -13,6 +13,7 @@ import type { Intervention, Scenario, InterventionIntent } from '../../engine/in
 import { PackedNumberReader } from './number-reader.ts';
 import { LINK_PAYMENT_STOPS } from './tables.ts';
 
+/** Encodes the `meant` fields of the interventions as numbers for a share link. */
 export function packIntents(
   interventions: readonly Intervention[],
   { services, hosts, clients }: Scenario,

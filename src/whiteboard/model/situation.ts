@@ -40,6 +40,7 @@ export function blockedPairs({ run }: Simulation): readonly [string, string][] {
 export const hasCut = (simulation: Simulation): boolean =>
   cutFibres(simulation).length > 0 || blockedPairs(simulation).length > 0;
 
+/** Returns true if a replica-only partition blocks messages in this direction. */
 export const isBlocked = (simulation: Simulation, from: string, to: string): boolean =>
   blockedPairs(simulation).some((pair) => pair[0] === from && pair[1] === to);
 

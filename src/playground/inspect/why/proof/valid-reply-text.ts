@@ -7,6 +7,7 @@ import type { ProofMessages } from '../../../../ui/proof/text/en.ts';
 import { clientName, balanceOfVersion } from '../../../../ui/wording/evidence.ts';
 import type { EvidenceContext } from '../../../../ui/wording/evidence.ts';
 
+/** Says which reply would have kept the history linearizable, or returns null if unknown. */
 export function validReplyText(
   text: ProofMessages,
   evidence: EvidenceContext,
