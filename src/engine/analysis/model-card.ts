@@ -29,6 +29,7 @@ export interface DelayRange {
   readonly most: Micros | null;
 }
 
+/** A summary of the configuration and the delays that a scenario assumes. */
 export interface ModelCard {
   readonly services: readonly ServiceModelCard[];
   /**

@@ -103,6 +103,7 @@ export interface QuorumAnalysis {
   readonly cuts: readonly PartitionAbility[];
 }
 
+/** Describes a key's read and write quorums: their overlap, and what each preset cut allows. */
 export function quorumAnalysisOf(scenario: Scenario, id: string, key: Key): QuorumAnalysis {
   const service = resolveService(id, scenario.services[id]!);
   const config = resolveDynamoConfig(

@@ -4,6 +4,7 @@
  */
 import type { WeakModelTransaction } from './transactions.ts';
 
+/** Returns the indices of the transactions in each group. */
 export function independentTransactionGroups(
   transactions: readonly WeakModelTransaction[],
 ): number[][] {
