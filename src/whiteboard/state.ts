@@ -176,8 +176,8 @@ export class Whiteboard {
     };
     const puzzle = addressedPuzzle();
     const { received: waiting } = link.getState();
-    // `isHeld` is true if the shared link has been read already, and is waiting for the user to
-    // allow its code. Do not read it again, or a puzzle named in the URL would never open.
+    // `isHeld` is true if the shared link has been read, but the user has not yet agreed to run the
+    // code in it. Skip such a link, so that the branch below can open a puzzle named in the URL.
     const isHeld = waiting === this.receiving && this.state.notice?.kind === 'heldCode';
     if (waiting && !isHeld) takeLink();
     else if (!this.queue || puzzle !== this.state.view?.puzzle) {

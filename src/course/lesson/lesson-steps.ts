@@ -141,7 +141,7 @@ export function compileLessonStep(
     // still appends to its log. That would seem to contradict a map that marks the same leader as
     // refusing.
     ...(showsDiagram(lesson, index) && { reveals: ['mode', 'verdict'] }),
-    // Never hide the map during an exercise, because the learner solves it there.
+    // A lesson without a map still shows it during an exercise, because the learner solves it there.
     ...(lesson.map === false &&
       mechanismViewAtStep(lesson, index) &&
       !exercise && { hidesMap: true }),

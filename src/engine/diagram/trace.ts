@@ -32,7 +32,7 @@ export interface DiagramTrace extends DiagramSubject {
   readonly query: DiagramQuery;
   readonly from: Micros;
   readonly until: Micros;
-  /** The simulation at time `until`. */
+  /** The simulation at time `until`. It may have no metrics or checkers: use `simulation` for those. */
   readonly last: Simulation;
   readonly keys: WatchedKeys;
   /**

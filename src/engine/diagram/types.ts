@@ -103,7 +103,7 @@ export interface DiagramRequest {
   readonly isAgreed: boolean;
   /**
    * The balance that the answer would have shown if it had included all confirmed payments. It is
-   * null if the answer already includes them all.
+   * null if the answer already includes them all, or if the request is a lost write.
    */
   readonly shouldBe: number | null;
   /** The value that a read returned, or that an update started from. */

@@ -58,7 +58,8 @@ export class EffectCollector implements StepEffects<ProtocolTypes> {
    * does not support such calls.
    */
   private readonly calls: CallBuilder | undefined;
-  private readonly recordsNotes: boolean;
+  /** Whether any observer wants notes. It is a function, since an observer can be added later. */
+  private readonly recordsNotes: () => boolean;
   private replica: Replica | null = null;
   private reason: CausalContext = { cause: 0, depth: 0, index: 0 };
   private firstOrdinal = 0;
@@ -68,7 +69,7 @@ export class EffectCollector implements StepEffects<ProtocolTypes> {
    */
   private recipientMask = 0;
 
-  constructor(host: HostPort, recordsNotes: boolean, calls: CallBuilder | undefined) {
+  constructor(host: HostPort, recordsNotes: () => boolean, calls: CallBuilder | undefined) {
     this.host = host;
     this.calls = calls;
     this.recordsNotes = recordsNotes;
@@ -138,7 +139,7 @@ export class EffectCollector implements StepEffects<ProtocolTypes> {
   }
 
   note(note: Note): void {
-    if (this.recordsNotes) this.buffer[this.bufferedCount++] = note;
+    if (this.recordsNotes()) this.buffer[this.bufferedCount++] = note;
   }
 
   call(service: string, request: Request, attempt: number, era: number): void {

@@ -96,7 +96,7 @@ export class ReplicaRunner implements HostPort {
       original?.protocolNames.slice() ?? spec.services.map((service) => service.protocol.name);
     this.effects = new EffectCollector(
       this,
-      core.subscribers.noted.length > 0,
+      () => core.subscribers.noted.length > 0,
       spec.calls?.(this.all),
     );
     this.queueTimer = (at, timer) => core.schedule(at, EVENT_KINDS.timer, timer);

@@ -142,3 +142,17 @@ it('gives each service of a payment one lane, with its call and its account', ()
     ['give', 5000, 5300],
   ]);
 });
+
+it.each(['cp', 'ap', 'tunable'])('draws the same diagram from a replay without measures, under %s', (mode) => {
+  const interventions = [CUT, pay(ms(6500), 'asha', 100)];
+  const replay = replayFromStart(runOf({ mode, settings, interventions }));
+  const fromClones = {
+    ...replay,
+    simulationAt: (time, options) => replay.simulationAt(time).clone(options),
+  };
+  const simulation = replay.simulationAt(ms(9000));
+  const query = { service: 'main', key: 'wallet', from: ms(6000), shows: ['elections', 'repairs'] };
+  const expected = diagramOf({ simulation, replay }, query);
+  expect(expected.marks).not.toEqual([]);
+  expect(diagramOf({ simulation, replay: fromClones }, query)).toEqual(expected);
+});

@@ -275,8 +275,8 @@ export class SearchIndex {
     const listed = step
       ? distinct(scored.toSpliced(FITTING_STEP_PLACE - 1, 0, step.document))
       : scored;
-    // `databases` holds the entries of the databases that the question names. Move them up, so that
-    // only the few results in `ahead` can precede them.
+    // If the question names databases, move their search entries up into the first
+    // `NAMED_DATABASE_PLACE` results. At least one other result may stay ahead of them.
     const others = listed.filter(({ key }) => databases.every((database) => database.key !== key));
     const ahead = others.slice(0, Math.max(1, NAMED_DATABASE_PLACE - distinct(databases).length));
     const first = listed.filter(

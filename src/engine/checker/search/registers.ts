@@ -118,8 +118,8 @@ export class RegisterMachine implements SearchMachine {
   readonly tasks: readonly SearchTask[];
   private readonly actions: Omit<RegisterAccess, 'invokeIndex' | 'completeIndex'>[] = [];
   /**
-   * Each action's precondition, as a value id: `id` means that the register must hold that value, and `~id` that it
-   * must not.
+   * For each action, a list with its one precondition. A value id means that the register must hold
+   * that value. The id's bitwise complement (`~id`) means that the register must not hold it.
    */
   private readonly preconditions: (readonly number[])[] = [];
 

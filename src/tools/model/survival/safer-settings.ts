@@ -31,9 +31,9 @@ export function withoutTakeovers(
 }
 
 /**
- * For each protocol, the settings to try besides the safeguards (see `safeguardSettingsOf`). None
- * gives up a guarantee. Each value is the setting's default, so it is tried only if the scenario
- * has changed that setting.
+ * For each protocol, the settings to try resetting to their defaults, besides switching on the
+ * safeguards (see `safeguardSettingsOf`). No such reset gives up a guarantee. A reset is skipped if
+ * the scenario already uses the default.
  */
 const SAFER: Readonly<Record<string, readonly Readonly<Record<string, Setting['value']>>[]>> = {
   raft: [{ reads: 'read-index' }, { diskStallsLeader: false }, raftTiming({})],

@@ -35,7 +35,7 @@ export type PlacedLabelsById = ReadonlyMap<string, PlacedBox & { readonly anchor
 /** Replaces every digit with 0, so that a label does not move when only its digits change. */
 export const maskDigits = (text: string): string => text.replace(/\d/g, '0');
 
-/** Returns the possible texts of a leader's or candidate's title tab, longest first. */
+/** Returns the possible texts of the badge that marks a leader or candidate, longest first. */
 export const leaderTitleVariants = ({ leaderBadgeText, cannotConfirm }: SignModel): string[] => {
   if (leaderBadgeText === undefined) return [];
   const [role = ''] = leaderBadgeText.split(',');
