@@ -6,7 +6,7 @@
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { createBrowserApp } from './app/browser.ts';
-import { Gate } from './app/gate.ts';
+import { OneWayGate } from './app/gate.ts';
 import type { Language } from './engine/internal.ts';
 import type { App } from './app/state/app.ts';
 import type { State } from './app/state/state.ts';
@@ -117,7 +117,7 @@ function listenForKeys({ app, screen }: Parts): void {
  * Preloads the panels' code and caches the app for offline use. To save the visitor's data, the
  * offline cache is filled only after they have clicked or pressed a key.
  */
-function fetchTheRestLater({ store, preloadQueries }: App, gate: Gate): void {
+function fetchTheRestLater({ store, preloadQueries }: App, gate: OneWayGate): void {
   // Ignore a failed preload. A panel that fails to load is fetched again when it is opened.
   const preload = async (): Promise<void> => {
     await new Promise<void>((resolve) => gate.whenOpen(resolve));
@@ -160,7 +160,7 @@ function fetchTheRestLater({ store, preloadQueries }: App, gate: Gate): void {
 }
 
 export function startApp(container: HTMLElement): void {
-  const gates = { run: new Gate(), background: new Gate() };
+  const gates = { run: new OneWayGate(), background: new OneWayGate() };
   const app = createBrowserApp(
     findFeatureService('openingScript') ?? undefined,
     gates,

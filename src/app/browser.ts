@@ -9,7 +9,7 @@ import type { AppPorts } from './ports.ts';
 import { lazyModule } from './lazy-module.ts';
 import { NO_STORAGE } from './persistence/saved.ts';
 import type { ListableStorage } from './state/storage.ts';
-import { syncHistoryEntry } from './routes/browser-history.ts';
+import { recordHistoryNavigation } from './routes/browser-history.ts';
 import { createUrlPort, syncWithBrowserHistory, cleanUpUrl } from './routes/url-sync.ts';
 import { pageInQuery, playgroundInQuery } from './state/destinations.ts';
 
@@ -37,7 +37,7 @@ export function createBrowserApp(
   const motionQuery = window.matchMedia('(prefers-reduced-motion: reduce)');
   const lazyCode = lazyModule(() => import('./lazy-code.ts'));
   const unknownParameter = cleanUpUrl();
-  syncHistoryEntry();
+  recordHistoryNavigation();
   const { search } = window.location;
   const embedded = new URLSearchParams(search).has('embed');
   const app: App = createApp({

@@ -28,7 +28,7 @@ import { syncPageWithPanel } from './routes/follow-page.ts';
 import { shouldMeasureWholeRun } from './run/follow-window.ts';
 import { FrameLoop } from './frame-loop.ts';
 import { IdlePauseTimer } from './idle-pause.ts';
-import { freshCheckpoint } from './run/initial.ts';
+import { faultFreeOpeningCheckpoint } from './run/initial.ts';
 import { Autosave } from './autosave.ts';
 import type { ComparisonRuns } from './compare/comparison-runs.ts';
 import { LazyCodeLoader } from './lazy-code-loader.ts';
@@ -44,7 +44,7 @@ import { inOpening, isScriptOver, currentLessonPosition } from './player/guided.
 import { createRunActions } from './actions/run.ts';
 import { createTimeActions } from './actions/time.ts';
 import { OwnRunTracker } from './own-run.ts';
-import { createOpenActions } from './actions/open.ts';
+import { createOpenAndShareActions } from './actions/open.ts';
 import { createPanelActions } from './actions/panel.ts';
 import { RunOpener } from './run-opener.ts';
 import type { SessionListener } from './run/session-ports.ts';
@@ -127,7 +127,7 @@ class Application implements App {
       this.store,
       ports.openChannel,
       sessionListener(this),
-      freshCheckpoint(),
+      faultFreeOpeningCheckpoint(),
     );
     // Restore the playback speed only after a page reload. Any other page load starts with
     // automatic speed.
@@ -146,7 +146,7 @@ class Application implements App {
       ...this.interventions.actions,
       ...createRunActions(this),
       ...createTimeActions(this),
-      ...createOpenActions(this),
+      ...createOpenAndShareActions(this),
       ...createPanelActions(this),
       ...createPreferenceActions(this),
     };

@@ -1,6 +1,10 @@
 /** Builds the app's initial state, and new runs of built-in scenarios. */
 import { preferredLanguage } from './persistence/browser-language.ts';
-import { PLAYBACK_START_TIME, OPENING_SCENARIO, SCENARIO_START_TIME } from './run/first-run.ts';
+import {
+  DEFAULT_PLAYBACK_START_TIME,
+  OPENING_SCENARIO,
+  SCENARIO_START_TIME,
+} from './run/first-run.ts';
 import { initialState } from './run/initial.ts';
 import type { State } from './state/state.ts';
 import type { Autosave } from './autosave.ts';
@@ -23,7 +27,7 @@ export function newRunWithStartTime(scenario: string, tab: AppPorts['tabStorage'
   const blank = scenario !== OPENING_SCENARIO;
   return {
     run: newPlaygroundRun(scenario, tab),
-    at: blank ? SCENARIO_START_TIME : PLAYBACK_START_TIME,
+    at: blank ? SCENARIO_START_TIME : DEFAULT_PLAYBACK_START_TIME,
     blank,
   };
 }

@@ -1,5 +1,5 @@
 /** A one-way latch that queues callbacks until `open` is called. Once open, a gate stays open. */
-export class Gate {
+export class OneWayGate {
   private waiting: (() => void)[] | null = [];
 
   get isOpen(): boolean {
@@ -28,7 +28,7 @@ export interface DownloadGates {
    * Delays the start of the simulation worker. If the URL opens a page that is shown instead of the
    * map, this gate stays closed until that page has loaded. Otherwise it is open from the start.
    */
-  readonly run: Gate;
+  readonly run: OneWayGate;
   /** Delays code that is prefetched, such as the code that saves the run. */
-  readonly background: Gate;
+  readonly background: OneWayGate;
 }

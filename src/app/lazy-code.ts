@@ -16,7 +16,7 @@ export {
   reopenReplacedRun,
   dismissSharedBanner,
   offerUnfinishedLesson,
-  openAndPlay,
+  playOpenedFile,
   openHistoryEntry,
   openLink,
   openRunItem,

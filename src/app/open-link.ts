@@ -19,7 +19,7 @@ import type { App } from './state/app.ts';
 import type { LinkNotices, RunStarter, RunOwnership, RunReplacer } from './roles.ts';
 import type { SavedRunsDeps } from './saved-runs/saved-runs.ts';
 import { decodeFragment } from './persistence/documents.ts';
-import type { OpenResult } from './persistence/documents.ts';
+import type { OpenRunResult } from './persistence/documents.ts';
 import { UNFINISHED_LESSON_KEY, readStoredText, writeStoredText } from './persistence/saved.ts';
 import { recipientStartTime, withLinkBranches } from './persistence/sharing.ts';
 import { readStoryPosition, writeStoryPosition } from './persistence/story-place.ts';
@@ -83,7 +83,7 @@ export function openHistoryEntry(
   if (id !== null && stored && showStored(app, stored)) return true;
   const storedVisit = id === null && stored && decodeStoredRun(stored);
   if (!storedVisit && fragment === '') return false;
-  const opened: OpenResult = storedVisit
+  const opened: OpenRunResult = storedVisit
     ? { ok: true, link: storedVisit }
     : decodeFragment(fragment);
   if (!opened.ok) return open(app, opened, {});
@@ -275,7 +275,7 @@ const topologyName = ({ scenario }: State['run']): string | null =>
   typeof scenario === 'string' ? null : scenario.name;
 
 /** Opens a run from a file, as the user's own, and starts playing it. */
-export function openAndPlay(app: LinkOpenerDeps, opened: OpenResult): void {
+export function playOpenedFile(app: LinkOpenerDeps, opened: OpenRunResult): void {
   const { store, ownRun } = app;
   const shown = store.getState();
   const run = opened.ok ? opened.link.run : null;
@@ -295,7 +295,7 @@ export function openAndPlay(app: LinkOpenerDeps, opened: OpenResult): void {
   if (opened.ok && opened.warning) store.setState({ notice: opened.warning });
 }
 
-function open(app: LinkOpenerDeps, opened: OpenResult, options: OpenOptions): boolean {
+function open(app: LinkOpenerDeps, opened: OpenRunResult, options: OpenOptions): boolean {
   app.store.setState({ notice: opened.ok ? null : opened.notice });
   if (opened.ok) openLinkValue(app, opened.link, options);
   return opened.ok;

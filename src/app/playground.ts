@@ -1,10 +1,10 @@
 import type { Run } from '../engine/internal.ts';
-import { STANDARD_SETTINGS } from './run/initial.ts';
+import { STANDARD_PLAYGROUND_SETTINGS } from './run/initial.ts';
 import { currentMode } from './run/main-service.ts';
 import { trafficSettingsOf } from './run/traffic.ts';
 import { editableContentOf, hasUserWork } from './saved-runs/stored-run.ts';
 import { isPlayground, currentPlayground } from './state/destinations.ts';
-import type { Playground, State } from './state/state.ts';
+import type { PlaygroundMap, State } from './state/state.ts';
 import type { App } from './state/app.ts';
 import type { RunStarter } from './roles.ts';
 
@@ -19,7 +19,7 @@ interface Parts extends Pick<App, 'store' | 'actions'> {
  */
 const carriedFrom = (state: State): Partial<Run> => ({
   mode: currentMode(state),
-  settings: [...STANDARD_SETTINGS, ...trafficSettingsOf(state.run)],
+  settings: [...STANDARD_PLAYGROUND_SETTINGS, ...trafficSettingsOf(state.run)],
 });
 
 /**
@@ -28,7 +28,7 @@ const carriedFrom = (state: State): Partial<Run> => ({
  */
 export function openPlayground(
   { store, actions, opener }: Parts,
-  wanted: Playground | undefined,
+  wanted: PlaygroundMap | undefined,
   panelAtPress: State['panel'],
 ): void {
   const state = store.getState();

@@ -3,7 +3,7 @@ import type { NavigatorWithPower } from './compare/power-budget.ts';
 import type { DownloadGates } from './gate.ts';
 import type { LazyModule } from './lazy-module.ts';
 import type { PersistencePorts } from './persistence/ports.ts';
-import type { Playground, State } from './state/state.ts';
+import type { PlaygroundMap, State } from './state/state.ts';
 import type { LazyCode } from './lazy-code.ts';
 import type { Script } from './player/script.ts';
 
@@ -30,7 +30,7 @@ export interface AppPorts extends PersistencePorts {
   /** The panel that the URL asks to open. If a panel is given, the opening is skipped. */
   readonly panel?: State['panel'];
   /** The map on which the URL asks to start a new run. Ignored if the URL also holds a run. */
-  readonly playground?: Playground | null;
+  readonly playground?: PlaygroundMap | null;
   /** The device's cores and battery state. If absent, the app does not prefetch the run in other consistency modes. */
   readonly device?: NavigatorWithPower;
   /**

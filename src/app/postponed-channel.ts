@@ -1,12 +1,12 @@
 import type { OpenWorkerChannel, WorkerChannel } from '../worker/client/channel.ts';
-import type { Gate } from './gate.ts';
+import type { OneWayGate } from './gate.ts';
 
 /**
  * Wraps `openChannel` so that the worker does not start until `gate` opens. Messages that are
  * posted before then are queued, and delivered in order.
  */
 export const postponedChannel =
-  (openChannel: OpenWorkerChannel, gate: Gate): OpenWorkerChannel =>
+  (openChannel: OpenWorkerChannel, gate: OneWayGate): OpenWorkerChannel =>
   (onMessage, died) => {
     if (gate.isOpen) return openChannel(onMessage, died);
     let channel: WorkerChannel | undefined;

@@ -11,11 +11,11 @@
 
 import { isSameRun } from '../engine/internal.ts';
 import type { Micros, Mode } from '../engine/internal.ts';
-import type { RunChange, RunVersion } from './state/changes.ts';
+import type { RunChange, RunUndoSnapshot } from './state/changes.ts';
 import type { ModePrefetcher } from './compare/prefetch.ts';
 import { currentMode } from './run/main-service.ts';
-import { PLAYBACK_START_TIME } from './run/first-run.ts';
-import { REWIND_MS } from './run/pacing.ts';
+import { DEFAULT_PLAYBACK_START_TIME } from './run/first-run.ts';
+import { REWIND_ANIMATION_MS } from './run/pacing.ts';
 import { isSettingOrSeedChange } from './run/trial.ts';
 import type { LoadOptions } from './run/session-ports.ts';
 import type { State, SettingChange, RunWithSavedSettings } from './state/state.ts';
@@ -150,7 +150,7 @@ export class ReplayController implements RunReplacer {
     const { reducedMotion, scenario, summary } = this.state;
     // With background traffic, skip the rewind animation: the charts already show the effect of the change.
     const hasTraffic = scenario.clients.some(({ workload }) => workload);
-    const rewindMs = reducedMotion || hasTraffic || !rewind ? 0 : REWIND_MS;
+    const rewindMs = reducedMotion || hasTraffic || !rewind ? 0 : REWIND_ANIMATION_MS;
     const { playhead, playedUntil } = this.version();
     store.setState({ notice: null });
     this.replaceRun(kind, next, playhead, { rewindMs, playedUntil });
@@ -196,7 +196,7 @@ export class ReplayController implements RunReplacer {
   }
 
   /** Returns a snapshot of the current run for the undo stack. */
-  private version(): RunVersion {
+  private version(): RunUndoSnapshot {
     const { playhead, checkpoint } = this.app.session;
     const { run, savedTunableSettings, ownRunId, branches } = this.state;
     const playedUntil = Math.max(playhead, checkpoint?.playedUntil ?? 0);
@@ -286,7 +286,7 @@ export class ReplayController implements RunReplacer {
     store.setState({ notice: null });
     if (lock !== 'none') {
       // A run opened from a locked share link keeps its interventions and simply plays again.
-      session.seek(PLAYBACK_START_TIME);
+      session.seek(DEFAULT_PLAYBACK_START_TIME);
       store.setState({ playing: true });
       return;
     }
@@ -295,7 +295,7 @@ export class ReplayController implements RunReplacer {
       this.replaceRun(
         'start',
         { run: { ...run, interventions: [] }, savedTunableSettings },
-        PLAYBACK_START_TIME,
+        DEFAULT_PLAYBACK_START_TIME,
       );
   }
 

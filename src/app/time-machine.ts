@@ -17,7 +17,7 @@ import {
 } from '../engine/internal.ts';
 import type { Intervention, Micros, Run } from '../engine/internal.ts';
 import type { RunQueryResult, StepQueryResult } from '../worker/shared/messages.ts';
-import { saveBranch } from '../worker/shared/branches.ts';
+import { branchesWithCurrentRun } from '../worker/shared/branches.ts';
 import type { Branch } from '../worker/shared/summary-types.ts';
 import { isNarrated } from './player/guided.ts';
 import type { PendingSeek } from './run/pending-seek.ts';
@@ -348,7 +348,7 @@ export class TimelineController {
     // Only a saved branch can have a name. If the user is naming the run on screen and it has no
     // branch yet, save it as a branch first.
     const isNew = branchNode.branchIds.length === 0;
-    const saved = isNew ? saveBranch(session.checkpoint, session.playhead) : branches;
+    const saved = isNew ? branchesWithCurrentRun(session.checkpoint, session.playhead) : branches;
     const named = isNew ? [saved.at(-1)!.id] : branchNode.branchIds;
     const name = given === '' ? null : given;
     session.setBranches(

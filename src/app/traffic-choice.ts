@@ -1,7 +1,7 @@
 import type { Run } from '../engine/internal.ts';
 import { wasTrafficSwitchedOff, writeTrafficLevel } from './persistence/saved.ts';
 import { OPENING_SEED } from './run/first-run.ts';
-import { STANDARD_SETTINGS, blankRun } from './run/initial.ts';
+import { STANDARD_PLAYGROUND_SETTINGS, blankRun } from './run/initial.ts';
 import { trafficChanges, withLightTraffic } from './run/traffic.ts';
 import { isPlayground } from './state/destinations.ts';
 import type { TrafficLevel } from './state/state.ts';
@@ -14,7 +14,7 @@ import type { RunReplacer } from './roles.ts';
  */
 export function newPlaygroundRun(scenario: string, tab: Storage): Run {
   const blank = blankRun(scenario, OPENING_SEED);
-  const run = isPlayground(blank) ? { ...blank, settings: STANDARD_SETTINGS } : blank;
+  const run = isPlayground(blank) ? { ...blank, settings: STANDARD_PLAYGROUND_SETTINGS } : blank;
   return wasTrafficSwitchedOff(tab) ? run : withLightTraffic(run);
 }
 

@@ -9,8 +9,8 @@ import {
   evaluateReadings,
 } from '../engine/internal.ts';
 import type { Micros, Mode, Run, Readings } from '../engine/internal.ts';
-import { droppedRequestsIn } from './findings.ts';
-import type { DroppedRequests } from './findings.ts';
+import { warningFindingsOf } from './findings.ts';
+import type { RunWarningFindings } from './findings.ts';
 import { simulateRun } from './report.ts';
 import { numericLeaves } from './statistics.ts';
 
@@ -20,7 +20,7 @@ export interface BatchRunResult {
   readonly numbersByPath: [string, number][];
   readonly readLatencies: number[];
   readonly writeLatencies: number[];
-  readonly droppedRequests: DroppedRequests;
+  readonly droppedRequests: RunWarningFindings;
 }
 
 export interface BatchRunOptions {
@@ -39,7 +39,7 @@ function simulateAndReport(run: Run, { until, readings, readingsOnly }: BatchRun
   simulation.runUntil(until);
   return {
     simulation,
-    report: { ...droppedRequestsIn(simulation), readings: evaluateReadings(readings, simulation) },
+    report: { ...warningFindingsOf(simulation), readings: evaluateReadings(readings, simulation) },
   };
 }
 

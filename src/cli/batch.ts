@@ -5,7 +5,7 @@
 import { usesUpstreamDefaults } from '../engine/internal.ts';
 import type { Mode, Run } from '../engine/internal.ts';
 import type { BatchRunOptions, BatchRunResult } from './batch-run.ts';
-import type { DroppedRequests } from './findings.ts';
+import type { RunWarningFindings } from './findings.ts';
 import { summaryStatisticsOf } from './statistics.ts';
 import type { SummaryStatistics } from './statistics.ts';
 import { runTasks } from './tasks.ts';
@@ -25,7 +25,7 @@ export interface BatchReport {
  * its size limit, or an intervention such as a fault failed. `runs` is the number of affected runs.
  * The other fields describe the first of them.
  */
-export interface BatchWarning extends DroppedRequests {
+export interface BatchWarning extends RunWarningFindings {
   readonly seed: number;
   readonly runs: number;
 }

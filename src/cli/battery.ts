@@ -43,7 +43,7 @@ import type { CliWords } from './text/index.ts';
 import { reportToHtml } from '../tools/reports/html.ts';
 import { plainTextLines } from '../tools/reports/plain-text.ts';
 import { summaryElements, survivalJson } from '../tools/reports/survival.ts';
-import { linkTo } from '../formats/link/link-to.ts';
+import { linkFragmentForRun } from '../formats/link/link-to.ts';
 import { loadChosenRun, toCommandResult } from './chosen-run.ts';
 import { incidentJson, strategyOrModeName, cliWordingFor } from './incident.ts';
 import { defineCommand } from './define-command.ts';
@@ -61,7 +61,7 @@ const runJson = (run: BatteryRun, targets: KpiTargets) => ({
   untested: run.verdict === 'untested' ? untestedReasonOf(run, run.incident) : null,
   availability: availabilityVerdictOf(run, targets),
   incident: incidentJson(run.incident),
-  link: linkTo(run),
+  link: linkFragmentForRun(run),
 });
 
 /**
@@ -83,7 +83,7 @@ const changeJson = ({ settings, promoted, cables = [], table, run }: SurvivalFix
   promoted: promoted ?? [],
   cables,
   survives: survivalJson(table),
-  link: linkTo({ run, until: 0 }),
+  link: linkFragmentForRun({ run, until: 0 }),
 });
 
 function plainLines(
@@ -98,7 +98,9 @@ function plainLines(
   const tests = summariseBatteryTests(all, targets);
   const answers = checklistAnswersOf(plan, all, targets, found.table);
   const linkLine = (batteryRun: BatteryRun | null, indent: string): string[] =>
-    batteryRun?.verdict === 'broken' ? [`${indent}${linkTo(batteryRun) ?? cli.swarm.noLink}`] : [];
+    batteryRun?.verdict === 'broken'
+      ? [`${indent}${linkFragmentForRun(batteryRun) ?? cli.swarm.noLink}`]
+      : [];
   return [
     ...summaryElements(batterySummary(w, found)).flatMap((part) => ['', ...plainTextLines(part)]),
     '',

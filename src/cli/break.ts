@@ -1,9 +1,13 @@
 /** `swarm --scenario`: finds the fewest faults that cause a violation, lost write or outage in a scenario. */
-import { BREAK_SEARCH_RUN_COUNT, BREAK_GOALS, survivalTasksByFamily } from '../tools/model.ts';
+import {
+  FAULT_SEARCH_RUN_COUNT,
+  FAULT_SEARCH_GOALS,
+  survivalTasksByFamily,
+} from '../tools/model.ts';
 import type { Language } from '../engine/internal.ts';
 import { CLI_WORDS } from './text/index.ts';
 import { faultSearchLines } from '../tools/reports/operate/wording.ts';
-import { linkTo } from '../formats/link/link-to.ts';
+import { linkFragmentForRun } from '../formats/link/link-to.ts';
 import { loadChosenRun, toCommandResult } from './chosen-run.ts';
 import { incidentJson, strategyOrModeName, cliWordingFor } from './incident.ts';
 import type { SWARM_DEFINITION } from './definitions/swarm.ts';
@@ -20,8 +24,8 @@ export async function searchScenarioForFailures(
   language: Language,
 ): Promise<CommandResult> {
   const cli = CLI_WORDS[language];
-  const { runs: maxRuns = BREAK_SEARCH_RUN_COUNT, from: firstSeed = 1 } = values;
-  const goals = values.goal === undefined ? BREAK_GOALS : [values.goal];
+  const { runs: maxRuns = FAULT_SEARCH_RUN_COUNT, from: firstSeed = 1 } = values;
+  const goals = values.goal === undefined ? FAULT_SEARCH_GOALS : [values.goal];
   const chosen = await loadChosenRun(what, values, cli);
   const w = cliWordingFor(language);
   const rows = goals.includes('lost-write') ? survivalTasksByFamily({ run: chosen.run }) : [];
@@ -60,7 +64,7 @@ export async function searchScenarioForFailures(
       failure: counterexample.outcome?.failure ?? null,
       requests: counterexample.addedRequestCount,
       incident: incidentJson(counterexample.incident),
-      link: linkTo(counterexample),
+      link: linkFragmentForRun(counterexample),
     },
   }));
   const lines = results.flatMap((goalResult) => [
@@ -68,7 +72,9 @@ export async function searchScenarioForFailures(
     w.messages.break.goals[goalResult.goal],
     ...[
       ...faultSearchLines(w, goalResult.goal, goalResult),
-      ...(goalResult.counterexample ? [linkTo(goalResult.counterexample) ?? cli.swarm.noLink] : []),
+      ...(goalResult.counterexample
+        ? [linkFragmentForRun(goalResult.counterexample) ?? cli.swarm.noLink]
+        : []),
     ].map((line) => `  ${line}`),
   ]);
   const text = [

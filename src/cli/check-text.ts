@@ -1,6 +1,6 @@
 import { formatHistoryValue, unwrapEdnInJson } from '../engine/internal.ts';
 import type { Verdict } from '../engine/internal.ts';
-import type { ExplainedOperation, Explanation } from '../formats/history/explain.ts';
+import type { ExplainedOperation, HistoryExplanation } from '../formats/history/explain.ts';
 import { verdictOfRecord } from '../tools/histories/formats/check.ts';
 import { TRANSACTION_LEVELS } from '../tools/histories/formats/judged.ts';
 import type { JudgedRecord } from '../tools/histories/formats/check.ts';
@@ -87,7 +87,7 @@ function objectOf(judged: JudgedRecord, words: HistoryIoMessages): object {
 
 function witnessJson(
   operation: ExplainedOperation,
-  { operations, offendingIndex, validResults }: Explanation,
+  { operations, offendingIndex, validResults }: HistoryExplanation,
 ): object {
   const { process, f, key, invokedValue, returnedValue, type } = operation;
   const events = operationEventNumbers(operation);

@@ -1,5 +1,5 @@
 import {
-  AS_SHIPPED_SETTING_PATH,
+  UPSTREAM_DEFAULTS_SETTING_PATH,
   STRATEGY_SETTING_PATH,
   isBoardRun,
   migrateRun,
@@ -76,7 +76,7 @@ export async function loadChosenRun(
     settings: [
       ...given.settings,
       ...(strategy === undefined ? [] : [{ path: STRATEGY_SETTING_PATH, value: strategy }]),
-      ...(options['as-shipped'] ? [{ path: AS_SHIPPED_SETTING_PATH, value: true }] : []),
+      ...(options['as-shipped'] ? [{ path: UPSTREAM_DEFAULTS_SETTING_PATH, value: true }] : []),
       ...settings,
     ],
   };

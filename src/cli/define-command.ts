@@ -9,8 +9,8 @@ import { formatUsageExample, formatOptionFlags, optionHelpText, stripBackticks }
 import { parseChoice, parseIntegerOption } from './options.ts';
 import { createCommanderCommand, parseAndRun } from './parser.ts';
 import type { CommandContext } from './parser.ts';
-import { npmRunPrefix } from './usage.ts';
-import type { CommandPrefix, CommandResult } from './usage.ts';
+import { npmRunInvocation } from './usage.ts';
+import type { InvocationFormatter, CommandResult } from './usage.ts';
 
 /** The parsed command line and the translations that a command's `run` function receives. */
 export interface CommandInput<Definition extends CommandDefinition> {
@@ -26,7 +26,7 @@ export interface CommandInput<Definition extends CommandDefinition> {
 
 export interface CliCommand {
   /** Runs the command. Resolves to its output, or rejects with a `UsageError` for bad input. */
-  (argv: readonly string[], invocation?: CommandPrefix): Promise<string | CommandResult>;
+  (argv: readonly string[], invocation?: InvocationFormatter): Promise<string | CommandResult>;
   readonly definition: CommandDefinition;
   readonly commandFor: (call: CommandContext) => Command;
 }
@@ -54,7 +54,7 @@ export function defineCommand<Definition extends CommandDefinition>(
       );
     });
   }
-  const call = (argv: readonly string[], invocation = npmRunPrefix) =>
+  const call = (argv: readonly string[], invocation = npmRunInvocation) =>
     parseAndRun(commandFor, argv, invocation);
   return Object.assign(call, { definition, commandFor });
 }

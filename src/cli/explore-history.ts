@@ -3,7 +3,7 @@
  * a run that gives the clients the same results as the history.
  */
 import type { Language } from '../engine/internal.ts';
-import { linkTo } from '../formats/link/link-to.ts';
+import { linkFragmentForRun } from '../formats/link/link-to.ts';
 import {
   initialValueOf,
   textbookKeysOf,
@@ -15,7 +15,7 @@ import { en } from '../ui/text/textbook/en.ts';
 import { hiLatn } from '../ui/text/textbook/hi-latn.ts';
 import { hi } from '../ui/text/textbook/hi.ts';
 import {
-  HISTORY_SYSTEMS,
+  REPLICATION_SYSTEMS,
   searchAssumptionsText,
   answerDetailsText,
   emptyBoard,
@@ -93,7 +93,7 @@ function answerOf(
 function linkOf(answer: HistorySearchResult, labels: BoardLabels): string | null {
   if (answer.kind !== 'yes') return null;
   const { run, simulation } = replayActions(emptyBoard(answer.settings), answer.actions).board;
-  return linkTo({ run: withLabels(run, labels), until: simulation.now });
+  return linkFragmentForRun({ run: withLabels(run, labels), until: simulation.now });
 }
 
 function reportOf(answer: HistorySearchResult) {
@@ -120,12 +120,12 @@ export async function exploreHistory(input: HistoryInput) {
   if (!fit.ok)
     throw new UsageError(`${inputName(path)}: ${text.misfits[fit.misfit.kind](fit.misfit)}`);
   const { target, labels } = fit;
-  const { allow: allowed = [], system: asked = HISTORY_SYSTEMS, states: maxStates } = values;
+  const { allow: allowed = [], system: asked = REPLICATION_SYSTEMS, states: maxStates } = values;
   const allows = {
     slowClock: allowed.includes('slow-clock'),
     openWrite: allowed.includes('open-write'),
   };
-  const rows = HISTORY_SYSTEMS.filter((system) => asked.includes(system)).map((system) => {
+  const rows = REPLICATION_SYSTEMS.filter((system) => asked.includes(system)).map((system) => {
     const answer = answerOf(
       { target, system, allows, ...(maxStates && { maxStates }) },
       (states) => `${text.systems[system]}: ${text.tried({ states })}`,

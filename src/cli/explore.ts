@@ -15,7 +15,7 @@ import {
   searchBoard,
 } from '../whiteboard/model.ts';
 import type { Board, BoardSearchInput, BoardSearchResult } from '../whiteboard/model.ts';
-import { linkTo } from '../formats/link/link-to.ts';
+import { linkFragmentForRun } from '../formats/link/link-to.ts';
 import type { CliWords } from './text/index.ts';
 import { protocolProblemText } from '../ui/text/protocol-problem.ts';
 import { toCommandResult } from './chosen-run.ts';
@@ -133,7 +133,7 @@ export const exploreCommand = defineCommand(
     const { kind, states, depth, anyDelay, untried } = result;
     const allowed = ALLOWABLE_FAULTS.filter((fault) => result.allows[fault]);
     const story: Board | undefined = 'run' in result ? boardFromRun(result.run)!.board : undefined;
-    const link = story ? linkTo({ run: story.run, until: story.simulation.now }) : null;
+    const link = story ? linkFragmentForRun({ run: story.run, until: story.simulation.now }) : null;
     const { explore: text } = words;
     const lines = [
       ...verdictLines(result, text.goals[goal], words),

@@ -106,7 +106,7 @@ export class FindingsCollector {
       ...(measures.splitBrains && {
         splitBrainMs: evaluateReadings(FAILOVER_READINGS, simulation)['splitBrainTime']!,
       }),
-      ...droppedRequestsIn(simulation),
+      ...warningFindingsOf(simulation),
       ...(usesUpstreamDefaults(simulation.run) && { notAsShipped: notReproduced(simulation) }),
     };
   }
@@ -138,12 +138,12 @@ export class FindingsCollector {
  * The findings about requests that were skipped, abandoned or refused by a full key, and about
  * interventions that went wrong.
  */
-export type DroppedRequests = Pick<
+export type RunWarningFindings = Pick<
   Findings,
   'skipped' | 'abandoned' | 'fullKeys' | 'interventionWarnings'
 >;
 
-export function droppedRequestsIn(simulation: Simulation): DroppedRequests {
+export function warningFindingsOf(simulation: Simulation): RunWarningFindings {
   const skipped = skippedOf(simulation);
   const fullKeys = fullKeysOf(simulation);
   const interventionWarnings = simulation.interventionWarnings.map(({ at, ...warning }) => ({

@@ -6,7 +6,7 @@ import {
   sameLinkNote,
   gradedRows,
   identicalSubmittersText,
-  listParsingNotes,
+  classListParsingNotes,
   resultsCsv,
   studentName,
   submissionsProblemText,
@@ -67,7 +67,7 @@ export const gradeCommand = defineCommand(
       // for them. The reader needs them to know which input columns supplied the student names in
       // the CSV's "Identical to" column.
       if (submissions.nameColumns.length + submissions.skippedLines.length > 0)
-        process.stderr.write(`${listParsingNotes(text, submissions).join(' ')}\n`);
+        process.stderr.write(`${classListParsingNotes(text, submissions).join(' ')}\n`);
       const csv = resultsCsv(text, submissions, rows, describe);
       if (csv === null) throw new UsageError(csvTooLargeText(text));
       return csv;
@@ -154,6 +154,6 @@ function tableText(
     ].join('  ');
   });
   const totals = countsOf(rows).map(([verdict, count]) => `${text.verdicts[verdict]}: ${count}`);
-  const notes = [...listParsingNotes(text, submissions), ...(exemption ? [exemption] : [])];
+  const notes = [...classListParsingNotes(text, submissions), ...(exemption ? [exemption] : [])];
   return [...lines, '', ...notes, totals.join(', '), ''].join('\n');
 }

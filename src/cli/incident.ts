@@ -1,5 +1,5 @@
 /** `simulate --incident`, plus helpers shared with the other commands that report on failures. */
-import { MODES, modeOf, strategyOf } from '../engine/internal.ts';
+import { SWITCHABLE_MODES, modeOf, strategyOf } from '../engine/internal.ts';
 import {
   KPI_UNITS,
   KPI_TARGET_PRESETS,
@@ -17,7 +17,7 @@ import { reportToHtml } from '../tools/reports/html.ts';
 import { KPI_NAMES, incidentReport } from '../tools/reports/operate/incident-report.ts';
 import type { OperateWording } from '../tools/reports/operate/wording.ts';
 import { reportToPlainText } from '../tools/reports/plain-text.ts';
-import { linkTo } from '../formats/link/link-to.ts';
+import { linkFragmentForRun } from '../formats/link/link-to.ts';
 import type { ChosenRun, SimulateOptions } from './chosen-run.ts';
 import { TARGETS_OPTION } from './definitions/shared.ts';
 import { microsToMs } from './milliseconds.ts';
@@ -32,7 +32,7 @@ import { withPlainSpaces } from './usage.ts';
 export const cliWordingFor = (language: Language): OperateWording => ({
   messages: { en, 'hi-Latn': hiLatn, hi }[language],
   name: (kind, id) => {
-    const mode = kind === 'mode' && MODES.find((candidate) => candidate === id);
+    const mode = kind === 'mode' && SWITCHABLE_MODES.find((candidate) => candidate === id);
     return mode ? modeLabelsIn(language)[mode].technicalName : id;
   },
 });
@@ -154,7 +154,7 @@ export async function incidentOutput(
     );
     const advice = list.map(({ run: other, ...rest }) => ({
       ...rest,
-      link: linkTo({ run: other, until }),
+      link: linkFragmentForRun({ run: other, until }),
     }));
     return {
       ...report,

@@ -1,7 +1,7 @@
 import { benchCommand } from '../../test/bench/index.ts';
 import { createCommands } from './commands.ts';
 import { runProgram } from './program.ts';
-import { npmRunPrefix } from './usage.ts';
+import { npmRunInvocation } from './usage.ts';
 
 /** Runs the CLI from the repository's sources, as the npm scripts do. Resolves to the exit code. */
 export function main(argv: readonly string[], root: string): Promise<number> {
@@ -11,7 +11,7 @@ export function main(argv: readonly string[], root: string): Promise<number> {
     ({ definition }) => !['serve', 'export'].includes(definition.name),
   );
   return runProgram(
-    { commands: [...shared, benchCommand(root)], invocation: npmRunPrefix, root },
+    { commands: [...shared, benchCommand(root)], invocation: npmRunInvocation, root },
     argv,
   );
 }

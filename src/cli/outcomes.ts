@@ -2,11 +2,11 @@
  * Builds the `outcomes` field of `simulate --json`, which counts how requests ended during the
  * whole run and during its faults.
  */
-import { reportedOutcomes } from '../engine/internal.ts';
-import type { Simulation, ReportedOutcomes } from '../engine/internal.ts';
+import { outcomesForReport } from '../engine/internal.ts';
+import type { Simulation, OutcomesForReport } from '../engine/internal.ts';
 import { microsToMs } from './milliseconds.ts';
 
-function windowJson({ scenario }: Simulation, outcomes: ReportedOutcomes['wholeRun']) {
+function windowJson({ scenario }: Simulation, outcomes: OutcomesForReport['wholeRun']) {
   const {
     window,
     sides,
@@ -34,7 +34,7 @@ function windowJson({ scenario }: Simulation, outcomes: ReportedOutcomes['wholeR
  * scenario's own time window if it has one.
  */
 export function outcomesJson(simulation: Simulation) {
-  const { wholeRun, latestFault, namedWindow } = reportedOutcomes(simulation);
+  const { wholeRun, latestFault, namedWindow } = outcomesForReport(simulation);
   return {
     ...windowJson(simulation, wholeRun),
     latestFault: latestFault && windowJson(simulation, latestFault),

@@ -7,11 +7,11 @@ import { gzipSync } from 'node:zlib';
 import { ASSET_HEADERS } from '../build/content-policy.ts';
 import { contentTypeOf } from '../build/content-types.ts';
 import { LAN_URLS_PATH } from '../build/network-file.ts';
-import { readAddress } from '../formats/link/address.ts';
-import type { Address } from '../formats/link/address.ts';
+import { parseUrlParts } from '../formats/link/address.ts';
+import type { UrlParts } from '../formats/link/address.ts';
 import type { Site } from './site.ts';
 
-const isShareLink = ({ page, fragment }: Address): boolean => page === '/' && fragment !== null;
+const isShareLink = ({ page, fragment }: UrlParts): boolean => page === '/' && fragment !== null;
 
 const COMPRESSED = new Set(['.png', '.webp', '.woff2']);
 
@@ -72,10 +72,10 @@ export function createPageServer(site: Site['files'], network: () => readonly st
       response.writeHead(405, { Allow: 'GET, HEAD' }).end();
     } else if (files.has(`${path}/index.html`)) {
       response.writeHead(301, { Location: `${path}/` }).end();
-    } else if (file === undefined && isShareLink(readAddress(url))) {
+    } else if (file === undefined && isShareLink(parseUrlParts(url))) {
       // Some mail filters escape the `#` in a share link, so the link's fragment arrives here as a
       // path. Redirect to the original link.
-      response.writeHead(302, { Location: `/#${readAddress(url).fragment}` }).end();
+      response.writeHead(302, { Location: `/#${parseUrlParts(url).fragment}` }).end();
     } else if (file === undefined) {
       response.writeHead(404, { 'Content-Type': 'text/plain' }).end('Not found\n');
     } else if (headers['if-none-match'] === file.headers.ETag) {

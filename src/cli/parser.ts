@@ -7,7 +7,7 @@ import { HELP_OPTION } from './definitions/shared.ts';
 import { formatOptionFlags } from './help.ts';
 import { languageFromArgs } from './options.ts';
 import { UsageError } from './usage.ts';
-import type { CommandPrefix, CommandResult } from './usage.ts';
+import type { InvocationFormatter, CommandResult } from './usage.ts';
 
 /**
  * The context of one invocation of the CLI. `write` collects help text, and `finish` receives the
@@ -15,7 +15,7 @@ import type { CommandPrefix, CommandResult } from './usage.ts';
  */
 export interface CommandContext {
   readonly language: Language;
-  readonly invocation: CommandPrefix;
+  readonly invocation: InvocationFormatter;
   readonly write: (text: string) => void;
   readonly finish: (result: string | CommandResult) => void;
 }
@@ -37,7 +37,7 @@ export const createCommanderCommand = (
 export async function parseAndRun(
   commandFor: (call: CommandContext) => Command,
   argv: readonly string[],
-  invocation: CommandPrefix,
+  invocation: InvocationFormatter,
 ): Promise<string | CommandResult> {
   const language = languageFromArgs(argv);
   let help = '';

@@ -11,12 +11,12 @@ import { languageFromArgs } from './options.ts';
 import { createCommanderCommand, parseAndRun } from './parser.ts';
 import type { CommandContext } from './parser.ts';
 import { UsageError } from './usage.ts';
-import type { CommandPrefix } from './usage.ts';
+import type { InvocationFormatter } from './usage.ts';
 
 interface Program {
   readonly commands: readonly CliCommand[];
   readonly defaultCommand?: string;
-  readonly invocation: CommandPrefix;
+  readonly invocation: InvocationFormatter;
   /** The folder of package.json. */
   readonly root: string;
 }

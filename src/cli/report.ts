@@ -19,7 +19,7 @@ import {
 } from '../engine/internal.ts';
 import type {
   Availability,
-  CauseKind,
+  ViolationCauseKind,
   Measures,
   Micros,
   Mode,
@@ -87,7 +87,7 @@ export interface RunReport extends Findings {
     readonly unchecked?: { readonly operations: number; readonly keys: readonly string[] };
     readonly violated: 0 | 1;
     readonly violations: number;
-    readonly violationsByCause: Readonly<Record<CauseKind, number>>;
+    readonly violationsByCause: Readonly<Record<ViolationCauseKind, number>>;
     readonly staleReads: number;
     readonly lostWrites: number;
     /** `unknown` if replicas differ but have not yet had the time or connectivity to converge. */
@@ -126,7 +126,7 @@ interface Percentiles {
   readonly p999: number | null;
 }
 
-const CAUSES: readonly CauseKind[] = [
+const CAUSES: readonly ViolationCauseKind[] = [
   'cut',
   'lag',
   'skew',
@@ -272,7 +272,7 @@ function consistencyOf(
     .reduce<Micros | null>((last, { at }) => Math.max(last ?? 0, at), null);
   const { convergedAt } = measures;
   const { due } = convergenceStatusOf(simulation, measures, simulation.now);
-  const byCause = (kind: CauseKind): number =>
+  const byCause = (kind: ViolationCauseKind): number =>
     measures.violations.filter(({ cause }) => cause.kind === kind).length;
   return {
     linearizable: measures.verdict,
@@ -280,7 +280,7 @@ function consistencyOf(
     violated: measures.verdict === 'violated' ? 1 : 0,
     violations: measures.violations.length,
     violationsByCause: Object.fromEntries(CAUSES.map((kind) => [kind, byCause(kind)])) as Record<
-      CauseKind,
+      ViolationCauseKind,
       number
     >,
     staleReads: measures.staleReads,

@@ -1,4 +1,4 @@
-import { valueDescriptions } from './text/schema-values.ts';
+import { enumValueDescriptions } from './text/schema-values.ts';
 import type { SchemaNode } from './schema-node.ts';
 
 /**
@@ -7,7 +7,7 @@ import type { SchemaNode } from './schema-node.ts';
  */
 export function describeEnumValues(path: string, field: SchemaNode): string {
   const [, meanings] =
-    Object.entries(valueDescriptions).find(([end]) => `.${path}`.endsWith(`.${end}`)) ?? [];
+    Object.entries(enumValueDescriptions).find(([end]) => `.${path}`.endsWith(`.${end}`)) ?? [];
   if (!meanings) return '';
   return ((field['enum'] ?? [field['const']]) as string[])
     .map((value) => {

@@ -1,13 +1,13 @@
 import { toJsonSchema } from '@valibot/to-json-schema';
 import { LIMITS, TIME_TEXT_PATTERN, scenarioSchema, DEFAULTED_FIELDS } from '../engine/internal.ts';
 import {
-  schemaDescriptions,
+  scenarioFieldDescriptions,
   schemaUrlProperty,
   latencyDescription,
   scenarioSchemaDescription,
   timeDescription,
-  schemaTitle,
-  schemaTitles,
+  scenarioSchemaTitle,
+  scenarioFieldTitles,
 } from './text/schema.ts';
 import { describeEnumValues } from './schema-values.ts';
 
@@ -35,7 +35,7 @@ export function scenarioJsonSchema(): string {
   const whole = annotated(root, '');
   const described = {
     $schema,
-    title: schemaTitle,
+    title: scenarioSchemaTitle,
     description: scenarioSchemaDescription,
     ...whole,
     // Allow a `$schema` field, which code editors use to find this schema. The field is never
@@ -59,7 +59,9 @@ export function scenarioJsonSchema(): string {
 
 function annotated(node: Node, path: string): Node {
   if (node['pattern'] === TIME_TEXT_PATTERN.source) return { $ref: '#/$defs/time' };
-  const title = Object.hasOwn(schemaTitles, path) ? { title: schemaTitles[path] } : {};
+  const title = Object.hasOwn(scenarioFieldTitles, path)
+    ? { title: scenarioFieldTitles[path] }
+    : {};
   const { properties, items, additionalProperties, oneOf, anyOf, required } = node;
   return {
     ...title,
@@ -86,7 +88,7 @@ function annotated(node: Node, path: string): Node {
 }
 
 function descriptionOf(path: string, name: string): string {
-  const description = schemaDescriptions[path] ?? schemaDescriptions[name];
+  const description = scenarioFieldDescriptions[path] ?? scenarioFieldDescriptions[name];
   if (description === undefined) throw new Error(`no words for ${path}`);
   return description;
 }

@@ -15,7 +15,7 @@ import { newRunOf, lineOfField, readRunFile } from '../formats/scenario/run-file
 import type { RunFile } from '../formats/scenario/run-file.ts';
 import { systemTextWarnings } from '../formats/scenario/text-warnings.ts';
 import { duplicateFieldWarnings } from '../formats/scenario/warnings.ts';
-import { readAddress } from '../formats/link/address.ts';
+import { parseUrlParts } from '../formats/link/address.ts';
 import { decodeLink } from '../formats/link/link.ts';
 import type { CliWords } from './text/index.ts';
 import { fileWarningText } from '../ui/text/problems.ts';
@@ -50,7 +50,7 @@ export async function loadRunArgument(what: string, words: CliWords): Promise<Lo
   // Prefer an exact built-in name, then an existing file, then a built-in name in another letter case.
   const name = builtIn(what) || !existsSync(what) ? matchBuiltInScenarioName(what) : undefined;
   if (name !== undefined) return { run: newRunOf(name), ...nowhere };
-  const isLink = readAddress(what).fragment !== null || /^\d+\.(?!json)/.test(what);
+  const isLink = parseUrlParts(what).fragment !== null || /^\d+\.(?!json)/.test(what);
   if (isLink && !existsSync(what)) {
     const link = decodeLink(what);
     if (!link.ok)

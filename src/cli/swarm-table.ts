@@ -1,5 +1,5 @@
 /** `swarm --table`: checks that random runs catch each injected bug, and pass without it. */
-import { INJECTABLE_BUGS, withoutBug } from '../engine/internal.ts';
+import { INJECTABLE_BUGS, profileWithoutBug } from '../engine/internal.ts';
 import type { Bug } from '../engine/internal.ts';
 import type { CliWords } from './text/index.ts';
 import { runSwarmSeeds } from './swarm-runs.ts';
@@ -42,7 +42,7 @@ async function rowOf(bug: Bug, firstSeed: number, runs: number): Promise<Row> {
   );
   const seed = search.firstFailure?.seed ?? null;
   const control = {
-    profile: withoutBug(profile),
+    profile: profileWithoutBug(profile),
     firstSeed: seed ?? firstSeed,
     runs: runs + 1,
     onlyProperty: undefined,

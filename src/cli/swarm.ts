@@ -2,8 +2,8 @@ import {
   DEFAULT_PROFILE,
   INJECTABLE_BUGS,
   modesOfProtocol,
-  withoutBug,
-  SERIAL_PROFILE,
+  profileWithoutBug,
+  PAXOS_PROFILE,
   loadSandboxFor,
 } from '../engine/internal.ts';
 import { SWARM_PROPERTIES, findCounterexample, profileForCustomProtocol } from '../tools/model.ts';
@@ -82,8 +82,8 @@ async function runSwarm({
   // Use the bug's `profile`, which selects the faults that best expose the bug. `--sound` is the
   // control experiment: it injects the same faults, but not the bug.
   const injectBug = bug !== undefined && !values.sound;
-  const usual = values.serial ? SERIAL_PROFILE : DEFAULT_PROFILE;
-  const aimed = injectBug ? bug.profile : withoutBug(bug?.profile ?? usual);
+  const usual = values.serial ? PAXOS_PROFILE : DEFAULT_PROFILE;
+  const aimed = injectBug ? bug.profile : profileWithoutBug(bug?.profile ?? usual);
   const modes = protocol ? modesOfProtocol(protocol) : aimed.modes;
   const onlyProperty = injectBug ? bug.property : undefined;
   const request = {

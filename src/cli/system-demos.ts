@@ -11,8 +11,8 @@ import {
 } from '../engine/internal.ts';
 import type { DemoInput, DemoMoment } from '../engine/internal.ts';
 import type { CliWords } from './text/index.ts';
-import { metricCellText, fillMetricTemplate } from '../ui/text/readings.ts';
-import { withDefaultMetricLabels } from '../ui/text/scoreboard.ts';
+import { readingCellText, fillReadingTemplate } from '../ui/text/readings.ts';
+import { withDefaultReadingLabels } from '../ui/text/scoreboard.ts';
 
 const MARKS = { must: ' ✗', goal: ' !', none: '' };
 
@@ -26,9 +26,9 @@ export function demoTranscript(
 ): { text: string; isComplete: boolean } {
   const { system, seed } = input;
   const { readings } = system;
-  const text = withDefaultMetricLabels(words, readings, input.text);
+  const text = withDefaultReadingLabels(words, readings, input.text);
   const lineAt = ({ at, values }: DemoMoment, keys: readonly string[]): string =>
-    `${(at / 1e6).toFixed(3).padStart(9)} s  ${fillMetricTemplate(words, keys.flatMap((key) => text[key] ?? []).join(' '), readings, values)}`;
+    `${(at / 1e6).toFixed(3).padStart(9)} s  ${fillReadingTemplate(words, keys.flatMap((key) => text[key] ?? []).join(' '), readings, values)}`;
   const lines = [`${system.scenario.name} (seed ${seed})`];
   let isComplete = true;
   for (const { id, columns, demos } of chaptersOf(system)) {
@@ -56,7 +56,7 @@ export function demoTranscript(
       }
       const cells = columns.map(
         (column) =>
-          metricCellText(words, readings, column.reading, end.values).join(' ').trim() +
+          readingCellText(words, readings, column.reading, end.values).join(' ').trim() +
           MARKS[unmetConditionKindOf(column, end.values) ?? 'none'],
       );
       table.push([title, ...cells]);

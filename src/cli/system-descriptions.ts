@@ -1,5 +1,5 @@
-import { schemaDescriptions } from './text/schema.ts';
-import { readingDescriptions, systemDescriptions } from './text/system-schema.ts';
+import { scenarioFieldDescriptions } from './text/schema.ts';
+import { readingFieldDescriptions, systemFieldDescriptions } from './text/system-schema.ts';
 import type { SchemaNode } from './schema-node.ts';
 import { describeEnumValues } from './schema-values.ts';
 
@@ -12,12 +12,17 @@ const INTERVENTION = /^.*\.(action|timeline\[\])(?=\.)/;
 function descriptionOf(path: string, { properties = {} }: SchemaNode): string | undefined {
   const parts = path.split('.');
   const name = parts.at(-1)!;
-  if ('measure' in properties || 'op' in properties) return readingDescriptions[name];
-  const own = parts.map((_, at) => systemDescriptions[parts.slice(at).join('.')]).find(Boolean);
+  if ('measure' in properties || 'op' in properties) return readingFieldDescriptions[name];
+  const own = parts
+    .map((_, at) => systemFieldDescriptions[parts.slice(at).join('.')])
+    .find(Boolean);
   if (own !== undefined) return own;
   if (INTERVENTION.test(path))
-    return schemaDescriptions[path.replace(INTERVENTION, 'timeline[]')] ?? schemaDescriptions[name];
-  return parts.includes('mechanism') ? readingDescriptions[name] : undefined;
+    return (
+      scenarioFieldDescriptions[path.replace(INTERVENTION, 'timeline[]')] ??
+      scenarioFieldDescriptions[name]
+    );
+  return parts.includes('mechanism') ? readingFieldDescriptions[name] : undefined;
 }
 
 /** Adds a description to each property in a part of the system schema. */

@@ -20,7 +20,7 @@ import type { ClaimCheck } from '../course/model.ts';
 import { serializeSystemFile } from '../formats/scenario/system-file.ts';
 import { LINK_LANGUAGES } from '../formats/link/link.ts';
 import type { CliWords } from './text/index.ts';
-import { withDefaultMetricLabels } from '../ui/text/scoreboard.ts';
+import { withDefaultReadingLabels } from '../ui/text/scoreboard.ts';
 import { defineCommand } from './define-command.ts';
 import type { CommandInput } from './define-command.ts';
 import { SYSTEMS_DEFINITION, DEFAULT_CLAIM_RUNS } from './definitions/systems.ts';
@@ -113,7 +113,7 @@ async function runSystems(
   const rows: Row[] = [];
   for (const system of chosen) {
     const { name } = system.scenario;
-    const text = withDefaultMetricLabels(words, system.readings, await textOf(system, language));
+    const text = withDefaultReadingLabels(words, system.readings, await textOf(system, language));
     for (const { claim, evaluation } of await evaluateClaims(system, from, runs)) {
       const { id, range, mean } = claim;
       rows.push({

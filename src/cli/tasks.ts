@@ -6,7 +6,7 @@ import {
   createTaskCache,
   SHARED_TASKS,
   tryWithAssertions,
-  searchProtocol,
+  searchForProtocolBugs,
   trySeedWithAssertions,
 } from '../tools/model.ts';
 import type { TaskResultRequester } from '../tools/model.ts';
@@ -49,7 +49,7 @@ const TASKS = {
   batchRun: measureBatchRun,
   gradeBatch,
   claims: (input: Readonly<Parameters<typeof measureClaims>>) => [measureClaims(...input)],
-  searchProtocol,
+  searchProtocol: searchForProtocolBugs,
   swarmRun: (input: Readonly<Parameters<typeof trySeedWithAssertions>>) => [
     trySeedWithAssertions(...input),
   ],

@@ -20,9 +20,9 @@ export interface CommandResult {
 }
 
 /** Returns what a user types to invoke `command`, for usage lines and examples. */
-export type CommandPrefix = (command: string) => string;
+export type InvocationFormatter = (command: string) => string;
 
-export const npmRunPrefix: CommandPrefix = (command) => `npm run --silent ${command} --`;
+export const npmRunInvocation: InvocationFormatter = (command) => `npm run --silent ${command} --`;
 
 /** Returns the translated message for a validation problem or a problem with a share link. */
 export function problemLine({ problems }: CliWords, problem: Problem | LinkProblem): string {

@@ -1,5 +1,5 @@
 import {
-  AS_SHIPPED_SETTING_PATH,
+  UPSTREAM_DEFAULTS_SETTING_PATH,
   isBoardRun,
   modeOf,
   resolveService,
@@ -107,7 +107,7 @@ function modeIgnored(
   // Resolve the scenario without `--as-shipped`. The code below warns about consistency levels that
   // the scenario sets and that override those of `--mode`. The levels that `--as-shipped` adds
   // should not cause that warning.
-  const ours = [...run.settings, { path: AS_SHIPPED_SETTING_PATH, value: false }];
+  const ours = [...run.settings, { path: UPSTREAM_DEFAULTS_SETTING_PATH, value: false }];
   const written = scenarioAsSaved({ ...run, settings: ours });
   if (mode === undefined || !written.ok) return [];
   const scenario = written.value;

@@ -28,7 +28,7 @@ export { isRelayed, type ReplyMessage } from './kernel/envelopes.ts';
 export type { Flight, RouteLeg, LossReason, RunObserver } from './kernel/ports.ts';
 export { binarySearchFirst } from './bisect.ts';
 export { overall, leastAvailableSite } from './measure/availability.ts';
-export { isServed } from './history/history.ts';
+export { isAnswered } from './history/history.ts';
 export { branchRankOf } from './measure/branches.ts';
 export { firstElectionOf } from './measure/first-election.ts';
 export { countInvariantBreaches } from './measure/invariants.ts';
@@ -45,7 +45,7 @@ export {
   splitBrainLeadersOf,
   type ReplicationLag,
 } from './measure/replication.ts';
-export { siteComponents } from './measure/world.ts';
+export { connectedComponentBySite } from './measure/world.ts';
 export * from './mechanism/index.ts';
 export * from './model.ts';
 export { BalanceAudit, hasAccounts } from './money/audit.ts';
@@ -68,11 +68,11 @@ export type { DynamoNote, PaxosNote } from './protocol/dynamo/notes.ts';
 export type { Ballot } from './protocol/dynamo/paxos/ballot.ts';
 export type { PaxosMessage } from './protocol/dynamo/paxos/types.ts';
 export type { DynamoConfig, DynamoMessage, DynamoTimer } from './protocol/dynamo/types.ts';
-export { MODES, ALL_MODES, type SwitchableMode } from './protocol/modes.ts';
+export { SWITCHABLE_MODES, ALL_MODES, type SwitchableMode } from './protocol/modes.ts';
 export type { NakamotoMessage } from './protocol/nakamoto/messages.ts';
 export type { NakamotoConfig } from './protocol/nakamoto/nakamoto.ts';
 export type { NakamotoInspection } from './protocol/nakamoto/record.ts';
-export { activeRules } from './protocol/policy/config.ts';
+export { enabledPolicyRules } from './protocol/policy/config.ts';
 export type { HealthCheck, ActivePolicyRule } from './protocol/policy/notes.ts';
 export { activePolicyRuleOf } from './protocol/policy/notes.ts';
 export type { InspectedEntry, RaftInspection } from './protocol/raft/inspect.ts';
@@ -87,7 +87,7 @@ export type { TendermintConfig } from './protocol/tendermint/state.ts';
 export { isMajority, majorityThreshold, quorumOverlap } from './quorum.ts';
 export { readingCasesOf, type ReadingCase, type ReadingCaseGroup } from './reading/cases.ts';
 export {
-  OUTCOMES,
+  OUTCOME_LITERALS,
   areAllConditionsMet,
   isConditionMet,
   isReadingName,
@@ -158,7 +158,7 @@ export {
 } from './safeguards/list.ts';
 export { createSafeguardMeasurer, type SafeguardRow } from './safeguards/measure.ts';
 export type { SafeguardOutcome } from './safeguards/outcome.ts';
-export { safeguardChanges, safeguardsOfRun, withSafeguards } from './safeguards/switch.ts';
+export { settingsToSwitchSafeguard, safeguardsOfRun, withSafeguards } from './safeguards/switch.ts';
 export * from './scenario/index.ts';
 export { advanceSimulation } from './simulation/advance.ts';
 export { composeSimulation } from './simulation/compose.ts';
@@ -178,8 +178,8 @@ export type * from './simulation/simulation.ts';
 export type { Bug } from './bugs/bug.ts';
 export { INJECTABLE_BUGS } from './bugs/bugs.ts';
 export { SeededRandom } from './dice.ts';
-export { SERIAL_PROFILE } from './bugs/dynamo/bugs.ts';
-export { DEFAULT_PROFILE, withoutBug, type RandomRunProfile } from './bugs/profile.ts';
+export { PAXOS_PROFILE } from './bugs/dynamo/bugs.ts';
+export { DEFAULT_PROFILE, profileWithoutBug, type RandomRunProfile } from './bugs/profile.ts';
 export { closestBuiltInSystem } from './systems/borrowed.ts';
 export {
   toSystemFile,
@@ -202,7 +202,7 @@ export {
   unmetConditionKindOf,
   systemViewFor,
 } from './systems/chapters.ts';
-export type { ScoreboardRow, SystemView } from './systems/controls.ts';
+export type { ScoreboardColumn, SystemView } from './systems/controls.ts';
 export { planDemo, type DemoInput, type DemoMoment, type DemoPlan } from './systems/demo-plan.ts';
 export {
   runExerciseTrial,
@@ -267,8 +267,8 @@ export {
   interventionsToAdd,
   type WatchedReplay,
   type ReplayUpdate,
-  type ReplayWatch,
+  type ReplayWatcher,
 } from './what-if/replay.ts';
-export { createPreFaultWatch, replayRunsIntoRows } from './what-if/rows.ts';
+export { createPreFaultWatcher, replayRunsIntoRows } from './what-if/rows.ts';
 export { operationOfManualRequest } from './workload/operations.ts';
 export type { ReadingCondition, ReadingValue } from './reading/conditions.ts';

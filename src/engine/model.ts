@@ -25,7 +25,7 @@ export const INITIAL_VERSION_ID: VersionId = 0;
 const ORDINALS = 2 ** 24;
 
 /** Packs a client index and its 0-based operation number into an id, which is never 0. */
-export function operationId(client: ClientId, ordinal: number): OperationId {
+export function packOperationId(client: ClientId, ordinal: number): OperationId {
   return (client + 1) * ORDINALS + ordinal;
 }
 /** Returns the client that issued an operation, or -1 for `INITIAL_VERSION_ID`. */
@@ -47,13 +47,13 @@ export const FIRST_SERVICE_CLIENT_ID = 2 ** 20;
 export const CALL_IDS_PER_OPERATION = 16;
 
 /** Returns the client operation behind a service-to-service call. Other ids are returned unchanged. */
-export function parentOperation(id: OperationId): OperationId {
+export function parentOperationId(id: OperationId): OperationId {
   return id < FIRST_CALL ? id : parentOfCall(id);
 }
 
 const FIRST_CALL = (FIRST_SERVICE_CLIENT_ID + 1) * ORDINALS;
 const parentOfCall = (id: OperationId): OperationId =>
-  operationId(
+  packOperationId(
     clientOf(id) % FIRST_SERVICE_CLIENT_ID,
     Math.floor(ordinalOf(id) / CALL_IDS_PER_OPERATION),
   );
@@ -245,7 +245,7 @@ export interface Reply {
 export type MessageClass = 'request' | 'copy' | 'vote' | 'answer' | 'beat' | 'repair';
 
 /**
- * The types that each protocol defines for itself. `Protocol`, `Input` and `StepEffects` are generic over
+ * The types that each protocol defines for itself. `Protocol`, `ReplicaInput` and `StepEffects` are generic over
  * them.
  */
 export interface ProtocolTypes {
@@ -265,7 +265,7 @@ export interface ProtocolTypes {
  * `now` is the replica's wall clock, which is used to stamp versions, and may be skewed or jump.
  * `steady` is the replica's monotonic clock, which is used for durations. It defaults to `now`.
  */
-export type Input<T extends ProtocolTypes> =
+export type ReplicaInput<T extends ProtocolTypes> =
   | { readonly kind: 'started'; readonly now: Micros; readonly steady?: Micros }
   | {
       readonly kind: 'deliver';
@@ -487,7 +487,7 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   /** Rebuilds a replica from its journal (empty on first start). A `started` input follows. */
   boot(self: ReplicaId, config: T['Config'], journal: readonly T['Record'][]): T['State'];
   /** Processes one input. Mutates only `state`, and records effects in `out`. */
-  step(state: T['State'], input: Input<T>, config: T['Config'], out: StepEffects<T>): void;
+  step(state: T['State'], input: ReplicaInput<T>, config: T['Config'], out: StepEffects<T>): void;
   /** Copies the state's containers and shares the immutable values inside them. */
   clone(state: T['State']): T['State'];
   /** Returns the message's modelled size on the wire, in bytes. */

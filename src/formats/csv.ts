@@ -4,7 +4,7 @@ import Papa from 'papaparse';
 export type CsvCell = string | number | null;
 
 /** Rows of cells. The first row holds the column names. */
-export type Table = readonly (readonly CsvCell[])[];
+export type CsvTable = readonly (readonly CsvCell[])[];
 
 /**
  * Merges the tables of several runs. A new first column, titled `heading`, says which run each row
@@ -12,8 +12,8 @@ export type Table = readonly (readonly CsvCell[])[];
  */
 export function mergeTables(
   heading: string,
-  tables: readonly { readonly of: string; readonly table: Table }[],
-): Table {
+  tables: readonly { readonly of: string; readonly table: CsvTable }[],
+): CsvTable {
   const [first] = tables;
   if (first && tables.length === 1) return first.table;
   const columns = [...new Set(tables.flatMap(({ table }) => table[0] ?? []))];
@@ -25,7 +25,7 @@ export function mergeTables(
 }
 
 /** Serialises a table, with a byte order mark so that spreadsheets detect UTF-8. */
-export function toCsv(rows: Table): string {
+export function toCsv(rows: CsvTable): string {
   const text = Papa.unparse([...rows], {
     // Escape cells that look like formulas. Names in a shared run are untrusted, and a spreadsheet
     // would execute them.

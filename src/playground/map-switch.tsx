@@ -1,6 +1,6 @@
 import { useRef } from 'react';
 import { PLAYGROUNDS, currentPlayground } from '../app/state/destinations.ts';
-import type { Playground } from '../app/state/state.ts';
+import type { PlaygroundMap } from '../app/state/state.ts';
 import { useActions, useApp, useScreen, useShell } from '../ui/kit/context.ts';
 import { ToolIcon } from '../ui/kit/icons/icons.tsx';
 import { Dropdown } from '../ui/kit/popup/dropdown.tsx';
@@ -44,7 +44,7 @@ export function MapChoiceMenu() {
             </>
           }
         >
-          {(Object.keys(PLAYGROUNDS) as Playground[]).map((map) => (
+          {(Object.keys(PLAYGROUNDS) as PlaygroundMap[]).map((map) => (
             <NavigationLink
               key={map}
               to={PLAYGROUNDS[map]}

@@ -16,7 +16,7 @@ export {
   type ChallengeCoverage,
   type FailingRun,
   type SearchOptions,
-  searchProtocol,
+  searchForProtocolBugs,
   testChallenge,
 } from './model/challenge/search.ts';
 export { throughputLimitOf } from './model/decision/ceiling.ts';
@@ -117,11 +117,11 @@ export {
 export type { Alert } from './model/operate/alerts.ts';
 export { INCIDENT_CLASSES, beginsFault, repairsFault } from './model/operate/classes.ts';
 export {
-  BREAK_SEARCH_RUN_COUNT,
-  type BreakFinding,
-  type BreakGoal,
-  type BreakProgress,
-  BREAK_GOALS,
+  FAULT_SEARCH_RUN_COUNT,
+  type HarmfulFaultsFinding,
+  type FaultSearchGoal,
+  type FaultSearchProgress,
+  FAULT_SEARCH_GOALS,
   MIN_OUTAGE_MICROS,
 } from './model/operate/goals.ts';
 export type { ImpactCause } from './model/operate/impact.ts';
@@ -168,7 +168,7 @@ export { type RequirementStatus, overallStatusOf } from './model/requirement.ts'
 export {
   type SiteWriteOutage,
   failuresThatStopSite,
-  worstLeaderFor,
+  slowestLeaderFor,
 } from './model/survival/by-site.ts';
 export type { SurvivalFix } from './model/survival/change.ts';
 export { settingsText } from './model/survival/safer-settings.ts';
@@ -183,7 +183,7 @@ export {
   familiesOfGoal,
   familyStatusOf,
   mostImportantUnsurvivedRow,
-  extraSurvivedFamilies,
+  familiesSurvivedOnlyBy,
   goalStatusOf,
   losesWrites,
   isOutageLeaderDependent,
@@ -221,7 +221,7 @@ export {
   type DragHandle,
   type OperationMove,
   textAfterMove,
-  textWithRealTime,
+  withRealTimeSetting,
 } from './model/textbook/edit.ts';
 export { checkTextbookHistoryModels } from './model/textbook/ladder.ts';
 export { checkSimulatedHistoryModels } from './model/ladder/of-records.ts';
@@ -235,6 +235,6 @@ export {
   firstOperationColumn,
   operationText,
   printTextbookHistory,
-  textWithoutGaps,
+  printWithShortGaps,
 } from './model/textbook/print.ts';
 export { explainTextbookProblem } from './model/textbook/examples.ts';

@@ -1,7 +1,7 @@
 import { Page } from '../ui/kit/page.tsx';
 import { useShell } from '../ui/kit/context.ts';
 import { DescribedLink } from '../ui/navigation/destination-links.tsx';
-import { ManualLink } from '../ui/navigation/manual-link.tsx';
+import { UserManualLink } from '../ui/navigation/manual-link.tsx';
 import { pagesUnder, panelTitle } from '../ui/kit/registry.ts';
 
 /** The page that lists the tools. It is used when the header is too narrow for the Tools menu. */
@@ -13,7 +13,7 @@ export function ToolsPage() {
         {pagesUnder('tools').map(({ id }) => (
           <DescribedLink key={id} to={id} className="page-card" />
         ))}
-        <ManualLink className="page-card" />
+        <UserManualLink className="page-card" />
       </nav>
     </Page>
   );

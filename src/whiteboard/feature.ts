@@ -1,6 +1,6 @@
 import type { Feature } from '../ui/kit/feature.ts';
 
-const loadHistory = async () => (await import('./history/parts.ts')).historyExports;
+const loadHistory = async () => (await import('./history/parts.ts')).historyPageParts;
 
 export const feature: Feature = {
   pages: [
@@ -34,7 +34,7 @@ export const feature: Feature = {
     },
   ],
   loadSearchEntries: async (language) =>
-    (await import('./history/search-entries.ts')).searchEntries(language),
+    (await import('./history/search-entries.ts')).loadSearchEntries(language),
   provides: {
     openTypedHistory: (app, text) =>
       void loadHistory().then(({ open }) => open(app, text), app.actions.reportPanelLoadFailure),

@@ -14,7 +14,7 @@ import type { Whiteboard } from './state.ts';
 const isTextField = (target: EventTarget | null): boolean =>
   target instanceof Element && target.matches('textarea, input[type=text]');
 
-export function useBoardKeys(board: Whiteboard): void {
+export function useBoardShortcuts(board: Whiteboard): void {
   const { screen } = useShell();
   const isOnTop = useApp(({ panel, page }) => panel === page);
   useEffect(() => {

@@ -8,13 +8,13 @@ import { loadPuzzleText } from './puzzles/text/load.ts';
 import { useShell } from '../ui/kit/context.ts';
 import { useLazy } from '../ui/kit/lazy.ts';
 import type { ChunkLoader } from '../ui/kit/lazy.ts';
-import type { ListedItem } from '../ui/kit/feature.ts';
+import type { ChecklistItem } from '../ui/kit/feature.ts';
 import { findFeatureService } from '../ui/kit/registry.ts';
 import { isPuzzleSolved } from './puzzles/solved.ts';
 import { useBoard } from './context.ts';
 import { whiteboardOf } from './state.ts';
 
-const loadPuzzles: ChunkLoader<readonly ListedItem[]> = async (language) => {
+const loadPuzzles: ChunkLoader<readonly ChecklistItem[]> = async (language) => {
   const { puzzles } = await loadPuzzleText(language);
   return PUZZLE_IDS.map((id) => ({
     title: puzzles[id].title,
@@ -28,7 +28,7 @@ function List({
   load,
 }: {
   readonly label: string;
-  readonly load: ChunkLoader<readonly ListedItem[]>;
+  readonly load: ChunkLoader<readonly ChecklistItem[]>;
 }) {
   const { app } = useShell();
   const { text } = useBoard();

@@ -5,7 +5,7 @@ import { Button, QuietButton } from '../ui/kit/buttons.tsx';
 import { Dropdown } from '../ui/kit/popup/dropdown.tsx';
 import { useBoard } from './context.ts';
 import { messageLabelParts } from './labels.ts';
-import { useDeliverFocus } from './use-deliver-focus.ts';
+import { useFocusNextDeliverButton } from './use-deliver-focus.ts';
 
 export function MessageRow(props: {
   readonly message: WaitingMessage;
@@ -22,7 +22,7 @@ export function MessageRow(props: {
     onFocus: point(id),
     onBlur: point(null),
   };
-  const notePress = useDeliverFocus();
+  const notePress = useFocusNextDeliverButton();
   const deliver = (press: MouseEvent<HTMLElement>): void => {
     notePress(press);
     board.act({ kind: 'deliver', message: name });

@@ -24,7 +24,11 @@ export {
   type HistorySearchProgress,
   searchHistory,
 } from './model/history/search.ts';
-export { HISTORY_SYSTEMS, type HistorySystem, usesClocks } from './model/history/systems.ts';
+export {
+  REPLICATION_SYSTEMS,
+  type ReplicationSystem,
+  usesClocks,
+} from './model/history/systems.ts';
 export { type TargetHistory, clientsWithAwaitedWrite } from './model/history/target.ts';
 export { type BoardLabels, LABEL_LENGTHS, withLabels } from './model/labels.ts';
 export {
@@ -77,7 +81,7 @@ export {
 } from './model/settings.ts';
 export { type BoardRequest, type BoardViolation, boardVerdicts } from './model/verdicts.ts';
 export { PUZZLES, PUZZLE_IDS, type PuzzleId, parsePuzzleId } from './puzzles/index.ts';
-export { INCREMENT_REQUEST, readRequest, writeRequest } from './puzzles/requests.ts';
+export { INCREMENT_REQUEST, newReadRequest, newWriteRequest } from './puzzles/requests.ts';
 export type { PuzzleMessages } from './puzzles/text/en.ts';
 export { loadPuzzleText } from './puzzles/text/load.ts';
 export { searchAssumptionsText, answerDetailsText } from './systems/details.ts';

@@ -20,7 +20,7 @@ import { BoardReactContext } from './context.ts';
 import type { BoardContext } from './context.ts';
 import { BoardDiagram } from './drawing.tsx';
 import { Hint } from './hint.tsx';
-import { useBoardKeys } from './keys.ts';
+import { useBoardShortcuts } from './keys.ts';
 import { PuzzleResult } from './puzzles/result.tsx';
 import { PuzzleTask } from './puzzles/task.tsx';
 import { SearchedRequests, ViolationSearch } from './search.tsx';
@@ -54,7 +54,7 @@ export function WhiteboardPage() {
   const isPhone = isCompact && width < VERTICAL_LIMITS.widthPx;
   useEffect(() => board.attach(), [board]);
   useEffect(() => main.current?.focus({ preventScroll: true }), []);
-  useBoardKeys(board);
+  useBoardShortcuts(board);
   const context = useMemo((): BoardContext | null => {
     if (!view || !text) return null;
     const isClient = (id: string) =>

@@ -17,14 +17,14 @@ import { setOpenedFromPage } from '../app/state/origin.ts';
 import type { App } from '../app/state/app.ts';
 import { pageLocationInUrl, setPageLocationInUrl } from '../app/state/page-place.ts';
 import { perApp } from '../app/state/per-app.ts';
-import type { WorkDocument, WorkItem } from '../app/state/work.ts';
+import type { WorkItemHandle, WorkItem } from '../app/state/work.ts';
 import { PUZZLES, parsePuzzleId } from './puzzles/index.ts';
 import type { PuzzleId } from './puzzles/index.ts';
 import { ProtocolError, protocolSourcesIn } from '../engine/internal.ts';
 import { isEqualIgnoringKeyOrder } from '../formats/lesson/exercise-rules.ts';
 import type { ProtocolProblem, Run } from '../engine/internal.ts';
 import type { AllowedFaults, BoardAction, BoardLabels, BoardSettings } from './model.ts';
-import { linkTo } from '../formats/link/link-to.ts';
+import { linkFragmentForRun } from '../formats/link/link-to.ts';
 import type { ShareablePageContent, WorkItemOpener } from '../ui/kit/feature.ts';
 import { createTaskRunner } from '../worker/tasks/client.ts';
 import type {
@@ -53,7 +53,7 @@ export type BoardNotice =
 
 interface UndoEntry {
   readonly script: BoardScript;
-  readonly document: WorkDocument | null;
+  readonly document: WorkItemHandle | null;
 }
 
 export interface BoardState {
@@ -136,7 +136,7 @@ export class Whiteboard {
    * The document in "My work" to which the board is saved. It is null if the user has only opened
    * the board and has not changed it.
    */
-  private document: WorkDocument | null = null;
+  private document: WorkItemHandle | null = null;
   private queue: Promise<void> | null = null;
   private wantedStep = 0;
   /**
@@ -171,7 +171,7 @@ export class Whiteboard {
       if (view && view.puzzle !== addressedPuzzle())
         setPageLocationInUrl(WHITEBOARD_PANEL_ID, view.puzzle ?? '');
       if (view && !view.puzzle) setOpenedFromPage(false);
-      link.setState({ fragment: view && (linkTo(view.whole) ?? '') });
+      link.setState({ fragment: view && (linkFragmentForRun(view.whole) ?? '') });
       this.app.save();
     };
     const puzzle = addressedPuzzle();
@@ -478,7 +478,7 @@ export function boardShareContent(app: App): ShareablePageContent {
   const { view } = whiteboardOf(app).store.getState();
   const query = `?${WHITEBOARD_PANEL_ID}${view?.puzzle ? `=${view.puzzle}` : ''}`;
   if (!view) return { kind: 'plain', link: { query, fragment: '' } };
-  const fragment = linkTo(view.whole);
+  const fragment = linkFragmentForRun(view.whole);
   const file = { name: `${WHITEBOARD_PANEL_ID}.json`, text: boardFileText(view.whole) };
   const link = fragment === null ? null : { query, fragment };
   return { kind: 'board', title: view.labels.title, link, file };

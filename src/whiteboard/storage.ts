@@ -8,7 +8,7 @@ import { lastOpenedItem, setLastOpenedItem } from '../app/my-work/resume.ts';
 import { parseRunFileText, runFileText } from '../app/persistence/documents.ts';
 import { readStoredText, writeStoredText } from '../app/persistence/saved.ts';
 import type { App } from '../app/state/app.ts';
-import type { WorkDocument, WorkItem } from '../app/state/work.ts';
+import type { WorkItemHandle, WorkItem } from '../app/state/work.ts';
 import { isBoardRun, isSameRun } from '../engine/internal.ts';
 import type { Run, TimedRun } from '../engine/internal.ts';
 import type { BoardMemory } from './model.ts';
@@ -80,7 +80,7 @@ export class BoardStorage {
    * Saves the board to `document` in "My work". If `document` is null, the board is not the user's
    * own and is saved only in this tab.
    */
-  save(whole: TimedRun, memory: BoardMemory, document: WorkDocument | null): void {
+  save(whole: TimedRun, memory: BoardMemory, document: WorkItemHandle | null): void {
     const { store, storage, tabStorage } = this.app;
     if (store.getState().embedded) return;
     const text = boardFileText(whole);

@@ -29,7 +29,7 @@ function focusAnother(list: Element, before: readonly HTMLElement[], position: n
  * A hook for a message's row. Call the returned function whenever the row's Deliver button is
  * activated.
  */
-export function useDeliverFocus(): (press: MouseEvent<HTMLElement>) => void {
+export function useFocusNextDeliverButton(): (press: MouseEvent<HTMLElement>) => void {
   const passOn = useRef<() => void>(null);
   // Move the focus in a microtask after this row unmounts, because the rows that replace it are in
   // the DOM only once React has finished its update.

@@ -1,7 +1,7 @@
 /** Runs the real store, worker code and engine in one process, with a test-driven clock. */
 import { onTestFinished } from 'vitest';
 import type { App } from '../../src/app/state/app.ts';
-import { TRAFFIC_KEY } from '../../src/app/persistence/saved.ts';
+import { TRAFFIC_LEVEL_STORAGE_KEY } from '../../src/app/persistence/saved.ts';
 import { createApp } from '../../src/app/create-app.ts';
 import * as workshop from '../../src/app/lazy-code.ts';
 import type { AppPorts } from '../../src/app/ports.ts';
@@ -57,7 +57,7 @@ export interface AppHarnessOptions extends EngineOptions {
 export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
   const saved = options.saved ?? new Map<string, string>();
   const tab = options.tab ?? new Map<string, string>();
-  if (options.traffic !== true) tab.set(TRAFFIC_KEY, 'off');
+  if (options.traffic !== true) tab.set(TRAFFIC_LEVEL_STORAGE_KEY, 'off');
   const address = { fragment: options.fragment ?? '', ownRunId: options.ownRunId };
   const { search = '' } = options;
   const frameMs = options.frameMs ?? 16;

@@ -6,7 +6,7 @@ import { boardActions } from '../../src/whiteboard/model.ts';
 import type { BoardAction, BoardSettings } from '../../src/whiteboard/model.ts';
 import type { TaskWorkerFactory } from '../../src/engine/task-runner.ts';
 import { whiteboardOf } from '../../src/whiteboard/state.ts';
-import { linkTo } from '../../src/formats/link/link-to.ts';
+import { linkFragmentForRun } from '../../src/formats/link/link-to.ts';
 import { read, set, staged, write } from '../whiteboard/model/staging.ts';
 import { fakeTaskWorkers, openEagerWorker, stubTaskWorkers } from '../ports/task-workers.ts';
 import { sized } from '../tiers.ts';
@@ -47,7 +47,7 @@ class Journey {
   /** Waits until the worker has answered, and the address holds the board on screen. */
   async rest(): Promise<void> {
     await this.tab.rest();
-    await vi.waitFor(() => expect(location.hash).toBe(`#${linkTo(this.view.whole)}`), {
+    await vi.waitFor(() => expect(location.hash).toBe(`#${linkFragmentForRun(this.view.whole)}`), {
       timeout: 60_000,
       interval: 5,
     });
@@ -124,7 +124,7 @@ const receive = command('follow a link, and reload while it loads', async (journ
   const { tab } = journey;
   const reads = Array.from({ length: ++journey.links }, () => read('ravi', 'vashi'));
   const received = staged([set({ replicas: 4 }), write('asha', 'bkc'), ...reads]);
-  const fragment = linkTo({ run: received.run, until: received.simulation.now });
+  const fragment = linkFragmentForRun({ run: received.run, until: received.simulation.now });
   journey.unload();
   await tab.open('/?learn');
   openWorker = openSilentWorker;

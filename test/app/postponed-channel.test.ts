@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { Gate } from '../../src/app/gate.ts';
+import { OneWayGate } from '../../src/app/gate.ts';
 import { postponedChannel } from '../../src/app/postponed-channel.ts';
 import type { OpenWorkerChannel } from '../../src/worker/client/channel.ts';
 
@@ -7,7 +7,7 @@ function postponed() {
   const worker = { post: vi.fn(), close: vi.fn() };
   const open = vi.fn<OpenWorkerChannel>(() => worker);
   const died = vi.fn();
-  const gate = new Gate();
+  const gate = new OneWayGate();
   const channel = postponedChannel(open, gate)(() => undefined, died);
   return { worker, open, died, gate, channel };
 }

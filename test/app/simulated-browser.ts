@@ -6,7 +6,7 @@ import { vi } from 'vitest';
 import { createBrowserApp } from '../../src/app/browser.ts';
 import { lessonControllerOf } from '../../src/course/lesson/lessons.ts';
 import { inLesson } from '../../src/app/player/guided.ts';
-import { syncHistoryEntry } from '../../src/app/routes/browser-history.ts';
+import { recordHistoryNavigation } from '../../src/app/routes/browser-history.ts';
 import type { App } from '../../src/app/state/app.ts';
 import { openingScript } from '../../src/playground/opening/script.ts';
 import { createScreen } from '../../src/ui/kit/screen.ts';
@@ -73,7 +73,7 @@ export class Tab {
     if (this.index < 0) return;
     show(this.entry.state, '', this.entry.url);
     // All tabs share one copy of the modules.
-    syncHistoryEntry();
+    recordHistoryNavigation();
   }
 
   private async load(type: 'navigate' | 'reload'): Promise<void> {

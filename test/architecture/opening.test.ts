@@ -13,7 +13,7 @@ const NAMES_A_STEP = new RegExp(
 test.each([
   ".stage[data-step='refused'] {}",
   "guided?.step.id === 'end'",
-  "layoutStepOf(state) !== 'hello'",
+  "screenLayoutStepId(state) !== 'hello'",
   "guided.caption === 'settled'",
 ])('%s counts as knowing a step of the opening', (code) => {
   expect(code).toMatch(NAMES_A_STEP);

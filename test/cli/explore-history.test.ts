@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { CLI_WORDS } from '../../src/cli/text/index.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
-import { linkTo } from '../../src/formats/link/link-to.ts';
+import { linkFragmentForRun } from '../../src/formats/link/link-to.ts';
 import { boardFromRun, boardVerdicts, firstVisitBoard } from '../../src/whiteboard/model.ts';
 import { en as text } from '../../src/whiteboard/systems/text/en.ts';
 import { command } from './command.ts';
@@ -63,7 +63,7 @@ test(
   'explore refuses a history that it cannot read or fit, and an option for the other kind of input',
   async () => {
     const { onlyForBoard, onlyForHistory } = CLI_WORDS.en.explore;
-    const board = linkTo({ run: firstVisitBoard().run, until: 0 })!;
+    const board = linkFragmentForRun({ run: firstVisitBoard().run, until: 0 })!;
     for (const [options, message] of [
       [[put('typo.txt', 'P1: W(x)a Q(x)a')], 'Line 1, column 11'],
       [[put('keys.txt', 'P1: W(a)1 W(b)1 W(c)1 W(d)1')], text.misfits.keys({ count: 4, limit: 3 })],

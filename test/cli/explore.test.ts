@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { boardFromRun, boardVerdicts, emptyBoard } from '../../src/whiteboard/model.ts';
 import type { Board } from '../../src/whiteboard/model.ts';
-import { linkTo } from '../../src/formats/link/link-to.ts';
+import { linkFragmentForRun } from '../../src/formats/link/link-to.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import { CLI_WORDS } from '../../src/cli/text/index.ts';
 import { all, read, set, staged, write } from '../whiteboard/model/staging.ts';
@@ -11,7 +11,8 @@ import { command } from './command.ts';
 const { explore: text } = CLI_WORDS.en;
 const SLOW = 120_000;
 
-const linkOf = ({ run, simulation }: Board): string => linkTo({ run, until: simulation.now })!;
+const linkOf = ({ run, simulation }: Board): string =>
+  linkFragmentForRun({ run, until: simulation.now })!;
 const story = [write('asha', 'worli'), all, read('ravi', 'bkc')];
 const primary = linkOf(staged([set({ mode: 'primary' }), ...story]));
 const raft = linkOf(staged([set({ mode: 'cp', replicas: 2 }), ...story]));

@@ -5,11 +5,14 @@ import { expect, test } from 'vitest';
 import { scenarioJsonSchema } from '../../src/cli/schema.ts';
 import { systemJsonSchema } from '../../src/cli/system-schema.ts';
 import { BUILT_IN } from '../../src/course/content/systems/index.ts';
-import { LIMITS, MODES } from '../../src/engine/internal.ts';
+import { LIMITS, SWITCHABLE_MODES } from '../../src/engine/internal.ts';
 import { respelledScenario } from '../../src/engine/run/respell.ts';
 import { parseScenario } from '../../src/engine/scenario/schema.ts';
-import { schemaDescriptions, schemaTitles } from '../../src/cli/text/schema.ts';
-import { readingDescriptions, systemDescriptions } from '../../src/cli/text/system-schema.ts';
+import { scenarioFieldDescriptions, scenarioFieldTitles } from '../../src/cli/text/schema.ts';
+import {
+  readingFieldDescriptions,
+  systemFieldDescriptions,
+} from '../../src/cli/text/system-schema.ts';
 import { RICH } from '../formats/link/rich.ts';
 import { command } from './command.ts';
 import { forAll } from '../for-all.ts';
@@ -32,7 +35,10 @@ test('the published schema equals the generated one and the output of the schema
 const quoted = (text: string): string => JSON.stringify(text).slice(0, -1);
 
 test('the published schema includes every title and description from the message catalogue', () => {
-  const texts = [...Object.values(schemaDescriptions), ...Object.values(schemaTitles)];
+  const texts = [
+    ...Object.values(scenarioFieldDescriptions),
+    ...Object.values(scenarioFieldTitles),
+  ];
   expect(texts.filter((text) => !published.includes(quoted(text)))).toEqual([]);
 });
 
@@ -67,7 +73,10 @@ test('the check for descriptions finds a nested property without one', () => {
 
 test('the system schema uses every description of its catalogue', () => {
   const schema = systemJsonSchema();
-  const texts = [...Object.values(systemDescriptions), ...Object.values(readingDescriptions)];
+  const texts = [
+    ...Object.values(systemFieldDescriptions),
+    ...Object.values(readingFieldDescriptions),
+  ];
   expect(texts.filter((text) => !schema.includes(quoted(text)))).toEqual([]);
 });
 
@@ -135,7 +144,7 @@ test('the JSON Schema agrees with the engine’s validator, except on errors tha
   });
 });
 
-test.each(MODES)('the descriptions in cli/text/schema.ts name the mode %s', (mode) => {
+test.each(SWITCHABLE_MODES)('the descriptions in cli/text/schema.ts name the mode %s', (mode) => {
   for (const field of ['mode', 'timeline[].mode'])
-    expect(schemaDescriptions[field]).toContain(mode);
+    expect(scenarioFieldDescriptions[field]).toContain(mode);
 });

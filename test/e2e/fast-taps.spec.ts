@@ -9,7 +9,7 @@ import { loadSystemText } from '../../src/course/content/systems/load-text.ts';
 import { chaptersOf, mainDemos, planDemo } from '../../src/engine/internal.ts';
 import { scenesOf } from '../../src/formats/lesson/scenes.ts';
 import { en } from '../../src/ui/text/page/outcomes/en.ts';
-import { metricCellText, fillMetricTemplate } from '../../src/ui/text/readings.ts';
+import { readingCellText, fillReadingTemplate } from '../../src/ui/text/readings.ts';
 import { presetLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
 import { sample, sized } from '../tiers.ts';
@@ -110,7 +110,7 @@ for (const system of BUILT_IN_SYSTEMS) {
         const { steps, end } = planDemo({ system, demo, text, scenario: name, seed: OPENING_SEED });
         const own = screens.filter(({ place }) => place === demo.id);
         const expected = [...steps, end].map(({ at, textKeys, values }) => ({
-          caption: fillMetricTemplate(
+          caption: fillReadingTemplate(
             en,
             textKeys.map((key) => text[key]).join(' '),
             system.readings,
@@ -118,7 +118,7 @@ for (const system of BUILT_IN_SYSTEMS) {
           ),
           time: at,
           table: columns
-            .map(({ reading }) => metricCellText(en, system.readings, reading, values)[0])
+            .map(({ reading }) => readingCellText(en, system.readings, reading, values)[0])
             .join(' | '),
         }));
         const ending = expected.at(-1)!;

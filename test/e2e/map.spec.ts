@@ -7,7 +7,7 @@ import { containsRect, inflateRect } from '../../src/ui/map/render/geometry.ts';
 import { layoutKindFor } from '../../src/ui/map/render/layout.ts';
 import { buildMapModel } from '../../src/ui/map/run/map-model.ts';
 import { captureFrame } from '../../src/worker/run/picture.ts';
-import { takeSummary } from '../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../src/worker/run/summary.ts';
 import { boxesOf, layoutOf } from '../ui/map/boxes.ts';
 import { ISLAND_CITY, fragmentOf, openRun, replayed, runOf } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
@@ -92,7 +92,7 @@ test('the page draws boards, pins and labels in the boxes that are computed with
   const run = runOf('cp', { interventions: [cut] });
   const simulation = replayed(run, 5e6);
   const { scenario } = simulation;
-  const summary = takeSummary(simulation);
+  const summary = summarizeRun(simulation);
   const state = {
     ...initialState(DEFAULT_PREFERENCES, false),
     guided: null,

@@ -14,7 +14,7 @@ import { sample } from '../tiers.ts';
 import {
   optionalDemosByChapter,
   isFirstDemoOfChapter,
-  predictionBefore,
+  predictionBeforeDemoOf,
 } from '../../src/course/systems/story/story-order.ts';
 
 const LAPTOP = { width: 1280, height: 720 };
@@ -110,7 +110,7 @@ for (const system of sample(BUILT_IN_SYSTEMS, ({ scenario }) => scenario.name ==
         await expect(page.locator('.story-setting')).toBeInViewport();
         await next.click();
       }
-      if (demo !== main[0] && predictionBefore(system, demo))
+      if (demo !== main[0] && predictionBeforeDemoOf(system, demo))
         await on.button({ page }, story.skipPrediction).click();
       await expect(page.getByRole('radio', { checked: true })).toHaveValue(id, { timeout: 60_000 });
       await page

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import type { Run } from '../../src/library.ts';
-import type { RecordedDraw } from '../../src/engine/kernel/random.ts';
+import type { RecordedRandomDraw } from '../../src/engine/kernel/random.ts';
 import { simulated } from './runs.ts';
 
 /**
@@ -8,7 +8,7 @@ import { simulated } from './runs.ts';
  */
 export function drawsAndRequests(run: Run, until: number) {
   const drawn = new Map<string, number>();
-  const recorder = ({ purpose, key, value }: RecordedDraw): void => {
+  const recorder = ({ purpose, key, value }: RecordedRandomDraw): void => {
     const name = `${purpose} ${key.join()}`;
     expect(drawn.get(name) ?? value).toBe(value);
     drawn.set(name, value);

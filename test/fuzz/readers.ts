@@ -13,7 +13,7 @@ import {
 } from '../../src/engine/internal.ts';
 import type { Run } from '../../src/engine/internal.ts';
 import type { SeededRandom } from '../../src/engine/dice.ts';
-import { drawSwarmRun } from '../../src/tools/model/swarm/draw.ts';
+import { generateSwarmRun } from '../../src/tools/model/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../src/engine/bugs/profile.ts';
 import { TRAINS_SYSTEM } from '../../src/course/content/systems/trains/index.ts';
 import { UPI_SYSTEM } from '../../src/course/content/systems/upi/index.ts';
@@ -26,7 +26,7 @@ import { encodeLink } from '../../src/formats/link/link.ts';
 import { problemText } from '../../src/ui/text/problems.ts';
 import { en as problems } from '../../src/ui/text/problems/en.ts';
 import { decodeFragment, parseRunFileText } from '../../src/app/persistence/documents.ts';
-import type { OpenResult } from '../../src/app/persistence/documents.ts';
+import type { OpenRunResult } from '../../src/app/persistence/documents.ts';
 import { RICH } from '../formats/link/rich.ts';
 import { NOTATIONS, historyArbitrary, read } from '../tools/histories/formats/history-files.ts';
 import { corruptData, corruptText } from './corrupt.ts';
@@ -37,7 +37,7 @@ interface Reader {
   readonly answer: (text: string, dice: SeededRandom) => string;
 }
 
-const DRAWN = Array.from({ length: 12 }, (_, i) => drawSwarmRun(i + 1, DEFAULT_PROFILE));
+const DRAWN = Array.from({ length: 12 }, (_, i) => generateSwarmRun(i + 1, DEFAULT_PROFILE));
 const RELEASED = Object.values(
   import.meta.glob<string>('../formats/link/saved/*.link', {
     query: '?raw',
@@ -55,7 +55,7 @@ const isDeclared = (kind: string): boolean =>
   problemText(problems, { kind, field: 'field', parameters: {} }) !==
   problems.other({ fieldPath: 'field' });
 
-function answerOf(opened: OpenResult, dice: SeededRandom): string {
+function answerOf(opened: OpenRunResult, dice: SeededRandom): string {
   if (!opened.ok) {
     const { kind, field } = opened.notice.parameters;
     if (!isDeclared(String(kind)) || typeof field !== 'string')

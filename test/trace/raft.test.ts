@@ -5,7 +5,7 @@
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { operationId } from '../../src/engine/model.ts';
+import { packOperationId } from '../../src/engine/model.ts';
 import type { HeldVersion, Operation, ReplicaId } from '../../src/engine/model.ts';
 import type { RaftMessage } from '../../src/engine/protocol/raft/messages.ts';
 import { RAFT_NOTES } from './notes.ts';
@@ -61,7 +61,9 @@ function create(options: readonly string[]): Cluster {
 
 /** Builds a replica's version of key x from before a switch to Raft. `data` is both the value and the timestamp. */
 function versionOf(data: number, replica: ReplicaId): HeldVersion[] {
-  return [{ key: 'x', value: { id: operationId(replica, data), data }, stamp: [data, replica] }];
+  return [
+    { key: 'x', value: { id: packOperationId(replica, data), data }, stamp: [data, replica] },
+  ];
 }
 
 /**

@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/library.ts';
-import { drawSwarmRun } from '../../src/tools/model/swarm/draw.ts';
+import { generateSwarmRun } from '../../src/tools/model/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../src/engine/bugs/profile.ts';
 import { sized } from '../tiers.ts';
 
@@ -17,7 +17,7 @@ const DAILY = 30;
 const UNTIL = 45_000_000;
 
 function digestOf(seed: number): string {
-  const simulation = createSimulation(drawSwarmRun(seed, DEFAULT_PROFILE));
+  const simulation = createSimulation(generateSwarmRun(seed, DEFAULT_PROFILE));
   // Run the second half on a clone of the simulation, as the app does when the user seeks or branches the timeline.
   simulation.runUntil(UNTIL / 2);
   const clone = simulation.clone();

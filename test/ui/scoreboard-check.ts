@@ -17,8 +17,8 @@ import { createSimulation } from '../../src/engine/run/create.ts';
 import { en } from '../../src/ui/text/page/outcomes/en.ts';
 import { hiLatn } from '../../src/ui/text/page/outcomes/hi-latn.ts';
 import { hi } from '../../src/ui/text/page/outcomes/hi.ts';
-import { metricCellText, fillMetricTemplate } from '../../src/ui/text/readings.ts';
-import { withDefaultMetricLabels } from '../../src/ui/text/scoreboard.ts';
+import { readingCellText, fillReadingTemplate } from '../../src/ui/text/readings.ts';
+import { withDefaultReadingLabels } from '../../src/ui/text/scoreboard.ts';
 import { measureMetrics } from '../../src/worker/run/run-figures.ts';
 import { displayedDataOf } from '../../src/worker/shared/focus.ts';
 import { numbersIn } from '../on-screen.ts';
@@ -132,18 +132,18 @@ export function textDisagreements(
     return recounts.get(name);
   };
   for (const [words, own] of texts) {
-    const text = withDefaultMetricLabels(words, readings, own);
+    const text = withDefaultReadingLabels(words, readings, own);
     const { result: names, count } = words.outcomes;
     for (const name of columns.filter((column) => resultsCountedBy(readings[column]).length > 0)) {
       const heading = text[`reading.${name}`].toLowerCase();
       const named = partsOf(name).filter(([result]) => heading.includes(names[result]));
       const sum = named.reduce((all, [, n]) => all + n, 0);
-      const [figure] = metricCellText(words, readings, name, values);
+      const [figure] = readingCellText(words, readings, name, values);
       if (named.length === 0 || numbersIn(figure)[0] !== sum)
         found.push(`“${heading}” shows ${figure}, but the run has ${sum} of that name`);
     }
     for (const template of textKeys.flatMap((key) => text[key] ?? [])) {
-      const sentence = fillMetricTemplate(words, template, readings, values);
+      const sentence = fillReadingTemplate(words, template, readings, values);
       for (const [, name, , , isNamed] of template.matchAll(PLACEHOLDER_PATTERN)) {
         const parts = resultsCountedBy(readings[name]).length > 1 ? partsOf(name) : [];
         // A sentence may word a loss itself, as long as all of it is one.

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { simplifyDiagramForSlide } from '../../src/whiteboard/fold.ts';
-import { createBoardViewer } from '../../src/whiteboard/model/viewer.ts';
+import { createBoardViewTask } from '../../src/whiteboard/model/viewer.ts';
 import { all, cut, deliver, press, set, staged, timeOut, write } from './model/staging.ts';
 import type { Press } from './model/staging.ts';
 
 function slideOf(presses: readonly Press[]) {
-  const [view] = createBoardViewer()({ source: { run: staged(presses).run } });
+  const [view] = createBoardViewTask()({ source: { run: staged(presses).run } });
   const slide = simplifyDiagramForSlide(view!);
   const arrows = slide.messages.map(
     ({ from, to, kind }) => `${slide.lanes[from]!.id} ${kind} ${slide.lanes[to]!.id}`,

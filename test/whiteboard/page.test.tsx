@@ -9,7 +9,7 @@ import type { Board } from '../../src/whiteboard/model.ts';
 import { boardShareContent, whiteboardOf } from '../../src/whiteboard/state.ts';
 import { parseBoardRun } from '../../src/whiteboard/storage.ts';
 import { en as text } from '../../src/whiteboard/text/en.ts';
-import { linkTo } from '../../src/formats/link/link-to.ts';
+import { linkFragmentForRun } from '../../src/formats/link/link-to.ts';
 import { read, set, staged, write } from './model/staging.ts';
 import { stubTaskWorkers } from '../ports/task-workers.ts';
 import { renderApp, renderAt } from '../ui/shell/render-app.tsx';
@@ -75,7 +75,8 @@ async function perform(...actions: readonly Action[]): Promise<void> {
 const consistency = () => get.region(text.consistency);
 const availability = () => get.region(text.availability);
 const page = () => get.page('Whiteboard');
-const linkOf = ({ run, simulation }: Board): string => `#${linkTo({ run, until: simulation.now })}`;
+const linkOf = ({ run, simulation }: Board): string =>
+  `#${linkFragmentForRun({ run, until: simulation.now })}`;
 
 const PROOF = [
   cut('BKC', 'Vashi'),

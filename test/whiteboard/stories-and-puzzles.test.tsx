@@ -3,10 +3,13 @@ import { expect, test } from 'vitest';
 import { isFinished } from '../../src/course/path/marks.ts';
 import { whiteboardRunForStep } from '../../src/course/lesson/stories.ts';
 import { builtInLesson } from '../../src/course/lesson/talks.ts';
-import { ANSWERS, lessonIdOfAnswer } from '../../src/course/content/answers/list.ts';
+import { SCRIPTED_ANSWERS, lessonIdOfAnswer } from '../../src/course/content/answers/list.ts';
 import { puzzleItem } from '../../src/course/content/chapters.ts';
 import { en as text } from '../../src/whiteboard/puzzles/text/en.ts';
-import { STORY_OF_ANSWER, STORY_OF_SCENE } from '../../src/course/content/stories/index.ts';
+import {
+  STORY_BY_ANSWER_SCENE,
+  STORY_BY_CLASSIC_SCENE,
+} from '../../src/course/content/stories/index.ts';
 import { en as stories } from '../../src/course/content/stories/text/en.ts';
 import { boardFromRun, boardVerdicts } from '../../src/whiteboard/model.ts';
 import { boardShareContent } from '../../src/whiteboard/state.ts';
@@ -81,11 +84,13 @@ test('a story’s link opens the story, and Try it yourself goes on from that st
 
 test('scenes and questions about an order of messages end on a board with a violation', async () => {
   await renderAt('?whiteboard');
-  const answers = ANSWERS.filter(
-    (answer) => 'question' in answer.subject && answer.scene in STORY_OF_ANSWER,
+  const answers = SCRIPTED_ANSWERS.filter(
+    (answer) => 'question' in answer.subject && answer.scene in STORY_BY_ANSWER_SCENE,
   );
-  expect(new Set(answers.map(({ scene }) => scene))).toEqual(new Set(Object.keys(STORY_OF_ANSWER)));
-  for (const id of [...Object.keys(STORY_OF_SCENE), ...answers.map(lessonIdOfAnswer)]) {
+  expect(new Set(answers.map(({ scene }) => scene))).toEqual(
+    new Set(Object.keys(STORY_BY_ANSWER_SCENE)),
+  );
+  for (const id of [...Object.keys(STORY_BY_CLASSIC_SCENE), ...answers.map(lessonIdOfAnswer)]) {
     const lesson = builtInLesson(id)!;
     const { board } = boardFromRun(
       whiteboardRunForStep({ lesson, stepIndex: lesson.steps.length - 1 })!,

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { interpretStroke } from '../../src/whiteboard/stroke.ts';
-import { createBoardViewer } from '../../src/whiteboard/model/viewer.ts';
+import { createBoardViewTask } from '../../src/whiteboard/model/viewer.ts';
 
 // The lanes are Asha, Worli, BKC, Vashi, Ravi and Meera. Asha's write waits to go from Worli to the other replicas.
-const view = createBoardViewer()({ source: 'opening' })[0]!;
+const view = createBoardViewTask()({ source: 'opening' })[0]!;
 const deliveryTo = (replica: string) => ({
   action: { kind: 'deliver', message: { between: ['worli', replica] } },
 });

@@ -23,7 +23,7 @@ function createShareLink(
   return link ?? { fragment: '', omittedBranchCount: 0 };
 }
 
-export function createOpenActions(app: Parts) {
+export function createOpenAndShareActions(app: Parts) {
   const { store, opener, ownRun, lazyCode, ports } = app;
   return {
     openScenario: (scenario) => {
@@ -69,10 +69,10 @@ export function createOpenActions(app: Parts) {
     startOpeningHopByHop: () => opener.startOpening(true),
     openLink: (...args) => lazyCode.whenLoaded((code) => code.openLink(app, ...args)),
     openFile: (text) =>
-      lazyCode.whenLoaded((code) => code.openAndPlay(app, code.parseRunFileText(text))),
+      lazyCode.whenLoaded((code) => code.playOpenedFile(app, code.parseRunFileText(text))),
     openTextFile: async (file) => {
       const code = await lazyCode.fetch();
-      if (code) code.openAndPlay(app, await code.openFileAndSaveTopology(file, app.work));
+      if (code) code.playOpenedFile(app, await code.openFileAndSaveTopology(file, app.work));
     },
     link: (options) => createShareLink(app, options),
     dismissSharedBanner: (play) =>

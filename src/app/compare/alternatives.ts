@@ -1,4 +1,8 @@
-import { MODES, isSameExceptInterventions, resolveScenario } from '../../engine/internal.ts';
+import {
+  SWITCHABLE_MODES,
+  isSameExceptInterventions,
+  resolveScenario,
+} from '../../engine/internal.ts';
 import type { Mode, Run, Scenario } from '../../engine/internal.ts';
 import { displayedDataOf, withFocus } from '../run/focus.ts';
 import type { DisplayedData } from '../run/focus.ts';
@@ -63,7 +67,7 @@ export class OtherModeRuns {
     // True if the Raft leader replicates its log only at intervals. The other modes replicate
     // immediately, so a comparison with them would be unfair and is not offered.
     const isBatched = service?.settings.raft?.shipEvery !== undefined;
-    const modes = service?.settings.nakamoto ? CHAIN_MODES : MODES;
+    const modes = service?.settings.nakamoto ? CHAIN_MODES : SWITCHABLE_MODES;
     this.modes =
       service && !service.isFlow && !service.hasFrontServices && !isBatched
         ? modes.filter((mode) => mode !== currentMode)

@@ -11,7 +11,7 @@ import type { OpenWorkerChannel } from '../../worker/client/channel.ts';
 import { checkpointOf } from '../../worker/shared/messages.ts';
 import type { RunFailure } from '../../worker/shared/messages.ts';
 import type { RunSummary } from '../../worker/shared/summary-types.ts';
-import { countReplies } from '../run/recounts.ts';
+import { countOperationOutcomes } from '../run/recounts.ts';
 import type { PrefetchedSnapshot, SummaryOfRun } from '../run/run-view.ts';
 
 /**
@@ -59,7 +59,7 @@ export class PrefetchedRun {
       this.snapshot = { ...this.snapshot, summary };
       this.latestSummary = { run: this.targetRun, focus: this.client.focus, summary };
       // The result is unused. The call fills a cache, so that showing this run later is fast.
-      countReplies(summary.operations);
+      countOperationOutcomes(summary.operations);
     },
     onFrame: (frame, lookahead, settled) => {
       this.latestFrame = { time: frame.time, settled: settled && this.targetRun !== null };

@@ -19,7 +19,7 @@ import type { Problem, Run, Scenario } from '../../engine/internal.ts';
 import { parseMigratedJson } from '../../formats/scenario/migrated-json.ts';
 import { serializeSystemFile } from '../../formats/scenario/system-file.ts';
 import { parseRunFile } from '../persistence/documents.ts';
-import type { OpenResult } from '../persistence/documents.ts';
+import type { OpenRunResult } from '../persistence/documents.ts';
 import type { TextFile } from '../state/state.ts';
 import type { WorkLibrary } from '../state/work.ts';
 import { scenarioToWorkContent } from './scenario-content.ts';
@@ -80,7 +80,7 @@ export function parseDraft(text: string): Scenario | null {
 export async function openFileAndSaveTopology(
   file: TextFile,
   work: WorkLibrary,
-): Promise<OpenResult> {
+): Promise<OpenRunResult> {
   const opened = await parseRunFile(file);
   const run = opened.ok && opened.link.run;
   const draft = run && typeof run.scenario !== 'string' && !isBoardRun(run) && draftFromRun(run);

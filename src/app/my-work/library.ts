@@ -14,7 +14,7 @@ import type { ListableStorage } from '../state/storage.ts';
 import { WORK_KINDS } from '../state/work.ts';
 import type {
   WorkContent,
-  WorkDocument,
+  WorkItemHandle,
   WorkItem,
   WorkLibrary,
   WorkStatus,
@@ -128,7 +128,7 @@ export function createWorkLibrary(storage: ListableStorage): WorkLibrary {
       .sort((a, b) => b.savedAt - a.savedAt);
   }
 
-  function open(item?: WorkItem): WorkDocument {
+  function open(item?: WorkItem): WorkItemHandle {
     let last = item;
     return {
       id: () => last?.id ?? null,

@@ -22,25 +22,25 @@ import { MAX_RUN_FILE_BYTES, lineOfField, readRunFile } from '../../formats/scen
 import type { RunFile } from '../../formats/scenario/run-file.ts';
 import { LINK_DEFAULTS, decodeLink } from '../../formats/link/link.ts';
 import type { LinkContent, LinkLimits, LinkProblem } from '../../formats/link/link.ts';
-import { PLAYBACK_START_TIME } from '../run/first-run.ts';
+import { DEFAULT_PLAYBACK_START_TIME } from '../run/first-run.ts';
 import { MAX_RUN_TIME } from '../run/pacing.ts';
 import type { Notice, State, TextFile } from '../state/state.ts';
 import { readShortFragment } from '../../formats/link/short-address.ts';
 import { FILE_TOO_LONG_PROBLEM } from '../../formats/scenario/json.ts';
 
-export interface OpenFailure {
+export interface OpenRunFailure {
   readonly ok: false;
   readonly notice: Notice;
 }
 /** The result of decoding a share link or a run file. */
-export type OpenResult =
+export type OpenRunResult =
   | {
       readonly ok: true;
       readonly link: LinkContent;
       /** A warning to show with the opened file, such as one about an implausible value. */
       readonly warning?: Notice;
     }
-  | OpenFailure;
+  | OpenRunFailure;
 
 /**
  * Builds the error notice for an invalid share link or file. The notice names the faulty item by
@@ -50,7 +50,7 @@ function openFailure(
   key: 'link' | 'file',
   problem: LinkProblem | Problem,
   data?: unknown,
-): OpenFailure {
+): OpenRunFailure {
   const field = 'field' in problem ? problem.field : problem.path;
   const other = problem.parameters['with'];
   const name = nameAt(data, field);
@@ -84,12 +84,12 @@ function nameAt(data: unknown, path: string): string | null {
 const NAME_LENGTH_MAX = 40;
 
 /** Decodes the URL fragment of a share link. A run that exceeds the app's limits is truncated. */
-export function decodeFragment(fragment: string, limits?: LinkLimits): OpenResult {
+export function decodeFragment(fragment: string, limits?: LinkLimits): OpenRunResult {
   const link = readShortFragment(fragment);
   if (link) return { ok: true, link };
   const read = decodeLink(fragment, { limits, cutsShort: true });
   return read.ok
-    ? { ok: true, link: truncateToLimits(read.value) }
+    ? { ok: true, link: truncateRunToLimits(read.value) }
     : openFailure('link', read.problem);
 }
 
@@ -97,7 +97,7 @@ export function decodeFragment(fragment: string, limits?: LinkLimits): OpenResul
  * Truncates a link's run to what the app can play. The run ends no later than the maximum playback
  * time. If the link had too many interventions, the run ends at the last one that fits the limit.
  */
-export function truncateToLimits(link: LinkContent): LinkContent {
+export function truncateRunToLimits(link: LinkContent): LinkContent {
   const { run, isCutShort } = link;
   const isFull = isCutShort && run.interventions.length === LIMITS.interventions;
   const end = Math.min(MAX_RUN_TIME, isFull ? run.interventions.at(-1)!.at : Infinity);
@@ -111,17 +111,17 @@ export function truncateToLimits(link: LinkContent): LinkContent {
   return { ...link, ...played, branches, playhead: end, prefixHash: null, isCutShort: true };
 }
 
-export function parseRunFileText(text: string): OpenResult {
+export function parseRunFileText(text: string): OpenRunResult {
   const read = readRunFile(text);
   return read.ok ? asLink(read.file) : openFailure('file', read.problem, read.data);
 }
 
-export async function parseRunFile(file: TextFile): Promise<OpenResult> {
+export async function parseRunFile(file: TextFile): Promise<OpenRunResult> {
   const text = await readFileText(file);
   return typeof text === 'string' ? parseRunFileText(text) : text;
 }
 
-export async function readFileText(file: TextFile): Promise<string | OpenFailure> {
+export async function readFileText(file: TextFile): Promise<string | OpenRunFailure> {
   if (file.size > MAX_RUN_FILE_BYTES) return openFailure('file', FILE_TOO_LONG_PROBLEM);
   try {
     return await decodeFileText(new Uint8Array(await file.arrayBuffer()));
@@ -135,7 +135,7 @@ export function runFileText(run: Run, playhead?: Micros): string {
   return JSON.stringify(playhead === undefined ? run : { ...run, playhead });
 }
 
-function asLink(file: RunFile): OpenResult {
+function asLink(file: RunFile): OpenRunResult {
   const { run, playhead, json } = file;
   const scenario = resolveScenario(run);
   if (!scenario.ok) {
@@ -146,7 +146,7 @@ function asLink(file: RunFile): OpenResult {
   }
   const last = run.interventions.reduce(
     (end, intervention) => Math.max(end, intervention.at),
-    PLAYBACK_START_TIME,
+    DEFAULT_PLAYBACK_START_TIME,
   );
   const link = {
     ...LINK_DEFAULTS,

@@ -157,7 +157,7 @@ export function writeStoredText(storage: Storage, text: string, key: string): bo
 }
 
 /** The storage key of the background traffic level that was last chosen in this tab. */
-export const TRAFFIC_KEY = 'cap-local-traffic';
+export const TRAFFIC_LEVEL_STORAGE_KEY = 'cap-local-traffic';
 
 /**
  * Returns true if background traffic was last switched off in this tab. New runs then start without
@@ -165,7 +165,7 @@ export const TRAFFIC_KEY = 'cap-local-traffic';
  */
 export function wasTrafficSwitchedOff(tab: Storage): boolean {
   try {
-    return tab.getItem(TRAFFIC_KEY) === 'off';
+    return tab.getItem(TRAFFIC_LEVEL_STORAGE_KEY) === 'off';
   } catch {
     return false;
   }
@@ -173,7 +173,7 @@ export function wasTrafficSwitchedOff(tab: Storage): boolean {
 
 export function writeTrafficLevel(tab: Storage, level: TrafficLevel): void {
   try {
-    tab.setItem(TRAFFIC_KEY, level);
+    tab.setItem(TRAFFIC_LEVEL_STORAGE_KEY, level);
   } catch {
     // Ignore full or blocked storage: the next run then starts with the default light traffic.
   }

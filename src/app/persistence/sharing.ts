@@ -12,7 +12,7 @@ import { encodeLink } from '../../formats/link/link.ts';
 import type { LinkContent } from '../../formats/link/link.ts';
 import { MAX_LINK_BRANCHES } from '../../formats/link/others.ts';
 import { branchesToShare } from '../run/branch-tree.ts';
-import { PLAYBACK_START_TIME } from '../run/first-run.ts';
+import { DEFAULT_PLAYBACK_START_TIME } from '../run/first-run.ts';
 import type {
   Branch,
   ShareLinkOptions,
@@ -33,7 +33,9 @@ export const EARLIER_START_OFFSET: Micros = 3_000_000;
  */
 function beginning({ scenario, run }: State): Micros {
   const interventions = playedInterventions(scenario, run);
-  return interventions.some(({ at }) => at < PLAYBACK_START_TIME) ? 0 : PLAYBACK_START_TIME;
+  return interventions.some(({ at }) => at < DEFAULT_PLAYBACK_START_TIME)
+    ? 0
+    : DEFAULT_PLAYBACK_START_TIME;
 }
 
 /** Playback of a shared link starts this long before the first intervention, so that the viewer sees it happen. */

@@ -20,7 +20,7 @@ export const isScriptOver = (state: PlayerState): boolean => currentPrompt(state
  * Returns the value of the `data-step` attribute, which selects the screen's layout. Only the
  * opening changes the layout from step to step.
  */
-export const layoutStepOf = (state: PlayerState): string =>
+export const screenLayoutStepId = (state: PlayerState): string =>
   inOpening(state) ? state.guided!.step.id : 'free';
 
 /** Returns the id of the demo that is playing or showing its ending, or null if there is none. */
@@ -34,7 +34,7 @@ export const currentLessonPosition = ({ guided }: PlayerState): LessonPosition |
  * Returns true while the app plays an answer, which is a lesson that answers one question or
  * explains one safeguard, bug or database.
  */
-export function isPlayingAnswer(state: PlayerState): boolean {
+export function isPlayingScriptedAnswer(state: PlayerState): boolean {
   const source = currentLessonPosition(state)?.source;
   return typeof source === 'string' && source.startsWith(ANSWER_LESSON_ID_PREFIX);
 }

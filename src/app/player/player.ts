@@ -18,14 +18,14 @@ import { shallow } from 'zustand/vanilla/shallow';
 import { areAllConditionsMet, isSameRun } from '../../engine/internal.ts';
 import type { Micros, Run, DemoAction } from '../../engine/internal.ts';
 import { leaveViolationView } from '../run/moments.ts';
-import { REWIND_MS } from '../run/pacing.ts';
+import { REWIND_ANIMATION_MS } from '../run/pacing.ts';
 import type { PlaybackLimits } from '../run/session-ports.ts';
 import type { RunSession } from '../run/session.ts';
 import { isHopByHop } from '../run/watched.ts';
 import type { State, StoreAndActions } from '../state/state.ts';
 import { initialDialStop, moveToAdjacentDialStop } from './dial-stops.ts';
 import { guidedStateAtStep, isActionAwaited, isInputPrompted, isNarrated } from './guided.ts';
-import { waitsForPress } from './waits-for-press.ts';
+import { waitsForNextButton } from './waits-for-press.ts';
 import { performAsUser } from './perform.ts';
 import type { GuidedState, Prompt, Script, ScriptStep, StepAction, StepStart } from './script.ts';
 
@@ -259,7 +259,7 @@ export class Player {
       if (this.verdictShownMs >= VERDICT_MS) this.update({ isVerdictUnread: false });
     }
     const isEnding = guided.phase === 'playing' && readings !== null && this.isAtStop(guided);
-    const isRead = playing && guided.phase === 'done' && !waitsForPress(guided, this.state);
+    const isRead = playing && guided.phase === 'done' && !waitsForNextButton(guided, this.state);
     if (guided.phase === 'done') this.moveOnIfRead();
     else if (isEnding) {
       this.readingsAwaitedMs += elapsedMs;
@@ -335,7 +335,7 @@ export class Player {
     const { run, summary, reducedMotion } = this.state;
     if (action.kind === 'replay') {
       const { at } = this.checkpoints.findLast(({ guided }) => guided.step.id === action.fromStep)!;
-      const rewindMs = reducedMotion ? 0 : REWIND_MS;
+      const rewindMs = reducedMotion ? 0 : REWIND_ANIMATION_MS;
       this.session.load({ ...run, mode: action.mode }, at, { savesBranch: true, rewindMs });
     } else if (!isInputPrompted(this.state)) performAsUser(this.app, action);
     // Send the intervention directly to the session. If it went through the app's actions,
@@ -396,7 +396,7 @@ export class Player {
   private moveOnIfRead(): void {
     if (this.isStepping) return;
     const guided = this.state.guided!;
-    if (!waitsForPress(guided, this.state) && this.resultShownMs >= (guided.step.pauseMs ?? 0))
+    if (!waitsForNextButton(guided, this.state) && this.resultShownMs >= (guided.step.pauseMs ?? 0))
       this.move(guided, 1);
   }
 
@@ -451,7 +451,7 @@ export class Player {
 
   private promptAt(guided: GuidedState): Prompt | null {
     if (guided.phase === 'waiting') return guided.step.prompt ?? null;
-    const isHeld = guided.phase === 'done' && waitsForPress(guided, this.state);
+    const isHeld = guided.phase === 'done' && waitsForNextButton(guided, this.state);
     return isHeld || isHopByHop({ ...this.state, guided }) ? 'next' : null;
   }
 

@@ -6,7 +6,7 @@ import type { GuidedState } from './script.ts';
  * Returns true if a finished step waits for the user to press Next, instead of advancing
  * automatically.
  */
-export function waitsForPress(
+export function waitsForNextButton(
   { script, index, step: { pauseMs = 0 } }: GuidedState,
   state: State,
 ): boolean {

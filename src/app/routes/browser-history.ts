@@ -65,7 +65,7 @@ function nextNumber(): number {
  * - 'run' or 'page': the entry has another run, or another page of the same run.
  * - 'nothing': the run and the page are the same.
  */
-export function syncHistoryEntry(): 'link' | 'run' | 'opening' | 'page' | 'nothing' {
+export function recordHistoryNavigation(): 'link' | 'run' | 'opening' | 'page' | 'nothing' {
   const before = shown;
   const isNew = entry().visit === undefined;
   const { visit = nextNumber(), run = visit, opening } = entry();
@@ -79,7 +79,7 @@ export function syncHistoryEntry(): 'link' | 'run' | 'opening' | 'page' | 'nothi
 function push(address: string | undefined, same: Pick<HistoryEntryState, 'run'>): void {
   const { lasting = 0, ownRunId, origin } = entry();
   history.pushState({ ...same, ownRunId, origin, lasting, inherited: lasting }, '', address);
-  syncHistoryEntry();
+  recordHistoryNavigation();
 }
 
 /** Adds a browser history entry for a new run, so that Back returns to the previous run. */

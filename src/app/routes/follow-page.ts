@@ -1,5 +1,5 @@
 import type { StoreApi } from 'zustand/vanilla';
-import { pageOnceOpened } from '../state/destinations.ts';
+import { pageAfterOpeningPanel } from '../state/destinations.ts';
 import type { State } from '../state/state.ts';
 
 /**
@@ -8,7 +8,7 @@ import type { State } from '../state/state.ts';
  */
 export function syncPageWithPanel(store: StoreApi<State>): void {
   store.subscribe((state) => {
-    const page = pageOnceOpened(state.panel, state.page);
+    const page = pageAfterOpeningPanel(state.panel, state.page);
     if (page !== state.page) store.setState({ page });
   });
 }

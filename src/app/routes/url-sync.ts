@@ -3,7 +3,7 @@
  * and its query names the open page.
  */
 
-import { readAddress } from '../../formats/link/address.ts';
+import { parseUrlParts } from '../../formats/link/address.ts';
 import type { App } from '../state/app.ts';
 import { pageInQuery, playgroundInQuery, pageQueryParameter } from '../state/destinations.ts';
 import type { AppPorts } from '../ports.ts';
@@ -12,7 +12,7 @@ import {
   historyEntryRunId,
   historyEntryPageView,
   updateHistoryEntry,
-  syncHistoryEntry,
+  recordHistoryNavigation,
   replaceEntryUrl,
   pushRunEntry,
   pushPageEntry,
@@ -47,7 +47,7 @@ function urlOf(page: PanelId | null, fragment = fragmentNow()): string {
  * parameter, or undefined if there is none.
  */
 export function cleanUpUrl(): string | undefined {
-  const { page, query, fragment } = readAddress(location.href);
+  const { page, query, fragment } = parseUrlParts(location.href);
   const address = `${page}${query && `?${query}`}${fragment ? `#${fragment}` : ''}`;
   history.replaceState(history.state, '', address);
   // Only a parameter without a value can be a mistyped page name. One with a value may have been
@@ -109,7 +109,7 @@ export function syncWithBrowserHistory(app: App, ready: (then: () => void) => vo
   // Read the new URL on `popstate`, which fires for a clicked link as well as for Back and Forward.
   // The event fires at once, so autosave cannot overwrite the URL before it is read.
   window.addEventListener('popstate', () => {
-    const changed = syncHistoryEntry();
+    const changed = recordHistoryNavigation();
     const page = pageInQuery(location.search);
     const fragment = fragmentNow();
     const ownRunId = historyEntryRunId();

@@ -1,6 +1,6 @@
 /** Compares this app's default settings with those of the real databases that it models. */
 import {
-  AS_SHIPPED_SETTING_PATH,
+  UPSTREAM_DEFAULTS_SETTING_PATH,
   UPSTREAM_DEFAULTS,
   quorumAnalysisOf,
   settingsOverridingUpstreamDefaults,
@@ -43,13 +43,13 @@ export interface DefaultsComparison {
 
 /** Returns the setting change that turns the real databases' defaults on or off. */
 export const shippedDefaultsChange = (on: boolean): SettingChange => ({
-  path: AS_SHIPPED_SETTING_PATH,
+  path: UPSTREAM_DEFAULTS_SETTING_PATH,
   value: on || null,
 });
 
 const withShipped = (run: Run, on: boolean): Run => ({
   ...run,
-  settings: [...run.settings, { path: AS_SHIPPED_SETTING_PATH, value: on }],
+  settings: [...run.settings, { path: UPSTREAM_DEFAULTS_SETTING_PATH, value: on }],
 });
 
 function serviceDefaultsOf(run: Run, on: boolean): readonly ServiceDefaults[] {

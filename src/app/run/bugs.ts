@@ -1,8 +1,8 @@
 /** Lists injectable bugs and builds the setting changes that enable or disable them. */
-import { isScriptedBug, safeguardsToDisableForBug } from '../../engine/internal.ts';
+import { isTaughtBug, safeguardsToDisableForBug } from '../../engine/internal.ts';
 import {
   INJECTABLE_BUGS,
-  MODES,
+  SWITCHABLE_MODES,
   STRATEGY_SETTING_PATH,
   modesOfProtocol,
   resolveScenario,
@@ -113,7 +113,7 @@ export function safeguardsHidingBug(name: InjectedBugName, scenario: Scenario): 
   const { id: service, settings } = mainServiceOf(scenario);
   const exposing = { ...settings, raft, dynamo, ...(readRepair && { readRepair }) };
   const exposingSafeguards = safeguardsOf({ services: { [service]: exposing } }, { service });
-  const off = isScriptedBug(name)
+  const off = isTaughtBug(name)
     ? safeguardsToDisableForBug(name)
     : exposingSafeguards.flatMap(({ id, isOn }) => (isOn ? [] : id));
   return safeguardsOf(scenario, { service }).filter(({ id, isOn }) => isOn && off.includes(id));
@@ -150,7 +150,7 @@ export function injectedBugGroups(run: Run): readonly InjectedBugGroup[] {
     }
     // These bugs are in a protocol that the run is not using, so offer to switch to a mode in which they take effect.
     const mode = bugs[0]?.profile.modes[0] ?? null;
-    return settings.switchable === true && mode && MODES.includes(mode)
+    return settings.switchable === true && mode && SWITCHABLE_MODES.includes(mode)
       ? [{ ...group, enabledBug: null, requiredMode: mode }]
       : [];
   });

@@ -10,7 +10,7 @@
  * include settings that belong to other controls, and those settings must be kept.
  */
 import {
-  MODES,
+  SWITCHABLE_MODES,
   STRATEGY_SETTING_PATH,
   isSameRunPart,
   valueAtPath,
@@ -72,7 +72,7 @@ function choicesOf(
   const options = ids.map((id): ControlOption => {
     const settings = strategyIn(baseScenario, id);
     if (settings) return { id, settings, strategy: id };
-    const mode = MODES.find((candidate) => candidate === id);
+    const mode = SWITCHABLE_MODES.find((candidate) => candidate === id);
     return mode
       ? { id, mode, settings: [{ path: modePath(scenario), value: mode }] }
       : { id, settings: [] };
@@ -84,7 +84,7 @@ function choicesOf(
 export const choiceControlForView = (record: SystemRecord, scenario: Scenario): ChoiceControl =>
   choicesOf(
     record,
-    currentSystemView(record, scenario)?.choices ?? record.choices ?? MODES,
+    currentSystemView(record, scenario)?.choices ?? record.choices ?? SWITCHABLE_MODES,
     scenario,
   );
 
@@ -100,7 +100,7 @@ export function comparisonChoiceControl(
   scenario: Scenario,
 ): ChoiceControl {
   const offered = record ? [currentSystemView(record, scenario)?.choices, record.choices] : [];
-  const ids = offered.find((list) => list !== undefined && list.length > 0) ?? MODES;
+  const ids = offered.find((list) => list !== undefined && list.length > 0) ?? SWITCHABLE_MODES;
   return choicesOf(record, ids, scenario);
 }
 

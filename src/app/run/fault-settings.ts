@@ -1,8 +1,8 @@
 import {
   STORM_EXTRA_LOSS_RATE,
   STORM_DELAY_FACTOR,
-  parseSetPath,
-  formatSetPath,
+  parseSetInterventionPath,
+  formatSetInterventionPath,
 } from '../../engine/internal.ts';
 import type {
   SetInterventionTarget,
@@ -21,7 +21,7 @@ export function buildSetIntervention(
   value: number,
 ): UntimedIntervention {
   const rounded = what === 'loss' ? Math.round(value * 1_000_000) / 1_000_000 : Math.round(value);
-  return { kind: 'set', path: formatSetPath({ what, id }), value: rounded };
+  return { kind: 'set', path: formatSetInterventionPath({ what, id }), value: rounded };
 }
 
 /** Returns the fibre's typical one-way latency, including the delay added by active faults. */
@@ -44,4 +44,5 @@ export function currentLossRate({ loss: usual = 0 }: Fibre, fault: FibreFault | 
  * Parses the path of a `set` intervention into what it changes. Returns null if the path is
  * invalid.
  */
-export const setTargetOfPath = (path: string): SetInterventionTarget | null => parseSetPath(path);
+export const setTargetOfPath = (path: string): SetInterventionTarget | null =>
+  parseSetInterventionPath(path);

@@ -13,7 +13,7 @@ export const OPENING_LEADER = 'bkc';
  * The simulated time at which playback starts. The first second is skipped, because it is spent
  * electing a leader.
  */
-export const PLAYBACK_START_TIME: Micros = 1_000_000;
+export const DEFAULT_PLAYBACK_START_TIME: Micros = 1_000_000;
 
 export const OPENING_SCENARIO = 'mumbai';
 

@@ -1,5 +1,5 @@
 export {
-  shardsOf,
+  otherShardsOf,
   WRITE_KIND_BY_VALUE_KIND,
   focusOperationFilter,
   valueKindOfKey,

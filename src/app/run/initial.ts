@@ -8,16 +8,16 @@ import {
   WHOLE_RUN_WINDOW,
 } from '../../engine/internal.ts';
 import type { Mode, Run, Scenario, SessionStatus } from '../../engine/internal.ts';
-import { partitionSidesFor, mainService } from '../../worker/shared/groups.ts';
+import { partitionSidesFor, mainServiceSettings } from '../../worker/shared/groups.ts';
 import { phoneKeyOf, displayedDataOf } from '../../worker/shared/focus.ts';
 import type { RunCheckpoint } from '../../worker/shared/messages.ts';
 import type { Meters, RunSummary } from '../../worker/shared/summary-types.ts';
-import { PLAYBACK_START_TIME, OPENING_SCENARIO, OPENING_SEED } from './first-run.ts';
+import { DEFAULT_PLAYBACK_START_TIME, OPENING_SCENARIO, OPENING_SEED } from './first-run.ts';
 import { DEFAULT_PACE } from './pace.ts';
 import type { Preferences, State } from '../state/state.ts';
 
 /** The settings of every new playground run, apart from its traffic level. */
-export const STANDARD_SETTINGS: Run['settings'] = [
+export const STANDARD_PLAYGROUND_SETTINGS: Run['settings'] = [
   { path: HEDGED_REQUESTS_SETTING_PATH, value: true },
 ];
 
@@ -37,12 +37,12 @@ export function blankRun(scenario: string, seed: number, mode?: Mode): Run {
  * Returns a checkpoint of the introduction's run, with no faults, at the time when a leader has
  * been elected.
  */
-export function freshCheckpoint(): RunCheckpoint {
+export function faultFreeOpeningCheckpoint(): RunCheckpoint {
   const run = blankRun(OPENING_SCENARIO, OPENING_SEED);
   return {
     run,
-    playhead: PLAYBACK_START_TIME,
-    playedUntil: PLAYBACK_START_TIME,
+    playhead: DEFAULT_PLAYBACK_START_TIME,
+    playedUntil: DEFAULT_PLAYBACK_START_TIME,
     branches: [],
     undone: [],
   };
@@ -136,7 +136,7 @@ export function initialSummary(scenario: Scenario): RunSummary {
     reads: { sides: {}, outcomes: NONE, wholeRun: NONE },
     breaksInvariant: false,
     promisesLinearizability: false,
-    replicaCount: mainService(scenario).hosts.length,
+    replicaCount: mainServiceSettings(scenario).hosts.length,
     downHosts: [],
     stockSales: null,
     cutPositions: {},
@@ -144,8 +144,8 @@ export function initialSummary(scenario: Scenario): RunSummary {
     switchedMode: null,
     faults: { blocked: [], held: [], fibres: {}, hosts: {}, moved: {} },
     displayValues: null,
-    replicaHosts: mainService(scenario).hosts,
-    groups: partitionSidesFor(scenario, [], mainService(scenario).mode),
+    replicaHosts: mainServiceSettings(scenario).hosts,
+    groups: partitionSidesFor(scenario, [], mainServiceSettings(scenario).mode),
     phones: scenario.clients.flatMap((client) => {
       const key = phoneKeyOf(scenario, focus, client);
       if (key === null) return [];
@@ -189,7 +189,7 @@ export function initialState(
     replayProgress: null,
     run: blankRun(OPENING_SCENARIO, OPENING_SEED),
     scenario,
-    mode: mainService(scenario).mode,
+    mode: mainServiceSettings(scenario).mode,
     guided: null,
     playing: true,
     playhead: 0,

@@ -6,7 +6,7 @@ import {
   FIRST_LEADER_SETTING_PATH,
   REPLICAS_SETTING_PATH,
   layoutsOfIncreasingSize,
-  isReplicationFactor,
+  isReplicationFactorPath,
   isDefaultLayout,
   layoutSettingValue,
 } from '../../engine/internal.ts';
@@ -38,7 +38,9 @@ export function offeredLayouts({ map, counts }: ReplicaLayout): ReplicaLayout[] 
  * would distort a comparison of their latencies.
  */
 export const layoutChanges = (run: Run, layout: ReplicaLayout): SettingChange[] => [
-  ...run.settings.flatMap(({ path }) => (isReplicationFactor(path) ? { path, value: null } : [])),
+  ...run.settings.flatMap(({ path }) =>
+    isReplicationFactorPath(path) ? { path, value: null } : [],
+  ),
   {
     path: REPLICAS_SETTING_PATH,
     value: isDefaultLayout(layout) ? null : layoutSettingValue(layout),

@@ -140,7 +140,7 @@ export const modeAndSettingsKey = ({ mode, settings }: Run): string =>
  * Returns the time of the last intervention up to the playhead, not counting client requests.
  * Returns null if there is none.
  */
-export function lastChangeTime(
+export function lastNonRequestInterventionTime(
   interventions: readonly Intervention[],
   playhead: Micros,
 ): Micros | null {

@@ -4,7 +4,7 @@ import type { Lookahead } from '../../worker/shared/messages.ts';
 import {
   DEFAULT_PACE,
   electionSpeed,
-  lastChangeTime,
+  lastNonRequestInterventionTime,
   nextPace,
   modeAndSettingsKey,
   scenarioPacingOf,
@@ -21,7 +21,7 @@ export const MAX_RUN_TIME: Micros = LIMITS.played;
 export const MAX_FRAME_GAP_MS = 500;
 
 /** The length of the rewind animation before a replay. */
-export const REWIND_MS = 600;
+export const REWIND_ANIMATION_MS = 600;
 /**
  * The minimum simulated time by which one press advances step-by-step playback. This is about one
  * network hop within Mumbai.
@@ -125,7 +125,10 @@ export class PlaybackClock {
   /** Updates the speed, and returns the simulated time by which the playhead should advance. */
   advance(position: PlaybackPosition): Micros {
     const { playhead, scenario, interventions, lookahead, inLesson } = position;
-    const change = lastChangeTime([...scenario.timeline, ...interventions], playhead);
+    const change = lastNonRequestInterventionTime(
+      [...scenario.timeline, ...interventions],
+      playhead,
+    );
     const { modeChangedAt } = this;
     const latest = modeChangedAt === null ? change : Math.max(change ?? 0, modeChangedAt);
     // Cache the scenario's pacing, because this runs every frame and the scenario rarely changes.

@@ -6,7 +6,7 @@ import type { Micros } from '../../engine/internal.ts';
 import type { SettingChange } from '../state/state.ts';
 import { tunableFieldChange, clientTimeoutChanges } from './tunable.ts';
 import type { QuorumSettings, TunableService } from './tunable.ts';
-import { modeFieldPath } from './tuning.ts';
+import { serviceFieldPath } from './tuning.ts';
 
 const REPLICAS = 5;
 
@@ -39,7 +39,7 @@ export function availableQuorumPresets({
 
 /** Returns the setting changes that apply a quorum preset to the service. */
 export const presetChanges = (tunable: TunableService, preset: QuorumPreset): SettingChange[] => [
-  { path: modeFieldPath(tunable.serviceId, 'dynamo.n'), value: REPLICAS },
+  { path: serviceFieldPath(tunable.serviceId, 'dynamo.n'), value: REPLICAS },
   tunableFieldChange(tunable, 'read', preset.read),
   tunableFieldChange(tunable, 'write', preset.write),
   tunableFieldChange(tunable, 'quorum', 'strict'),

@@ -2,7 +2,7 @@
  * Incrementally computes the history statistics that the introduction and the map need on every
  * update.
  */
-import { isServed } from '../../engine/internal.ts';
+import { isAnswered } from '../../engine/internal.ts';
 import type { OperationRecord } from '../../engine/internal.ts';
 import { IncrementalCounterCache } from './running-count.ts';
 
@@ -12,7 +12,7 @@ type Operations = readonly OperationRecord[];
  * Counts of operations: all that have finished (`closed`), those that were served (`answered`), and
  * those with an `unknown` outcome.
  */
-export interface ReplyCounts {
+export interface OperationOutcomeCounts {
   readonly closed: number;
   readonly answered: number;
   readonly unknown: number;
@@ -28,7 +28,7 @@ class Recount {
 
   onCompleted(operation: OperationRecord): void {
     this.outcomes.closed++;
-    if (isServed(operation)) this.outcomes.answered++;
+    if (isAnswered(operation)) this.outcomes.answered++;
     if (operation.outcome === 'unknown') this.outcomes.unknown++;
   }
 }
@@ -37,7 +37,7 @@ const recounts = new IncrementalCounterCache<Recount>();
 const recountOf = (operations: Operations): Recount =>
   recounts.counterFor(operations, () => new Recount());
 
-export const countReplies = (operations: Operations): ReplyCounts => ({
+export const countOperationOutcomes = (operations: Operations): OperationOutcomeCounts => ({
   ...recountOf(operations).outcomes,
 });
 

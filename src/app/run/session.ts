@@ -17,11 +17,11 @@
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Micros, Run, Scenario, ProtocolProblem } from '../../engine/internal.ts';
-import { saveBranch } from '../../worker/shared/branches.ts';
+import { branchesWithCurrentRun } from '../../worker/shared/branches.ts';
 import type { EngineClient } from '../../worker/client/client.ts';
 import type { OpenWorkerChannel } from '../../worker/client/channel.ts';
 import type { Frame } from '../../worker/shared/frame.ts';
-import { mainService } from '../../worker/shared/groups.ts';
+import { mainServiceSettings } from '../../worker/shared/groups.ts';
 import { currentPlayground } from '../state/destinations.ts';
 import { withFocus } from './focus.ts';
 import type {
@@ -44,7 +44,7 @@ import { checkpointState } from './checkpoint-state.ts';
 import { clearUnsubscribedData, panelSubscriptionsOf } from './watched.ts';
 import type { PendingSeek } from './pending-seek.ts';
 import { inLesson, isNarrated } from '../player/guided.ts';
-import { nextPaymentStop, playKindOf } from './stepping.ts';
+import { nextPaymentStop, playStyleOf } from './stepping.ts';
 
 /**
  * The interval between periodic store updates. It is just over 200 ms, to stay under five updates
@@ -166,7 +166,8 @@ export class RunSession {
 
   load(run: Run, playhead: Micros, options: LoadOptions): void {
     const before = this.view.previousCheckpoint ?? this.checkpoint;
-    const withSavedBranch = options.savesBranch && before && saveBranch(before, before.playhead);
+    const withSavedBranch =
+      options.savesBranch && before && branchesWithCurrentRun(before, before.playhead);
     const branches = options.branches ?? (withSavedBranch || (before?.branches ?? []));
     this.pacing.load(before?.run ?? null, run, playhead);
     this.fallbacks.saveBeforeLoad(before);
@@ -226,14 +227,14 @@ export class RunSession {
    */
   intervene(interventions: readonly UntimedIntervention[]): boolean {
     return this.submit(() =>
-      this.client.intervene(this.playhead, interventions, playKindOf(this.store.getState())),
+      this.client.intervene(this.playhead, interventions, playStyleOf(this.store.getState())),
     );
   }
 
   /** Repairs all faults at the playhead. Returns false if another intervention is in progress or no run is loaded. */
   repairAll(): boolean {
     return this.submit(() =>
-      this.client.revise('repair-all', this.playhead, playKindOf(this.store.getState())),
+      this.client.revise('repair-all', this.playhead, playStyleOf(this.store.getState())),
     );
   }
 
@@ -341,7 +342,7 @@ export class RunSession {
   setFocus(shown: Scenario['shown'] | null): void {
     const scenario = withFocus(this.store.getState().scenario, shown);
     this.client.setFocus(shown);
-    this.store.setState({ scenario, mode: mainService(scenario).mode });
+    this.store.setState({ scenario, mode: mainServiceSettings(scenario).mode });
     this.view.lastCompleteFrameAt = -1;
   }
 
@@ -438,7 +439,7 @@ export class RunSession {
   }
 
   private handleLoaded(scenario: Scenario): void {
-    this.store.setState({ mode: mainService(scenario).mode, fatalError: null });
+    this.store.setState({ mode: mainServiceSettings(scenario).mode, fatalError: null });
     // During a seek the screen still shows the previous run, so store the new scenario only when the seek ends.
     if (this.frame && this.view.seek) this.view.seek.deferState({ scenario });
     else this.store.setState({ scenario });

@@ -4,7 +4,7 @@
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Micros } from '../../engine/internal.ts';
-import type { Lookahead, PlayKind } from '../../worker/shared/messages.ts';
+import type { Lookahead, PlayStyle } from '../../worker/shared/messages.ts';
 import { isScriptOver } from '../player/guided.ts';
 import type { State } from '../state/state.ts';
 
@@ -12,7 +12,7 @@ import type { State } from '../state/state.ts';
  * Returns how the user is playing the run: freely, or by stepping through a payment. The result is
  * sent to the worker with each intervention. Returns undefined while a script is playing.
  */
-export function playKindOf(state: State): PlayKind | undefined {
+export function playStyleOf(state: State): PlayStyle | undefined {
   if (state.guided && !isScriptOver(state)) return undefined;
   return state.steppedPaymentAt === null ? 'free' : 'stepping';
 }

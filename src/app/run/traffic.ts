@@ -69,7 +69,7 @@ export const trafficLevelOfSize = (size: number): TrafficLevel | undefined =>
     : TRAFFIC_LEVELS.find((level) => CLIENTS[level] === size);
 
 /** True if some clients have their own workload, and so send requests even with background traffic off. */
-export const hasScriptedClients = ({ clients, crowd }: Scenario): boolean =>
+export const hasClientsWithOwnWorkload = ({ clients, crowd }: Scenario): boolean =>
   clients.filter(({ workload }) => workload !== undefined).length > (crowd?.size ?? 0);
 
 /** Returns the settings that give a new playground run the same level of traffic as `run`. */

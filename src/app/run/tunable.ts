@@ -17,8 +17,13 @@ import type {
 } from '../../engine/internal.ts';
 import { withFocus } from './focus.ts';
 import { mainServiceOf } from './main-service.ts';
-import { REPLICA_COUNT_FIELDS, MODE_FIELDS, modeFieldPath, switchRunMode } from './tuning.ts';
-import type { ReplicaCountField, ModeField } from './tuning.ts';
+import {
+  REPLICA_COUNT_FIELDS,
+  MODE_PRESET_FIELDS,
+  serviceFieldPath,
+  switchRunMode,
+} from './tuning.ts';
+import type { ReplicaCountField, ModePresetField } from './tuning.ts';
 import type { SettingChange } from '../state/state.ts';
 
 export interface QuorumSettings {
@@ -54,7 +59,7 @@ export interface TunableService {
   readonly values: QuorumSettings;
   /** The default settings of `editedMode`, before any overrides. */
   readonly modeDefaults: QuorumSettings;
-  readonly origin: Readonly<Record<ModeField, SettingOrigin>>;
+  readonly origin: Readonly<Record<ModePresetField, SettingOrigin>>;
   readonly isReplicaCountSetByUser: boolean;
   readonly levels: readonly ConsistencyLevelName[];
   readonly quorumAnalysis: QuorumAnalysis;
@@ -96,8 +101,8 @@ export function describeTunableService(
   );
   const written = valuesOf(asWritten.value, id);
   const userSetPaths = new Set(shown.settings.map(({ path }) => path));
-  const originOf = (field: ModeField): SettingOrigin => {
-    if (userSetPaths.has(modeFieldPath(id, field))) return 'hand';
+  const originOf = (field: ModePresetField): SettingOrigin => {
+    if (userSetPaths.has(serviceFieldPath(id, field))) return 'hand';
     if (written[field] !== modeDefaults[field]) return 'service';
     return values[field] === modeDefaults[field] ? 'rule' : 'shipped';
   };
@@ -110,11 +115,12 @@ export function describeTunableService(
     editedMode: settings.mode,
     values,
     modeDefaults,
-    origin: Object.fromEntries(MODE_FIELDS.map((field) => [field, originOf(field)])) as Record<
-      ModeField,
-      SettingOrigin
-    >,
-    isReplicaCountSetByUser: userSetPaths.has(modeFieldPath(id, replicaCountField(quorumAnalysis))),
+    origin: Object.fromEntries(
+      MODE_PRESET_FIELDS.map((field) => [field, originOf(field)]),
+    ) as Record<ModePresetField, SettingOrigin>,
+    isReplicaCountSetByUser: userSetPaths.has(
+      serviceFieldPath(id, replicaCountField(quorumAnalysis)),
+    ),
     levels: levelsFor(quorumAnalysis, [values.read, values.write]).filter(
       (level) => !isSerialLevel(level) || supportsSerialLevels(settings),
     ),
@@ -222,7 +228,9 @@ export function changesToResetTunable({
   clientTimeouts,
 }: TunableService): SettingChange[] {
   return [
-    ...[...MODE_FIELDS, ...REPLICA_COUNT_FIELDS].map((field) => modeFieldPath(serviceId, field)),
+    ...[...MODE_PRESET_FIELDS, ...REPLICA_COUNT_FIELDS].map((field) =>
+      serviceFieldPath(serviceId, field),
+    ),
     ...clientTimeouts.clientIds.flatMap((id) => [
       `clients.${id}.deadline`,
       `clients.${id}.retries`,
@@ -231,12 +239,12 @@ export function changesToResetTunable({
 }
 
 /** Returns the setting change that sets one of the service's quorum fields. */
-export function tunableFieldChange<F extends ModeField>(
+export function tunableFieldChange<F extends ModePresetField>(
   { serviceId }: TunableService,
   field: F,
   value: QuorumSettings[F],
 ): SettingChange {
-  return { path: modeFieldPath(serviceId, field), value };
+  return { path: serviceFieldPath(serviceId, field), value };
 }
 
 /**
@@ -280,8 +288,8 @@ export function replicaCountChanges(
     return (typeof asked === 'number' ? asked : (REPLICAS_NEEDED[asked] ?? 0)) > all;
   });
   return [
-    { path: modeFieldPath(serviceId, replicaCountField(quorumAnalysis)), value: count },
-    ...tooMany.map((field) => ({ path: modeFieldPath(serviceId, field), value: all })),
+    { path: serviceFieldPath(serviceId, replicaCountField(quorumAnalysis)), value: count },
+    ...tooMany.map((field) => ({ path: serviceFieldPath(serviceId, field), value: all })),
   ];
 }
 

@@ -14,7 +14,7 @@ import type { SettingChange, RunWithSavedSettings } from '../state/state.ts';
 type Settings = Run['settings'];
 
 /** Fields that a mode's preset controls, as paths relative to the service. */
-export const MODE_FIELDS = [
+export const MODE_PRESET_FIELDS = [
   'read',
   'write',
   'quorum',
@@ -23,18 +23,20 @@ export const MODE_FIELDS = [
   'dynamo.antiEntropyInterval',
   'dynamo.timestampSource',
 ] as const;
-export type ModeField = (typeof MODE_FIELDS)[number];
+export type ModePresetField = (typeof MODE_PRESET_FIELDS)[number];
 
-/** The replication factor settings, overall and per region. Unlike `MODE_FIELDS`, they survive a mode change. */
+/** The replication factor settings, overall and per region. Unlike `MODE_PRESET_FIELDS`, they survive a mode change. */
 export const REPLICA_COUNT_FIELDS = ['dynamo.n', 'dynamo.perRegion'] as const;
 export type ReplicaCountField = (typeof REPLICA_COUNT_FIELDS)[number];
 
 /** Returns the path of the run setting for `field` of `service`. */
-export const modeFieldPath = (service: string, field: ModeField | ReplicaCountField): string =>
-  `services.${service}.${field}`;
+export const serviceFieldPath = (
+  service: string,
+  field: ModePresetField | ReplicaCountField,
+): string => `services.${service}.${field}`;
 
 function split(settings: Settings, service: string): { modeSettings: Settings; rest: Settings } {
-  const paths = new Set(MODE_FIELDS.map((field) => modeFieldPath(service, field)));
+  const paths = new Set(MODE_PRESET_FIELDS.map((field) => serviceFieldPath(service, field)));
   return {
     modeSettings: settings.filter(({ path }) => paths.has(path)),
     rest: settings.filter(({ path }) => !paths.has(path)),

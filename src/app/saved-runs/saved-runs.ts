@@ -28,7 +28,7 @@ import {
   writeStoredText,
 } from '../persistence/saved.ts';
 import { buildShareLink } from '../persistence/sharing.ts';
-import { currentLessonPosition, isPlayingAnswer } from '../player/guided.ts';
+import { currentLessonPosition, isPlayingScriptedAnswer } from '../player/guided.ts';
 import { perApp } from '../state/per-app.ts';
 import type { State } from '../state/state.ts';
 import type { Storage } from '../state/storage.ts';
@@ -288,7 +288,8 @@ class SavedRuns {
       this.dropOldest();
     // Remember an unfinished lesson only if the user is studying it. Skip lessons that are
     // embedded, that answer a single question, or that a program steps through to make slides.
-    const isStudied = !state.embedded && !isPlayingAnswer(state) && !this.app.player.isStepping;
+    const isStudied =
+      !state.embedded && !isPlayingScriptedAnswer(state) && !this.app.player.isStepping;
     if (!isStudied || !currentLessonPosition(state)) return;
     const { index, script } = state.guided!;
     writeStoredText(

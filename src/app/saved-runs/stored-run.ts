@@ -9,7 +9,7 @@ import {
   decodeFragment,
   parseRunFileText,
   runFileText,
-  truncateToLimits,
+  truncateRunToLimits,
 } from '../persistence/documents.ts';
 import { NO_STORAGE, toNonNegativeInteger, readStoredText } from '../persistence/saved.ts';
 import { compactBranches } from '../run/branch-tree.ts';
@@ -108,7 +108,7 @@ export function decodeStoredRun({
   if (!whole) return null;
   const address = fragment === '' ? null : decodeFragment(fragment);
   if (!address?.ok)
-    return truncateToLimits({ ...whole, ...playbackPositionOf({ playhead, playedUntil }) });
+    return truncateRunToLimits({ ...whole, ...playbackPositionOf({ playhead, playedUntil }) });
   const { branches, savedTunableSettings = [] } = whole;
   return { ...address.link, branches, savedTunableSettings };
 }

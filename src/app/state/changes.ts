@@ -6,7 +6,7 @@ import type { Intervention, Micros, Run } from '../../engine/internal.ts';
 import type { Branch } from '../../worker/shared/summary-types.ts';
 
 /** A snapshot of the run and its playhead, which undo or redo can restore. */
-export interface RunVersion {
+export interface RunUndoSnapshot {
   readonly run: Run;
   /**
    * The id of the user's own run, or null if the run was a temporary one, such as a lesson or a
@@ -34,8 +34,8 @@ export interface RunChange {
    * - `run`: another run replaced the run.
    */
   readonly kind: 'rule' | 'numbers' | 'seed' | 'start' | 'run';
-  readonly before: RunVersion;
-  readonly after: RunVersion;
+  readonly before: RunUndoSnapshot;
+  readonly after: RunUndoSnapshot;
 }
 
 /** Undo and redo stacks (newest last) for changes that replace the whole run, such as a new mode, settings or seed. */
@@ -46,7 +46,7 @@ export interface UndoHistory {
 
 export interface UndoStep {
   readonly change: RunChange;
-  readonly targetVersion: RunVersion;
+  readonly targetVersion: RunUndoSnapshot;
   readonly changes: UndoHistory;
 }
 
@@ -57,13 +57,20 @@ const sameInterventions = (a: Run, b: Run): boolean =>
  * Returns the run to show after an undo or redo. The playhead does not move if only the mode
  * (`rule`), the settings (`numbers`) or the seed changes.
  */
-function versionToShow({ kind }: RunChange, to: RunVersion, now: RunVersion): RunVersion {
+function versionToShow(
+  { kind }: RunChange,
+  to: RunUndoSnapshot,
+  now: RunUndoSnapshot,
+): RunUndoSnapshot {
   const staying = kind === 'rule' || kind === 'numbers' || kind === 'seed';
   return staying ? { ...to, playhead: now.playhead, playedUntil: now.playedUntil } : to;
 }
 
 /** Undoes the last change. Returns null if there is no change, or if a later intervention must be undone first. */
-export function undoRunChange({ done, undone }: UndoHistory, now: RunVersion): UndoStep | null {
+export function undoRunChange(
+  { done, undone }: UndoHistory,
+  now: RunUndoSnapshot,
+): UndoStep | null {
   const last = done.at(-1);
   if (!last) return null;
   if (now.run.interventions.length > 0 && !sameInterventions(last.after.run, now.run)) return null;
@@ -76,7 +83,10 @@ export function undoRunChange({ done, undone }: UndoHistory, now: RunVersion): U
  * Redoes the last undone change. Returns null if there is none, or if an intervention must be
  * redone first.
  */
-export function redoRunChange({ done, undone }: UndoHistory, now: RunVersion): UndoStep | null {
+export function redoRunChange(
+  { done, undone }: UndoHistory,
+  now: RunUndoSnapshot,
+): UndoStep | null {
   const change = undone.at(-1);
   if (!change || !sameInterventions(change.before.run, now.run)) return null;
   const changes = { done: [...done, change], undone: undone.slice(0, -1) };
@@ -84,7 +94,11 @@ export function redoRunChange({ done, undone }: UndoHistory, now: RunVersion): U
 }
 
 /** Undoes one change after another until the current run is `run`. Returns null if the undo stack runs out first. */
-export function undoUntilRun(run: Run, changes: UndoHistory, now: RunVersion): UndoStep | null {
+export function undoUntilRun(
+  run: Run,
+  changes: UndoHistory,
+  now: RunUndoSnapshot,
+): UndoStep | null {
   const step = undoRunChange(changes, now);
   return !step || step.targetVersion.run === run
     ? step

@@ -4,7 +4,7 @@
  */
 
 import { panelDescriptorOf, panelIds } from './panels.ts';
-import type { PanelId, Playground, State } from './state.ts';
+import type { PanelId, PlaygroundMap, State } from './state.ts';
 import { inOpening, inLesson, isPlayingRecording } from '../player/guided.ts';
 import { LAYOUT_MAPS, protocolSourceOf } from '../../engine/internal.ts';
 import type { LinkContent } from '../../formats/link/link.ts';
@@ -14,7 +14,7 @@ export const PLAYGROUNDS = {
   mumbai: 'playground',
   'india-five-cities': 'india-five-cities',
   india: 'india',
-} as const satisfies Record<Playground, string>;
+} as const satisfies Record<PlaygroundMap, string>;
 
 /**
  * Returns true if the panel is a page, which is shown instead of the run. A page has its own URL
@@ -37,7 +37,7 @@ const pageAddresses = (): Record<PanelId, string> =>
  * Returns the page that is on screen once `panel` has opened, or null if the run is shown. `page`
  * is the page that was open before, if any.
  */
-export function pageOnceOpened(panel: PanelId | null, page: PanelId | null): PanelId | null {
+export function pageAfterOpeningPanel(panel: PanelId | null, page: PanelId | null): PanelId | null {
   if (panel === null || isPage(panel)) return panel;
   return panelDescriptorOf(panel).overPage ? page : null;
 }
@@ -49,7 +49,7 @@ function namedIn<Id extends string>(search: string, all: Readonly<Record<Id, str
 
 /** Returns the page that the URL query `search` opens, or null. */
 export const pageInQuery = (search: string): PanelId | null => namedIn(search, pageAddresses());
-export const playgroundInQuery = (search: string): Playground | null =>
+export const playgroundInQuery = (search: string): PlaygroundMap | null =>
   namedIn(search, PLAYGROUNDS);
 
 /** True if the run uses one of the built-in free-play scenarios (`PLAYGROUNDS`). */
@@ -79,13 +79,13 @@ export const trafficSharesWallet = (run: State['run']): boolean =>
  * Returns the current free-play scenario. Returns null in the introduction, a lesson, the recorder,
  * the code editor, a system or a custom scenario.
  */
-export function currentPlayground({ run, guided, codeEditor }: State): Playground | null {
+export function currentPlayground({ run, guided, codeEditor }: State): PlaygroundMap | null {
   return isPlayground(run) &&
     !codeEditor &&
     !inOpening({ guided }) &&
     !inLesson({ guided }) &&
     !isPlayingRecording({ guided })
-    ? (run.scenario as Playground)
+    ? (run.scenario as PlaygroundMap)
     : null;
 }
 

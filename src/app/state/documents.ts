@@ -35,7 +35,7 @@ export interface ShareLinkResult {
 }
 
 /** State about where the run on screen came from, and whether it is the user's own. */
-export interface DocumentState {
+export interface RunSourceState {
   /**
    * The id of the user's own run, which stays the same through all changes to that run. The id is
    * null during a visit: a temporary run, such as a lesson or a received link.
@@ -58,7 +58,7 @@ export interface DocumentState {
   readonly codeEditor: { readonly challenge: string | null } | null;
 }
 
-export interface DocumentActions {
+export interface OpenAndShareActions {
   /**
    * Opens the run encoded in a URL fragment, or shows an error if it is invalid. If `story` is given, it is shown as a
    * notice, playback starts and `panel` opens.

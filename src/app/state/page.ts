@@ -62,18 +62,18 @@ export interface ViolationMoment {
  * Identifies a control on a page by its label, and by the number of earlier controls with the same
  * label.
  */
-export type ControlKey = readonly [label: string, index: number];
+export type PageControlId = readonly [label: string, index: number];
 
 /** The view state of a page when the user left it, which is restored when they return. */
 export interface PageViewState {
   readonly page: PanelId;
   readonly scrollTop: number;
-  readonly expanded: readonly ControlKey[];
+  readonly expanded: readonly PageControlId[];
   /**
    * The control that the user pressed to leave the page, or null if they pressed something outside
    * the page.
    */
-  readonly pressed: ControlKey | null;
+  readonly pressed: PageControlId | null;
 }
 
 /**

@@ -11,7 +11,7 @@ export interface SettingChange {
 }
 
 /** The maps that are available for free play. */
-export type Playground = 'mumbai' | 'india-five-cities' | 'india';
+export type PlaygroundMap = 'mumbai' | 'india-five-cities' | 'india';
 
 export type TrafficLevel = 'off' | 'light' | 'heavy';
 
@@ -88,7 +88,7 @@ export interface RunActions {
    * Returns to the user's own run. If `map` is given, starts a new run on that map instead, with
    * the same consistency mode and traffic level.
    */
-  readonly openPlayground: (map?: Playground) => void;
+  readonly openPlayground: (map?: PlaygroundMap) => void;
   /** Calls `then` once the actions that are waiting for the worker have been carried out. */
   readonly afterActions: (then: () => void) => void;
   /**

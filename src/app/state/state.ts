@@ -1,7 +1,7 @@
 /** The app's state: the user's choices and the latest run summary. Simulation and per-frame data stay out of it. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Preferences, PreferenceActions } from './preferences.ts';
-import type { DocumentActions, DocumentState } from './documents.ts';
+import type { OpenAndShareActions, RunSourceState } from './documents.ts';
 import type { GuidedActions } from './guided.ts';
 import type { PageActions, PageState } from './page.ts';
 import type { RunActions, RunState } from './run.ts';
@@ -27,11 +27,17 @@ export type {
 export type { Metrics } from '../../worker/shared/metrics.ts';
 
 export interface State
-  extends Preferences, RunState, TimeState, PlayerState, PageState, DocumentState {}
+  extends Preferences, RunState, TimeState, PlayerState, PageState, RunSourceState {}
 
 /** All user actions. They are properties rather than methods, so they can be passed unbound. */
 export interface Actions
-  extends PreferenceActions, RunActions, TimeActions, GuidedActions, PageActions, DocumentActions {}
+  extends
+    PreferenceActions,
+    RunActions,
+    TimeActions,
+    GuidedActions,
+    PageActions,
+    OpenAndShareActions {}
 
 /**
  * The part of `App` that the player needs. `App` contains the player, so importing `App` in the

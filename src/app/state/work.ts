@@ -45,7 +45,7 @@ export interface WorkItem extends WorkContent {
 }
 
 /** A handle through which an editor saves its content to one item. */
-export interface WorkDocument {
+export interface WorkItemHandle {
   /** Returns the item's id, or null if no item has been saved yet. */
   readonly id: () => string | null;
   readonly save: (content: WorkContent) => void;
@@ -90,7 +90,7 @@ export interface WorkLibrary {
   /**
    * Returns a handle for saving to `item`. If `item` is omitted, the first save creates a new item.
    */
-  readonly open: (item?: WorkItem) => WorkDocument;
+  readonly open: (item?: WorkItem) => WorkItemHandle;
   /**
    * Adds an item and returns it. If an item with the same text already exists, returns that item
    * instead.

@@ -4,7 +4,7 @@
  * Content Security Policy later.
  */
 import { extractInlineStyles } from '../first-frame.ts';
-import type { RenderedEssay, RenderedPage } from './render.ts';
+import type { RenderedEssay, RenderedEssayPage } from './render.ts';
 import { shrinkMarkup, removeUnusedStyles } from './shrink.ts';
 
 /** The files of the main app that the essay's page refers to. */
@@ -68,7 +68,7 @@ try {
 } catch {}
 `;
 
-export function essayHtml(page: RenderedPage, essay: RenderedEssay, app: AppFiles): string {
+export function essayHtml(page: RenderedEssayPage, essay: RenderedEssay, app: AppFiles): string {
   const { markup, rules } = extractInlineStyles(shrinkMarkup(page.body));
   const title = escaped(page.title);
   const description = escaped(page.description);

@@ -12,7 +12,7 @@ import { build } from 'vite';
 import type { ResolvedConfig, Rolldown } from 'vite';
 import { removeWasmUrlPlugin } from '../quickjs.ts';
 
-export interface RenderedPage {
+export interface RenderedEssayPage {
   readonly language: string;
   /** The page's URL, relative to cap/. */
   readonly address: string;
@@ -24,7 +24,7 @@ export interface RenderedPage {
 }
 
 export interface RenderedEssay {
-  readonly pages: readonly RenderedPage[];
+  readonly pages: readonly RenderedEssayPage[];
   /** The CSS for the essay's text and all of its figures. */
   readonly styles: string;
   readonly fonts: readonly Rolldown.OutputAsset[];
@@ -34,7 +34,7 @@ const RUN = `
 const { parentPort, workerData } = require('node:worker_threads');
 import(workerData).then((module) => module.renderEssayPages()).then((pages) => parentPort.postMessage(pages));`;
 
-async function run(root: string, code: string): Promise<RenderedPage[]> {
+async function run(root: string, code: string): Promise<RenderedEssayPage[]> {
   // Write the bundle inside node_modules, so that it can resolve the packages that were not
   // bundled.
   const cache = join(root, 'node_modules/.cache/cap-local');
@@ -49,7 +49,7 @@ async function run(root: string, code: string): Promise<RenderedPage[]> {
   });
   try {
     const [pages] = await once(worker, 'message');
-    return pages as RenderedPage[];
+    return pages as RenderedEssayPage[];
   } finally {
     await worker.terminate();
     rmSync(folder, { recursive: true, force: true });

@@ -10,7 +10,7 @@ import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
 import type { ManualSources } from './files.ts';
 
-export async function generateReference(root: string): Promise<ManualSources['generated']> {
+export async function generateReferenceSections(root: string): Promise<ManualSources['generated']> {
   const folder = mkdtempSync(join(tmpdir(), 'cap-local-reference-'));
   try {
     await build({

@@ -6,7 +6,7 @@ import type { Plugin, Rolldown } from 'vite';
 import { contentTypeOf } from '../content-types.ts';
 import { DOCS_FOLDER, buildManualFiles } from './files.ts';
 import type { ManualSources } from './files.ts';
-import { generateReference } from './generate.ts';
+import { generateReferenceSections } from './generate.ts';
 
 export const readManualSources = (
   root: string,
@@ -48,7 +48,9 @@ export function manualPlugin(): Plugin {
       root = config.root;
     },
     async generateBundle() {
-      const files = buildManualFiles(readManualSources(root, await generateReference(root)));
+      const files = buildManualFiles(
+        readManualSources(root, await generateReferenceSections(root)),
+      );
       for (const name of SCRIPTS.keys()) files.set(name, await script(root, name));
       for (const [name, source] of files)
         this.emitFile({ type: 'asset', fileName: `manual/${name}`, source });
@@ -56,7 +58,7 @@ export function manualPlugin(): Plugin {
     configureServer: ({ middlewares }) => {
       let generated: ManualSources['generated'] | undefined;
       async function fileCalled(name: string) {
-        generated ??= await generateReference(root);
+        generated ??= await generateReferenceSections(root);
         return buildManualFiles(readManualSources(root, generated)).get(name);
       }
       middlewares.use(({ url = '' }, response, next) => {

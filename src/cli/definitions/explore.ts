@@ -1,7 +1,7 @@
 import {
   BOARD_GOALS,
   BOARD_LIMITS,
-  HISTORY_SYSTEMS,
+  REPLICATION_SYSTEMS,
   SEARCH_LIMITS,
 } from '../../whiteboard/model.ts';
 import { JSON_OPTION } from './shared.ts';
@@ -35,7 +35,7 @@ export const EXPLORE_DEFINITION = {
     system: {
       value: 'NAME,...',
       description: 'For a history, ask only these systems. `cp` is Raft',
-      choices: HISTORY_SYSTEMS,
+      choices: REPLICATION_SYSTEMS,
       list: true,
       multiple: true,
     },

@@ -1,4 +1,4 @@
-import { MODES } from '../../engine/internal.ts';
+import { SWITCHABLE_MODES } from '../../engine/internal.ts';
 import { KPI_TARGET_PRESETS, DEFAULT_SURVIVAL_GOAL, FAILURE_FAMILIES } from '../../tools/model.ts';
 import type { TargetPreset } from '../../tools/model.ts';
 import { LINK_LANGUAGES } from '../../formats/link/link.ts';
@@ -54,7 +54,7 @@ export const RUN_OPTIONS = {
     value: 'MODE',
     description:
       'The mode of every switchable service: `cp` is Raft, `ap` answers from one replica, `tunable` uses read and write quorums',
-    choices: MODES,
+    choices: SWITCHABLE_MODES,
     default: "the scenario's",
   },
   protocol: {

@@ -1,4 +1,4 @@
-import { SWARM_PROPERTIES, BREAK_SEARCH_RUN_COUNT, BREAK_GOALS } from '../../tools/model.ts';
+import { SWARM_PROPERTIES, FAULT_SEARCH_RUN_COUNT, FAULT_SEARCH_GOALS } from '../../tools/model.ts';
 import { EFFORT_OPTION } from './challenge.ts';
 import { FIRST_SEED_OPTION, JSON_OPTION, RUN_OPTIONS, SWARM_RUNS_MAX } from './shared.ts';
 import type { CommandDefinition } from './types.ts';
@@ -32,7 +32,7 @@ export const SWARM_DEFINITION = {
     runs: {
       value: 'N',
       description: 'How many seeds to try',
-      default: `${DEFAULT_SWARM_RUNS}; ${DEFAULT_BUG_TABLE_RUNS} with \`--table\`; ${BREAK_SEARCH_RUN_COUNT} for each goal with \`--scenario\``,
+      default: `${DEFAULT_SWARM_RUNS}; ${DEFAULT_BUG_TABLE_RUNS} with \`--table\`; ${FAULT_SEARCH_RUN_COUNT} for each goal with \`--scenario\``,
       range: [1, SWARM_RUNS_MAX],
     },
     from: FIRST_SEED_OPTION,
@@ -55,7 +55,7 @@ export const SWARM_DEFINITION = {
     goal: {
       value: 'GOAL',
       description: 'What to search for',
-      choices: BREAK_GOALS,
+      choices: FAULT_SEARCH_GOALS,
       default: 'each in turn',
     },
     ...RUN_OPTIONS,

@@ -141,7 +141,7 @@ function valueTable(name: string, field: Field): string {
 export const headingLink = (heading: string, page = ''): string =>
   `[${heading}](${page}#${heading.toLowerCase().replaceAll(' ', '-')})`;
 
-export function fieldTables(
+export function fieldTablesMarkdown(
   schema: SchemaNode,
   { sections, repeats = {} }: FieldTableOutline,
 ): string {

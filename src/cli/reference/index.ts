@@ -3,7 +3,7 @@ import type { SchemaNode } from '../schema-node.ts';
 import { scenarioJsonSchema } from '../schema.ts';
 import { systemJsonSchema } from '../system-schema.ts';
 import { commandReferenceMarkdown } from './commands.ts';
-import { fieldTables, headingLink } from './fields.ts';
+import { fieldTablesMarkdown, headingLink } from './fields.ts';
 import type { FieldTableOutline } from './fields.ts';
 
 const SCENARIO: FieldTableOutline = {
@@ -68,9 +68,9 @@ export function generateManualSections(): Record<string, string> {
   return {
     commands: commandReferenceMarkdown(),
     scenario: [
-      fieldTables(scenario, SCENARIO),
-      fieldTables(scenario.$defs.latency, { sections: { '': 'Latencies' } }),
+      fieldTablesMarkdown(scenario, SCENARIO),
+      fieldTablesMarkdown(scenario.$defs.latency, { sections: { '': 'Latencies' } }),
     ].join('\n\n'),
-    system: fieldTables(JSON.parse(systemJsonSchema()) as SchemaNode, SYSTEM),
+    system: fieldTablesMarkdown(JSON.parse(systemJsonSchema()) as SchemaNode, SYSTEM),
   };
 }

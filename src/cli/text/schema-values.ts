@@ -2,7 +2,7 @@
  * Explanations of the allowed values of enum fields, for the JSON Schemas. Each key is a suffix of
  * a field's path, and maps to the explanation of each value.
  */
-export const valueDescriptions: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+export const enumValueDescriptions: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'services.*.keys.*.kind': {
     wallet: 'Whole rupees; a payment that would go below zero is declined.',
     board: 'The last value announced, written without reading first.',

@@ -2,7 +2,7 @@
  * English titles and descriptions for the published JSON Schema. Each is keyed by a field's full path or, as a
  * fallback, its name. In a path, `[]` is an array item and `*` a map value.
  */
-export const schemaTitle = 'CAP Local scenario, version 1';
+export const scenarioSchemaTitle = 'CAP Local scenario, version 1';
 export const scenarioSchemaDescription =
   'Places, cables, machines, services, clients and a timeline of faults. All times are whole microseconds, or texts with a unit such as "15 ms". References (which place, cable, machine, client) are checked when the file is opened.';
 export const latencyDescription =
@@ -15,7 +15,7 @@ export const schemaUrlProperty = {
 };
 
 /** Titles of array items and map values, by path. */
-export const schemaTitles: Readonly<Record<string, string>> = {
+export const scenarioFieldTitles: Readonly<Record<string, string>> = {
   'sites[]': 'Place',
   'fibres[]': 'Cable',
   'paths[]': 'Latency of a pair of places',
@@ -41,7 +41,7 @@ export const schemaTitles: Readonly<Record<string, string>> = {
   'latency.parts[]': 'Part of a mixture',
 };
 
-export const schemaDescriptions: Readonly<Record<string, string>> = {
+export const scenarioFieldDescriptions: Readonly<Record<string, string>> = {
   version: 'The version of the file format.',
   name: 'What the scenario is called: one line, in any script.',
   duration: 'How long the scenario runs. The page plays ten minutes at most.',

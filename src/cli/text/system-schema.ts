@@ -10,7 +10,7 @@ export const systemSchemaDescription =
  * The description of each field, keyed by a suffix of the field's path. The longest matching suffix
  * is used.
  */
-export const systemDescriptions: Readonly<Record<string, string>> = {
+export const systemFieldDescriptions: Readonly<Record<string, string>> = {
   version: 'The version of the format.',
   scenario: 'The topology, services, clients and strategies.',
   freePlay: 'The page and simulate start without the scenario’s timeline, which only claims use.',
@@ -180,7 +180,7 @@ export const systemDescriptions: Readonly<Record<string, string>> = {
  * The descriptions of the fields of a reading, which is a named number measured from a run. The
  * `mechanism` views of a system file have the same filter fields, and reuse these descriptions.
  */
-export const readingDescriptions: Readonly<Record<string, string>> = {
+export const readingFieldDescriptions: Readonly<Record<string, string>> = {
   measure:
     'What to measure. Measures of operations take all the filters from service to retried. In an id, a final * matches any ending.',
   strategy:

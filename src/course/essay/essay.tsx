@@ -3,7 +3,7 @@
  */
 import { Fragment, useMemo } from 'react';
 import type { ReactNode } from 'react';
-import { essayFigures, systemFragment } from '../figure/run/essay-runs.ts';
+import { essayFigures, encodeSystemFragment } from '../figure/run/essay-runs.ts';
 import type { EssayFigure } from '../figure/run/essay-runs.ts';
 import { EssayParagraphs } from './prose.tsx';
 import type { EssayText } from './text/en.ts';
@@ -101,7 +101,7 @@ function Choices({ choice, siteUrl }: Pick<EssayText, 'choice'> & Pick<EssayProp
           {Object.entries(choice.rows).map(([system, [data, action, reason]]) => (
             <tr key={system}>
               <th scope="row">
-                <a href={`${siteUrl}#${systemFragment(system)}`}>{data}</a>
+                <a href={`${siteUrl}#${encodeSystemFragment(system)}`}>{data}</a>
               </th>
               <td data-refuses={action === refusal}>{action}</td>
               <td>{reason}</td>
@@ -113,7 +113,7 @@ function Choices({ choice, siteUrl }: Pick<EssayText, 'choice'> & Pick<EssayProp
         {choice.more}
         {Object.entries(choice.cases).map(([system, name], index) => (
           <Fragment key={system}>
-            {index > 0 && ','} <a href={`${siteUrl}#${systemFragment(system)}`}>{name}</a>
+            {index > 0 && ','} <a href={`${siteUrl}#${encodeSystemFragment(system)}`}>{name}</a>
           </Fragment>
         ))}
       </p>

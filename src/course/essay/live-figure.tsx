@@ -1,10 +1,10 @@
 import type { EssayFigure } from '../figure/run/essay-runs.ts';
 import { DialFigure } from '../figure/dial/dial-figure.tsx';
 import { Figure } from '../figure/figure.tsx';
-import type { FigureHost } from '../figure/figure.tsx';
+import type { FigureServices } from '../figure/figure.tsx';
 
 export interface LiveFigureProps {
-  readonly host: FigureHost;
+  readonly host: FigureServices;
   readonly figure: EssayFigure;
 }
 

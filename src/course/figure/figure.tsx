@@ -20,7 +20,7 @@ import { trackViewportVisibility } from '../../app/frames.ts';
 import { dialForStep } from '../lesson/lesson-dials.ts';
 import { showsDiagram } from '../lesson/lesson-steps.ts';
 import type { Language } from '../../ui/text/load.ts';
-import { Shell, useApp, useShell } from '../../ui/kit/context.ts';
+import { ShellProvider, useApp, useShell } from '../../ui/kit/context.ts';
 import type { ShellContext } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { createScreen } from '../../ui/kit/screen.ts';
@@ -33,7 +33,7 @@ import { ErrorBoundary } from '../../ui/kit/guard.tsx';
 import { FigureRunControls, FigureStepControls } from './controls.tsx';
 import { DialFigure } from './dial/dial-figure.tsx';
 import { loadDialTexts } from './dial/host.ts';
-import type { DialHost } from './dial/host.ts';
+import type { DialServices } from './dial/host.ts';
 import { figureRunCaption, figureStepCaption } from './line.ts';
 import { OpenInAppLink } from './open-link.tsx';
 import { FigurePicture } from './picture.tsx';
@@ -43,22 +43,22 @@ import { ANNOUNCED_PROPS, NOT_ANNOUNCED_PROPS } from '../../ui/kit/announced.ts'
 import './figure.css';
 
 /** The texts and services that all figures in a document share. */
-export interface FigureHost extends DialHost {
+export interface FigureServices extends DialServices {
   readonly language: Language;
   readonly ports: FigurePorts;
 }
 
-export async function loadFigureHost(
+export async function loadFigureServices(
   language: Language,
   ports: FigurePorts,
   siteUrl: string,
-): Promise<FigureHost> {
+): Promise<FigureServices> {
   const [texts] = await Promise.all([loadDialTexts(language), mapOverlaysModule.load()]);
   return { ...texts, language, ports, siteUrl, tables: createDialTableLoader() };
 }
 
 interface FigureProps {
-  readonly host: FigureHost;
+  readonly host: FigureServices;
   /** The URL query and fragment that define the figure, as in `?figure=map#1.…`. */
   readonly address: string;
 }
@@ -119,9 +119,9 @@ function Running({ host, options, content }: RunningProps) {
   const shell = useRewordedShell(useShellWithSystem(plain));
   return (
     <div className="run-figure" ref={box}>
-      <Shell value={shell}>
+      <ShellProvider value={shell}>
         <Content host={host} options={options} figure={figure} fragment={content.fragment} />
-      </Shell>
+      </ShellProvider>
     </div>
   );
 }
@@ -152,7 +152,7 @@ function useCaption(figure: FigureRun, text: FigureMessages, stepIndex: number):
 }
 
 function Content(props: {
-  readonly host: FigureHost;
+  readonly host: FigureServices;
   readonly options: FigureOptions;
   readonly figure: FigureRun;
   readonly fragment: string;

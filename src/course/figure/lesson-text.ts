@@ -1,4 +1,4 @@
-import { answerPlayedBy } from '../lesson/talks.ts';
+import { scriptedAnswerOf } from '../lesson/talks.ts';
 import type { Lesson } from '../../formats/lesson/types.ts';
 import { loadLessonText, loadLessonTextWithAnswers } from '../lesson/views/text/load.ts';
 
@@ -8,4 +8,4 @@ import { loadLessonText, loadLessonTextWithAnswers } from '../lesson/views/text/
  * only if `lesson` is one of them.
  */
 export const lessonTextLoaderFor = (lesson: Lesson) =>
-  answerPlayedBy(lesson) ? loadLessonTextWithAnswers : loadLessonText;
+  scriptedAnswerOf(lesson) ? loadLessonTextWithAnswers : loadLessonText;

@@ -14,7 +14,7 @@ import type { ShellContext } from '../../ui/kit/context.ts';
 import { lessonTextOf, stepCaptionText, lessonTitle } from '../lesson/views/lesson-text.ts';
 import type { LessonTextContext } from '../lesson/views/lesson-text.ts';
 import { slowedCablesText } from '../../ui/wording/latency.ts';
-import { captionText } from '../../ui/wording/run-caption.ts';
+import { currentCaption } from '../../ui/wording/run-caption.ts';
 import { requestedAmountOf } from '../../ui/wording/phone-text.ts';
 import { isWalletScenario } from '../../ui/map/run/side-labels.ts';
 import type { FigureMessages } from './text/en.ts';
@@ -94,7 +94,7 @@ export function figureRunCaption(
   state: State,
 ): string {
   const about = hasAnyFault(state.summary) ? undefined : system?.text['about'];
-  return requestLine(words, text, state) ?? about ?? captionText(words, state).main;
+  return requestLine(words, text, state) ?? about ?? currentCaption(words, state).main;
 }
 
 /**

@@ -6,7 +6,7 @@ import { browserFigurePorts } from './run/browser-ports.ts';
 import { parseFigureFragment } from './run/figure-run.ts';
 import { preferredLanguage } from '../../app/persistence/browser-language.ts';
 import { waitForFonts } from '../../ui/kit/fonts.ts';
-import { Figure, loadFigureHost } from './figure.tsx';
+import { Figure, loadFigureServices } from './figure.tsx';
 import { attachAnnouncer } from '../../ui/shell/access/announcer.ts';
 
 export async function showFigurePage(container: Element): Promise<void> {
@@ -16,7 +16,7 @@ export async function showFigurePage(container: Element): Promise<void> {
   // Prefer the language given in the link, so that the figure matches the page that embeds it.
   const language = link?.language ?? preferredLanguage(navigator.languages) ?? 'en';
   const [host] = await Promise.all([
-    loadFigureHost(language, browserFigurePorts(), href.replace(/[?#].*$/s, '')),
+    loadFigureServices(language, browserFigurePorts(), href.replace(/[?#].*$/s, '')),
     waitForFonts(language),
   ]);
   const page = document.documentElement;

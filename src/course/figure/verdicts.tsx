@@ -8,7 +8,11 @@ import { GradeMark } from '../../ui/meters/grade-mark.tsx';
 import { useVerdicts } from '../../ui/meters/use-verdict.ts';
 import { outcomeGrade } from '../../ui/wording/outcomes.ts';
 import type { GradedText } from '../../ui/wording/outcomes.ts';
-import { ageText, isUnanswered, unansweredOutcomeName } from '../../ui/wording/phone-text.ts';
+import {
+  operationAgeText,
+  isUnanswered,
+  unansweredOutcomeName,
+} from '../../ui/wording/phone-text.ts';
 import { metricsOf } from '../../worker/shared/metrics.ts';
 import type { FigureMessages } from './text/en.ts';
 
@@ -23,7 +27,7 @@ export function FigureVerdicts({ text }: { readonly text: FigureMessages }) {
   const past = useApp(({ summary: { operations, time } }) => {
     const missed = operations.findLast(isUnanswered);
     return missed && missed !== operations.at(-1)
-      ? `${unansweredOutcomeName(words, missed)}, ${ageText(words, missed, time)}`
+      ? `${unansweredOutcomeName(words, missed)}, ${operationAgeText(words, missed, time)}`
       : null;
   });
   const grade = outcomeGrade(outcomes);

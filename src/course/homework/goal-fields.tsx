@@ -4,7 +4,11 @@ import { LinkButton } from '../../ui/kit/buttons.tsx';
 import { Select } from '../../ui/kit/inputs.tsx';
 import { NumberField } from '../../ui/kit/number-field.tsx';
 import { readingName, readingValueText } from '../lesson/views/lesson-text.ts';
-import { defaultGoalForReading, decidingSample, possibleReadingValues } from './own-task.ts';
+import {
+  defaultGoalForReading,
+  sampleThatDecidesGrade,
+  possibleReadingValues,
+} from './own-task.ts';
 import type { GoalDraft, GoalMeasurements } from './own-task.ts';
 import type { HomeworkTextProps } from './props.ts';
 
@@ -18,7 +22,7 @@ interface Props extends HomeworkTextProps {
 
 export function GoalFields({ text: { form: text }, lessonText, goals, measured, onChange }: Props) {
   const { names } = measured;
-  const judged = decidingSample(measured, goals);
+  const judged = sampleThatDecidesGrade(measured, goals);
   const unused = names.find((name) => goals.every(({ reading }) => reading !== name))!;
   return (
     <>

@@ -6,10 +6,10 @@
  * condition on a reading. The teacher's run must reach the goal, which proves that the task can be
  * solved. The "idle run" is the same run without any actions, and it must not reach the goal.
  */
-import { PLAYBACK_START_TIME } from '../../app/run/first-run.ts';
+import { DEFAULT_PLAYBACK_START_TIME } from '../../app/run/first-run.ts';
 import { displayedDataOf } from '../../app/run/focus.ts';
 import type { State } from '../../app/state/state.ts';
-import { OUTCOMES } from '../../engine/internal.ts';
+import { OUTCOME_LITERALS } from '../../engine/internal.ts';
 import {
   LESSON_READINGS,
   isGoalReached,
@@ -17,7 +17,7 @@ import {
   parseReadingName,
   goalCheckTimes,
 } from '../model.ts';
-import { permissionFor } from '../../formats/lesson/exercise-rules.ts';
+import { permissionRequiredFor } from '../../formats/lesson/exercise-rules.ts';
 import type {
   ReadingCondition,
   Micros,
@@ -100,7 +100,7 @@ function goalReadings(scenario: Scenario): string[] {
 /** Returns all possible values of a reading, or null if the reading is numeric. */
 export function possibleReadingValues(reading: string): readonly ReadingValue[] | null {
   const { unit } = LESSON_READINGS[parseReadingName(reading)!.kind];
-  if (unit === 'outcome') return OUTCOMES;
+  if (unit === 'outcome') return OUTCOME_LITERALS;
   return unit === 'truth' ? [true, false] : null;
 }
 
@@ -110,7 +110,7 @@ const shownIn = (scenario: Scenario) => {
 };
 
 const startOf = ({ run }: TeacherRun): Micros =>
-  Math.min(PLAYBACK_START_TIME, ...run.interventions.map(({ at }) => at - 1));
+  Math.min(DEFAULT_PLAYBACK_START_TIME, ...run.interventions.map(({ at }) => at - 1));
 
 const idleRun = ({ run, playhead }: TeacherRun) => ({
   run: { ...run, interventions: [] },
@@ -165,8 +165,10 @@ const firstReaching = (samples: readonly Sample[], goals: readonly GoalDraft[]) 
  * Returns the sample of the teacher's run that decides the grade: the first sample in which the
  * goals hold, or else the last sample.
  */
-export const decidingSample = ({ own }: GoalMeasurements, goals: readonly GoalDraft[]): Sample =>
-  firstReaching(own, goals) ?? own.at(-1)!;
+export const sampleThatDecidesGrade = (
+  { own }: GoalMeasurements,
+  goals: readonly GoalDraft[],
+): Sample => firstReaching(own, goals) ?? own.at(-1)!;
 
 /**
  * Returns a goal that requires the reading to be at least as good as the teacher's measured value.
@@ -232,7 +234,7 @@ function lessonFrom(teacher: TeacherRun, draft: TaskDraft, language: Language, t
     allowed: [
       ...new Set([
         ...draft.permissions.flatMap((permission) => names[permission]),
-        ...interventions.map(permissionFor),
+        ...interventions.map(permissionRequiredFor),
       ]),
     ],
     ...(draft.maxActions !== null && { maxInterventions: draft.maxActions }),

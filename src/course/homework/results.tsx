@@ -4,7 +4,7 @@ import {
   gradeDetailsText,
   sameLinkNote,
   identicalSubmittersText,
-  listParsingNotes,
+  classListParsingNotes,
   resultsCsv,
   studentName,
   verdictsShownInSummary,
@@ -58,7 +58,7 @@ export function HomeworkResults({
     <PageSection
       id="homework-results"
       title={results.title}
-      hint={listParsingNotes(text, submissions).join(' ') || undefined}
+      hint={classListParsingNotes(text, submissions).join(' ') || undefined}
     >
       <div className="panel-views homework-filters">
         {filters.map((option) => (

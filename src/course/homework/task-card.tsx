@@ -1,10 +1,10 @@
-import { omittedTestPart, taskAddress } from './formats/task.ts';
+import { omittedChallengeCheck, taskAddress } from './formats/task.ts';
 import type { HomeworkTask } from './formats/task.ts';
 import { loadShareMessages } from '../../ui/share/text/load.ts';
 import { LinkButton } from '../../ui/kit/buttons.tsx';
 import { useShell } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
-import { ShareLink } from '../../ui/share/share-link.tsx';
+import { ShareLinkControls } from '../../ui/share/share-link.tsx';
 import type { HomeworkTextProps } from './props.ts';
 import { getHomeworkController } from './state.ts';
 import { describeTask } from './task-text.ts';
@@ -17,7 +17,7 @@ export function TaskCard(props: HomeworkTextProps & { readonly task: HomeworkTas
   const { title, goal } = describeTask(props, task);
   const address = taskAddress(task) ?? '';
   const [query = '', fragment = ''] = address.split('#');
-  const leftOut = 'challenge' in task && omittedTestPart(task);
+  const leftOut = 'challenge' in task && omittedChallengeCheck(task);
   return (
     <div className="homework-task">
       <div className="page-card">
@@ -45,7 +45,7 @@ export function TaskCard(props: HomeworkTextProps & { readonly task: HomeworkTas
           </p>
         )}
         {shareText && (
-          <ShareLink text={shareText} query={query} fragment={fragment} title={title} />
+          <ShareLinkControls text={shareText} query={query} fragment={fragment} title={title} />
         )}
       </div>
     </div>

@@ -11,14 +11,14 @@ import { Essay } from '../essay/essay.tsx';
 import { LiveFigure } from '../essay/live-figure.tsx';
 import type { LiveFigureProps } from '../essay/live-figure.tsx';
 import { loadEssayText } from '../essay/text/load.ts';
-import { loadFigureHost } from '../figure/figure.tsx';
+import { loadFigureServices } from '../figure/figure.tsx';
 import { observeNearViewport } from '../figure/when-near.ts';
 import { LearnPageLayout } from './learn-page.tsx';
 
 async function load(language: Language) {
   const [text, host] = await Promise.all([
     loadEssayText(language),
-    loadFigureHost(language, browserFigurePorts(), location.href.replace(/[?#].*$/s, '')),
+    loadFigureServices(language, browserFigurePorts(), location.href.replace(/[?#].*$/s, '')),
   ]);
   return { text, host };
 }

@@ -76,7 +76,7 @@ export const feature: Feature = {
       // Ignore a failed download. The learner can still reach the next item of the course from the
       // Learn page.
       import('./course/offer.ts')
-        .then(({ offerNextStep }) => offerNextStep(app))
+        .then(({ offerNextCourseItem }) => offerNextCourseItem(app))
         .catch(() => undefined);
     },
     loadBoardStories: async (language) =>

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { builtInLesson } from '../lesson/talks.ts';
-import { BUILT_IN_NAMES } from '../../app/run/systems.ts';
+import { BUILT_IN_SCENARIO_NAMES } from '../../app/run/systems.ts';
 import { pageLocationInUrl } from '../../app/state/page-place.ts';
 import { useShell } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
@@ -12,7 +12,7 @@ import { SystemLinks } from './system-links.tsx';
 import { useLessonTextContext, useLessonController } from '../lesson/views/kit.ts';
 import type { LessonTextProps } from '../lesson/views/kit.ts';
 import { INTERVIEW_ITEM, INTERVIEW_QUESTIONS } from '../content/chapters.ts';
-import { markEnded, rehearsedStorageKey } from '../path/marks.ts';
+import { markReachedEnd, rehearsedStorageKey } from '../path/marks.ts';
 import { readProgressMark, writeProgressMark } from '../../app/persistence/marks.ts';
 import { GoalStatusIcon } from '../lesson/views/tick.tsx';
 import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
@@ -92,7 +92,7 @@ export function InterviewPage() {
   const rehearse = (questionId: InterviewQuestionId): void => {
     writeProgressMark(storage, rehearsedStorageKey(questionId));
     const all = readRehearsed();
-    markEnded(storage, INTERVIEW_ITEM, all.length === total);
+    markReachedEnd(storage, INTERVIEW_ITEM, all.length === total);
     setRehearsed(all);
   };
   const done = rehearsed.length;
@@ -221,7 +221,7 @@ function DemoButton(props: { readonly questionId: InterviewQuestionId; readonly 
   const demo = INTERVIEW_DEMOS[props.questionId];
   const [id, key] = 'system' in demo ? [demo.system] : demo;
   const lesson = builtInLesson(id);
-  if (!lesson && !BUILT_IN_NAMES.includes(id)) return null;
+  if (!lesson && !BUILT_IN_SCENARIO_NAMES.includes(id)) return null;
   const show = (): void => {
     if (lesson)
       lessons.start({ lesson, stepIndex: lesson.steps.findIndex((step) => step.caption === key) });

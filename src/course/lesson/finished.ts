@@ -1,11 +1,11 @@
 import type { Lesson, LessonStep } from '../../formats/lesson/types.ts';
 import type { Storage } from '../../app/state/storage.ts';
-import { answerPlayedBy, builtInLesson } from './talks.ts';
+import { scriptedAnswerOf, builtInLesson } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
 import {
-  hasEnded,
+  hasReachedEnd,
   isFinished,
-  markEnded,
+  markReachedEnd,
   markFinished,
   advanceResumeIndex,
   readResumeIndex,
@@ -16,7 +16,7 @@ import {
   writeProgressMark,
 } from '../../app/persistence/marks.ts';
 import { alwaysAnswerLesson } from '../content/lessons/modes.ts';
-import { itemOfLesson } from '../content/classics/guided.ts';
+import { courseItemOfLesson } from '../content/classics/guided.ts';
 
 /** Returns the storage key which records that the learner has completed a step of a lesson. */
 export const solvedStepKey = ({ lesson, stepIndex }: LessonStepRef): string =>
@@ -28,7 +28,7 @@ export const solvedStepKey = ({ lesson, stepIndex }: LessonStepRef): string =>
  * excluded too.
  */
 const isRecorded = (lesson: Lesson, talkMinutes: number): boolean =>
-  builtInLesson(lesson.id) === lesson && !answerPlayedBy(lesson) && talkMinutes === 0;
+  builtInLesson(lesson.id) === lesson && !scriptedAnswerOf(lesson) && talkMinutes === 0;
 
 const asksSomething = ({ bet, exercise }: LessonStep): boolean => (bet ?? exercise) !== undefined;
 
@@ -53,9 +53,9 @@ export class LessonCompletionTracker {
   recordStep(stop: LessonStepRef, talkMinutes: number): void {
     const { lesson, stepIndex } = stop;
     if (!isRecorded(lesson, talkMinutes)) return;
-    const item = itemOfLesson(lesson);
+    const item = courseItemOfLesson(lesson);
     if (!lesson.steps.some(asksSomething)) this.recordSolved(stop, talkMinutes);
-    if (!lesson.steps[stepIndex + 1]) markEnded(this.storage, item, this.isSolved(lesson));
+    if (!lesson.steps[stepIndex + 1]) markReachedEnd(this.storage, item, this.isSolved(lesson));
     else
       advanceResumeIndex(
         this.storage,
@@ -70,10 +70,10 @@ export class LessonCompletionTracker {
    */
   recordSolved(stop: LessonStepRef, talkMinutes: number): void {
     if (!isRecorded(stop.lesson, talkMinutes)) return;
-    const item = itemOfLesson(stop.lesson);
+    const item = courseItemOfLesson(stop.lesson);
     writeProgressMark(this.storage, solvedStepKey(stop));
     advanceResumeIndex(this.storage, item, stop.stepIndex + 1);
-    if (hasEnded(this.storage, item) && this.isSolved(stop.lesson))
+    if (hasReachedEnd(this.storage, item) && this.isSolved(stop.lesson))
       markFinished(this.storage, item);
   }
 
@@ -82,7 +82,7 @@ export class LessonCompletionTracker {
    * the last step, so a finished lesson may still have unsolved steps.
    */
   has(lesson: Lesson): boolean {
-    return isFinished(this.storage, itemOfLesson(lesson));
+    return isFinished(this.storage, courseItemOfLesson(lesson));
   }
 
   isSolved(lesson: Lesson): boolean {
@@ -94,8 +94,8 @@ export class LessonCompletionTracker {
    * last completed one. If the learner has already reached the end, it is the first unsolved step.
    */
   stepToResume(lesson: Lesson): number {
-    const item = itemOfLesson(lesson);
-    if (hasEnded(this.storage, item)) return Math.max(0, this.firstUnsolvedStep(lesson));
+    const item = courseItemOfLesson(lesson);
+    if (hasReachedEnd(this.storage, item)) return Math.max(0, this.firstUnsolvedStep(lesson));
     const place = Math.max(readResumeIndex(this.storage, item), this.firstNewStep(lesson));
     return Math.min(place, lesson.steps.length - 1);
   }

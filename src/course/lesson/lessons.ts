@@ -30,7 +30,7 @@ import { compileLessonStep, isTextOnlyStep } from './lesson-steps.ts';
 import { isExerciseDone, isHomework, hasUnshownSolution } from './progress.ts';
 import {
   TALK_END_STEP_ID,
-  answerPlayedBy,
+  scriptedAnswerOf,
   builtInLesson,
   endsWithTryItYourself,
   indexOfLessonStep,
@@ -44,7 +44,7 @@ import { inLesson, currentLessonPosition } from '../../app/player/guided.ts';
 import { lessonPlaceholder } from '../../app/player/lesson-placeholder.ts';
 import type { CourseItem } from '../content/chapters.ts';
 import { continueCourseWith } from '../path/open-item.ts';
-import { guidedSceneId, itemOfLesson } from '../content/classics/guided.ts';
+import { guidedSceneId, courseItemOfLesson } from '../content/classics/guided.ts';
 import { showOnWhiteboard } from '../../app/state/board.ts';
 import { whiteboardRunForStep } from './stories.ts';
 
@@ -281,7 +281,8 @@ class Lessons {
     const next = adjacentLessonStep(edge, talkMinutes, direction);
     const board = endsWithTryItYourself(edge.lesson) && whiteboardRunForStep(edge);
     if (this.isSelfStudy()) {
-      if (direction > 0) continueCourseWith(async () => this, this.app, itemOfLesson(edge.lesson));
+      if (direction > 0)
+        continueCourseWith(async () => this, this.app, courseItemOfLesson(edge.lesson));
       else this.leave();
     } else if (next) {
       actions.pushHistoryEntry('step');
@@ -289,7 +290,7 @@ class Lessons {
     } else if (direction < 0 && talkMinutes > 0) actions.openPanel('intro');
     else if (direction < 0) player.restartStep();
     else if (board) showOnWhiteboard(this.app, board);
-    else if (answerPlayedBy(edge.lesson)) {
+    else if (scriptedAnswerOf(edge.lesson)) {
       actions.pushHistoryEntry();
       actions.adoptRun();
     } else if (isHomework(edge.lesson)) actions.openPanel('solution');

@@ -3,13 +3,17 @@
  * "story" is a short lesson that was made from a whiteboard run. If a story shows the same
  * situation as another lesson, that lesson links to the story.
  */
-import { itemOfLesson } from '../content/classics/guided.ts';
-import { WHITEBOARD_STORIES, STORY_OF_ANSWER, STORY_OF_SCENE } from '../content/stories/index.ts';
+import { courseItemOfLesson } from '../content/classics/guided.ts';
+import {
+  WHITEBOARD_STORIES,
+  STORY_BY_ANSWER_SCENE,
+  STORY_BY_CLASSIC_SCENE,
+} from '../content/stories/index.ts';
 import { scenesOf } from '../../formats/lesson/scenes.ts';
 import type { Run } from '../../engine/internal.ts';
 import { WHITEBOARD_PANEL_ID } from '../../app/state/board.ts';
 import { hasPanel } from '../../app/state/panels.ts';
-import { answerPlayedBy, builtInLesson } from './talks.ts';
+import { scriptedAnswerOf, builtInLesson } from './talks.ts';
 import type { LessonStepRef } from './talks.ts';
 
 /**
@@ -20,13 +24,13 @@ export function whiteboardRunForStep({ lesson, stepIndex }: LessonStepRef): Run 
   if (!hasPanel(WHITEBOARD_PANEL_ID) || builtInLesson(lesson.id) !== lesson) return undefined;
   if (WHITEBOARD_STORIES.includes(lesson)) return scenesOf(lesson)[stepIndex]!.run;
   if (stepIndex < lesson.steps.length - 1) return undefined;
-  const answer = answerPlayedBy(lesson);
+  const answer = scriptedAnswerOf(lesson);
   // Find the whiteboard story that belongs to this lesson. An `Answer` is a short demonstration of
   // a common question, a safeguard or a bug. Only those about a question have a story. For the
   // others, the user stays in the lesson's run, and can switch the safeguard or bug on and off
   // there.
   const id = answer
-    ? 'question' in answer.subject && STORY_OF_ANSWER[answer.scene]
-    : STORY_OF_SCENE[itemOfLesson(lesson).id];
+    ? 'question' in answer.subject && STORY_BY_ANSWER_SCENE[answer.scene]
+    : STORY_BY_CLASSIC_SCENE[courseItemOfLesson(lesson).id];
   return id ? scenesOf(builtInLesson(id)!).at(-1)!.run : undefined;
 }

@@ -2,7 +2,7 @@
 import { findAnswerByLessonId, lessonOfAnswer } from '../content/answers/list.ts';
 import { CLASSIC_SCENES } from '../content/classics/index.ts';
 import { LESSONS } from '../content/lessons/index.ts';
-import type { Answer } from '../content/answers/list.ts';
+import type { ScriptedAnswer } from '../content/answers/list.ts';
 import type { Lesson } from '../../formats/lesson/types.ts';
 import { GUIDED_SCENES } from '../content/classics/guided.ts';
 import { RECORDINGS_LESSON } from '../content/lessons/recordings.ts';
@@ -27,10 +27,10 @@ export const builtInLesson = (id: string): Lesson | undefined => {
 };
 
 /**
- * Returns the `Answer` that the lesson plays, or undefined if it plays none. An `Answer` is a
+ * Returns the `ScriptedAnswer` that the lesson plays, or undefined if it plays none. An `ScriptedAnswer` is a
  * built-in demonstration of a common question, a safeguard, a bug or a database.
  */
-export const answerPlayedBy = (lesson: Lesson): Answer | undefined =>
+export const scriptedAnswerOf = (lesson: Lesson): ScriptedAnswer | undefined =>
   builtInLesson(lesson.id) === lesson ? findAnswerByLessonId(lesson.id) : undefined;
 
 /**
@@ -38,7 +38,7 @@ export const answerPlayedBy = (lesson: Lesson): Answer | undefined =>
  * whiteboard stories do.
  */
 export const endsWithTryItYourself = (lesson: Lesson): boolean =>
-  answerPlayedBy(lesson) !== undefined || WHITEBOARD_STORIES.includes(lesson);
+  scriptedAnswerOf(lesson) !== undefined || WHITEBOARD_STORIES.includes(lesson);
 
 /**
  * The lessons listed for self-study. Excludes the lesson `story`, which repeats the app's

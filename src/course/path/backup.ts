@@ -4,7 +4,7 @@
  */
 import { solvedStepKey } from '../lesson/finished.ts';
 import { SELF_STUDY_LESSONS } from '../lesson/talks.ts';
-import { BUILT_IN_NAMES } from '../../app/run/systems.ts';
+import { BUILT_IN_SCENARIO_NAMES } from '../../app/run/systems.ts';
 import type { Storage } from '../../app/state/storage.ts';
 import {
   CHAPTERS,
@@ -13,7 +13,7 @@ import {
   puzzleItem,
   systemItem,
 } from '../content/chapters.ts';
-import { GUIDED_SCENES, itemOfLesson } from '../content/classics/guided.ts';
+import { GUIDED_SCENES, courseItemOfLesson } from '../content/classics/guided.ts';
 import { PUZZLE_IDS } from '../../whiteboard/model.ts';
 import { WHITEBOARD_STORIES } from '../content/stories/index.ts';
 import {
@@ -36,15 +36,15 @@ const allMarks = (): string[] => [
   ...[
     ...COURSE_PATH,
     ...CHAPTERS.flatMap(({ optional }) => [...optional]),
-    ...WHITEBOARD_STORIES.map(itemOfLesson),
+    ...WHITEBOARD_STORIES.map(courseItemOfLesson),
     ...PUZZLE_IDS.map(puzzleItem),
-    ...BUILT_IN_NAMES.map(systemItem),
+    ...BUILT_IN_SCENARIO_NAMES.map(systemItem),
   ].flatMap((item) => [
     finishedStorageKey(item),
     endedStorageKey(item),
     resumeIndexStorageKey(item),
   ]),
-  ...BUILT_IN_NAMES.map(systemItem).map(predictedStorageKey),
+  ...BUILT_IN_SCENARIO_NAMES.map(systemItem).map(predictedStorageKey),
   ...INTERVIEW_QUESTIONS.map(rehearsedStorageKey),
   ...[...SELF_STUDY_LESSONS, ...GUIDED_SCENES].flatMap((lesson) =>
     lesson.steps.map((_, stepIndex) => solvedStepKey({ lesson, stepIndex })),

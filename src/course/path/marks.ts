@@ -40,14 +40,14 @@ export const markFinished = (storage: Storage, item: ChapterItem): void =>
  * Records that the learner has reached the end of an item. With `isEarned`, the item is also marked
  * as finished.
  */
-export const markEnded = (storage: Storage, item: ChapterItem, isEarned: boolean): void =>
+export const markReachedEnd = (storage: Storage, item: ChapterItem, isEarned: boolean): void =>
   writeProgressMark(storage, isEarned ? finishedStorageKey(item) : endedStorageKey(item));
 
 /**
  * Returns true if the learner has reached the end of the item, with or without completing its
  * exercises.
  */
-export const hasEnded = (storage: Storage, item: ChapterItem): boolean =>
+export const hasReachedEnd = (storage: Storage, item: ChapterItem): boolean =>
   readProgressMark(storage, endedStorageKey(item)) === '1' || isFinished(storage, item);
 
 export function isFinished(storage: Storage, item: ChapterItem): boolean {
@@ -76,7 +76,7 @@ export function isFinished(storage: Storage, item: ChapterItem): boolean {
  */
 export function readResumeIndex(storage: Storage, item: CourseItem): number {
   const place = Number(readProgressMark(storage, resumeIndexStorageKey(item)));
-  return Number.isInteger(place) && place > 0 && !hasEnded(storage, item) ? place : 0;
+  return Number.isInteger(place) && place > 0 && !hasReachedEnd(storage, item) ? place : 0;
 }
 
 export function advanceResumeIndex(storage: Storage, item: CourseItem, place: number): void {
@@ -103,6 +103,6 @@ export function nextCourseItem(storage: Storage, ending?: CourseItem): CourseIte
           COURSE_PATH.findIndex((item) => isLastOpenedItem(storage, item)),
         );
   const ahead = [...COURSE_PATH.slice(from), ...COURSE_PATH.slice(0, from)];
-  const next = ahead.find((item) => item !== COURSE_PATH[ended] && !hasEnded(storage, item));
+  const next = ahead.find((item) => item !== COURSE_PATH[ended] && !hasReachedEnd(storage, item));
   return next ?? (ending ? undefined : ahead.find((item) => !isFinished(storage, item)));
 }

@@ -8,7 +8,7 @@ import type { LearnEntry, SearchEntry } from '../../ui/kit/search-entry.ts';
 import { openAnswer } from './open.ts';
 import { QUESTION_ALIASES } from './aliases.ts';
 
-export async function searchEntries(language: Language): Promise<SearchEntry[]> {
+export async function loadSearchEntries(language: Language): Promise<SearchEntry[]> {
   const texts = await loadQuestionText(language);
   return QUESTION_IDS.map((id) => ({
     kind: 'question',
@@ -54,7 +54,7 @@ const TOPICS: Partial<Record<QuestionId, TranslatedLabel>> = {
   },
 };
 
-export async function learnEntries(language: Language): Promise<LearnEntry[]> {
+export async function loadLearnEntries(language: Language): Promise<LearnEntry[]> {
   const texts = await loadQuestionText(language);
   let topic = '';
   return QUESTION_IDS.map((id) => ({

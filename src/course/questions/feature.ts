@@ -2,8 +2,8 @@ import { pageInQuery } from '../../app/state/destinations.ts';
 import type { Feature } from '../../ui/kit/feature.ts';
 
 export const feature: Feature = {
-  loadSearchEntries: async (language) => (await import('./entries.ts')).searchEntries(language),
-  loadLearnEntries: async (language) => (await import('./entries.ts')).learnEntries(language),
+  loadSearchEntries: async (language) => (await import('./entries.ts')).loadSearchEntries(language),
+  loadLearnEntries: async (language) => (await import('./entries.ts')).loadLearnEntries(language),
   onStart({ app }) {
     const id = new URLSearchParams(location.search).get('question');
     // If the URL names both a question and a page, the user opened the page after viewing the

@@ -21,7 +21,7 @@ import { UNSHARED_RUN_STATE } from '../../app/run/initial.ts';
 import type { App } from '../../app/state/app.ts';
 import { perApp } from '../../app/state/per-app.ts';
 import type { ScriptState } from '../../app/player/script.ts';
-import type { WorkDocument, WorkItem } from '../../app/state/work.ts';
+import type { WorkItemHandle, WorkItem } from '../../app/state/work.ts';
 import { demoWorkContent, parseDemoFile } from './demo-file.ts';
 import { changedRunFields, mergeSteps, stepOfInterventions, mergeCableActions } from './steps.ts';
 import { setWasRecording, wasRecording } from './was-recording.ts';
@@ -44,7 +44,7 @@ class Recorder {
   /** The editor's state, or null until a demo is opened. */
   readonly store = createStore<RecorderState | null>(() => null);
   private readonly app: App;
-  private document: WorkDocument;
+  private document: WorkItemHandle;
   private isLoading = false;
   /**
    * True while the user is typing in one step. Consecutive keystrokes then share a single undo

@@ -3,7 +3,7 @@
  * keyed by the time of the action that it describes. A question names only a reading (a value
  * measured in the run), so its options and its right answer are computed here by simulation.
  */
-import { MODES, OUTCOMES, isConditionMet } from '../../engine/internal.ts';
+import { SWITCHABLE_MODES, OUTCOME_LITERALS, isConditionMet } from '../../engine/internal.ts';
 import { LESSON_READINGS, parseLessonDraft, parseReadingName, scenesOfDemo } from '../model.ts';
 import type { ReadingCondition, Micros, ReadingValue, Run } from '../../engine/internal.ts';
 import type { LessonDraft, DemoQuestion, RecordedDemo, RecordedStep } from '../model.ts';
@@ -64,7 +64,7 @@ function variantsOf(run: Run): readonly Run[] {
   const scenario = resolveScenarioOrThrow(run);
   const isSwitchable = displayedDataOf(scenario).settings.switchable === true;
   const modeRuns = isSwitchable
-    ? MODES.map((mode) => switchRunMode(run, mode, [], scenario.shown).run)
+    ? SWITCHABLE_MODES.map((mode) => switchRunMode(run, mode, [], scenario.shown).run)
     : [];
   const first = run.interventions.find(({ kind }) => kind === 'cut');
   const cuts = (first ? scenario.cuts : []).map(({ fibres }) => ({
@@ -87,7 +87,7 @@ function optionsOf(reading: string, values: readonly ReadingValue[]): readonly R
   const [own = null] = values;
   const { unit } = LESSON_READINGS[parseReadingName(reading)!.kind];
   const choices = [
-    ...(unit === 'outcome' ? OUTCOMES : []),
+    ...(unit === 'outcome' ? OUTCOME_LITERALS : []),
     ...(unit === 'truth' ? [true, false] : []),
   ];
   const conditions = [...new Set([...values, ...choices])]

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { lastOpenedItem } from '../../app/my-work/resume.ts';
 import { inLesson, inOpening, isPlayingRecording } from '../../app/player/guided.ts';
-import { STANDARD_SETTINGS } from '../../app/run/initial.ts';
+import { STANDARD_PLAYGROUND_SETTINGS } from '../../app/run/initial.ts';
 import { isPlayground } from '../../app/state/destinations.ts';
-import type { Playground } from '../../app/state/state.ts';
+import type { PlaygroundMap } from '../../app/state/state.ts';
 import { hasPanel } from '../../app/state/panels.ts';
 import type { State } from '../../app/state/state.ts';
 import { Button, QuietButton } from '../../ui/kit/buttons.tsx';
@@ -28,10 +28,10 @@ export function RecordSection() {
   // Offer recording only if the lessons feature is installed, because a demo is played as a lesson.
   if (!text || !hasPanel('learn')) return null;
   const last = lastOpenedItem(app, 'demo');
-  const startOn = (map: Playground): void => {
+  const startOn = (map: PlaygroundMap): void => {
     app.actions.beginVisit(map);
     // Turn off background traffic, so that a balance changes only through the recorded steps.
-    const run = { ...app.store.getState().run, settings: STANDARD_SETTINGS };
+    const run = { ...app.store.getState().run, settings: STANDARD_PLAYGROUND_SETTINGS };
     recorderOf(app).load(demoOfRun(run, undefined), 0);
   };
   const startFromRun = (): void => {

@@ -11,8 +11,8 @@ import { Panel } from '../../ui/kit/panel/panel.tsx';
 import { findFeatureService } from '../../ui/kit/registry.ts';
 import { saveFile } from '../../ui/kit/save-file.ts';
 import { lessonTitle } from '../lesson/views/lesson-text.ts';
-import { ShareEmbed } from '../../ui/share/share-embed.tsx';
-import { ShareLink } from '../../ui/share/share-link.tsx';
+import { ShareEmbedControls } from '../../ui/share/share-embed.tsx';
+import { ShareLinkControls } from '../../ui/share/share-link.tsx';
 import { previewDemo, buildDemoLesson } from './publish.ts';
 import { useRecording } from './use-recording.ts';
 import type { RecordingProps } from './use-recording.ts';
@@ -83,7 +83,7 @@ function Ready({ recording, lesson }: RecordingProps & { readonly lesson: Lesson
       {fragment === '' ? (
         <p role="alert">{text.tooLong}</p>
       ) : (
-        shareText && <ShareLink text={shareText} fragment={fragment} title={title} />
+        shareText && <ShareLinkControls text={shareText} fragment={fragment} title={title} />
       )}
       <p className="second">{text.linkNote}</p>
       <div className="panel-buttons record-buttons">
@@ -92,7 +92,7 @@ function Ready({ recording, lesson }: RecordingProps & { readonly lesson: Lesson
         <QuietButton onClick={save}>{text.save}</QuietButton>
       </div>
       {shareText && fragment !== '' && (
-        <ShareEmbed text={shareText} fragment={fragment} title={title} lesson={lesson} />
+        <ShareEmbedControls text={shareText} fragment={fragment} title={title} lesson={lesson} />
       )}
     </>
   );

@@ -13,5 +13,5 @@ export const feature: Feature = {
       ),
   },
   loadSearchEntries: async (language) =>
-    (await import('./search-entries.ts')).searchEntries(language),
+    (await import('./search-entries.ts')).loadSearchEntries(language),
 };

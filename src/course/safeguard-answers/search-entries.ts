@@ -2,7 +2,7 @@
  * Builds the search entries for the protocol safeguards, and for the bugs that have a scripted
  * demonstration.
  */
-import { isScriptedBug } from '../../engine/internal.ts';
+import { isTaughtBug } from '../../engine/internal.ts';
 import { answerDurationSeconds } from '../content/answers/list.ts';
 import type { SafeguardId } from '../../engine/internal.ts';
 import { loadBugMessages } from '../../ui/text/bugs/load.ts';
@@ -14,7 +14,7 @@ import type { SearchEntry } from '../../ui/kit/search-entry.ts';
 import { openAnswer } from '../questions/open.ts';
 import { loadSafeguardMessages } from '../../playground/what-if/safeguards/text/load.ts';
 
-export async function searchEntries(language: Language): Promise<SearchEntry[]> {
+export async function loadSearchEntries(language: Language): Promise<SearchEntry[]> {
   const [text, bugs, { captions }] = await Promise.all([
     loadSafeguardMessages(language),
     loadBugMessages(language),
@@ -30,7 +30,7 @@ export async function searchEntries(language: Language): Promise<SearchEntry[]> 
     open: (shell) => openAnswer(shell, { safeguard: id }),
   }));
   const scripted = Object.keys(bugs.list)
-    .filter(isScriptedBug)
+    .filter(isTaughtBug)
     .map((id): SearchEntry => ({
       kind: 'bug',
       id,

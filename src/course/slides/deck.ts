@@ -10,7 +10,7 @@ import type { App } from '../../app/state/app.ts';
 import type { State } from '../../app/state/state.ts';
 import { captureSlide } from './capture.ts';
 import type { CaptureContext, Slide } from './capture.ts';
-import { withTalkCards } from './talk-cards.tsx';
+import { withTalkIntroAndSummary } from './talk-cards.tsx';
 import { waitUntil } from './wait.ts';
 
 /**
@@ -115,7 +115,7 @@ export async function captureDeck(
       }
       if (isTalk && (await showSolution(app, signal))) await addPage();
     }
-    return isTalk ? await withTalkCards(capture, talkMinutes, slides) : slides;
+    return isTalk ? await withTalkIntroAndSummary(capture, talkMinutes, slides) : slides;
   } finally {
     await restore(app, before).finally(() => (player.isStepping = false));
   }

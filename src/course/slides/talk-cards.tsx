@@ -6,7 +6,7 @@
 import type { ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import { Shell } from '../../ui/kit/context.ts';
+import { ShellProvider } from '../../ui/kit/context.ts';
 import { TalkIntro, TalkSummary } from '../lesson/views/definitions.tsx';
 import { loadLessonText } from '../lesson/views/text/load.ts';
 import { captureSlide } from './capture.ts';
@@ -24,10 +24,10 @@ async function captureCard(
   try {
     flushSync(() =>
       root.render(
-        <Shell value={capture.shell}>
+        <ShellProvider value={capture.shell}>
           <h2>{title}</h2>
           {content}
-        </Shell>,
+        </ShellProvider>,
       ),
     );
     return await captureSlide(capture, pageNumber);
@@ -41,7 +41,7 @@ async function captureCard(
  * Returns the slides of a talk: an opening slide, then `steps`, then a closing slide. The opening
  * slide is page 1, so `steps` must be numbered from 2.
  */
-export async function withTalkCards(
+export async function withTalkIntroAndSummary(
   capture: CaptureContext,
   minutes: number,
   steps: readonly Slide[],

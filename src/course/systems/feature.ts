@@ -35,5 +35,5 @@ export const feature: Feature = {
   slots: { belowMode: LazyScenarioLinks },
   provides: { loadSystemStage },
   loadSearchEntries: async (language) =>
-    (await import('./search-entries.ts')).searchEntries(language),
+    (await import('./search-entries.ts')).loadSearchEntries(language),
 };

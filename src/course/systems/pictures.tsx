@@ -6,7 +6,7 @@ import {
   Box,
   CheckMark,
   CrossMark,
-  CutLink,
+  CutCable,
   Dot,
   Label,
   LikeHearts,
@@ -30,7 +30,7 @@ export const GALLERY_PICTURES: readonly Picture[] = [
     system: 'trains',
     draw: (text) => (
       <>
-        <CutLink x={168} />
+        <CutCable x={168} />
         <DepartureBoard x={78} tone="group-2" name={text.dadar} text={text.late} />
         <DepartureBoard x={258} tone="group-1" name={text.borivali} text={text.onTime} />
       </>
@@ -74,7 +74,7 @@ export const GALLERY_PICTURES: readonly Picture[] = [
     draw: (text) => (
       <>
         <Line d="M58 40H168" width={6} />
-        <CutLink x={223} y={40} />
+        <CutCable x={223} y={40} />
         {[202, 238, 274].map((x) => (
           <Line key={x} d={`M${x} 8l-4 10m20-8l-4 10`} tone="message" />
         ))}
@@ -105,7 +105,7 @@ export const GALLERY_PICTURES: readonly Picture[] = [
     system: 'edge',
     draw: (text) => (
       <>
-        <CutLink x={113} y={40} />
+        <CutCable x={113} y={40} />
         <Line d="M191 40H274" />
         <ServerIcons x={58} count={1} tone="group-1" />
         <ServerIcons x={170} count={2} />
@@ -229,7 +229,7 @@ export const GALLERY_PICTURES: readonly Picture[] = [
         {[19, 33, 47, 61].map((y) => (
           <Arrow key={y} x={156} y={y} tone="bad" />
         ))}
-        <CutLink x={224} y={40} />
+        <CutCable x={224} y={40} />
         <ServerIcons x={280} count={3} tone="group-1" />
         <Label x={106} text={text.retries} />
         <Label x={280} text={text.bank} />
@@ -298,7 +298,7 @@ export const GALLERY_PICTURES: readonly Picture[] = [
           <Line key={x} d={`M${x} 14l-5 12m20-4l-5 12`} tone="message" />
         ))}
         {[114, 222].map((x) => (
-          <CutLink key={x} x={x} y={62} />
+          <CutCable key={x} x={x} y={62} />
         ))}
         {[60, 168, 276].map((x) => (
           <ServerIcons key={x} x={x} y={62} count={2} />

@@ -4,7 +4,7 @@ import { formatReading } from '../../ui/text/readings.ts';
 import { useActions, useApp } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { useScoreboard } from '../../ui/systems/scoreboard.ts';
-import { useReadings } from '../../ui/systems/system.ts';
+import { useReadingValues } from '../../ui/systems/system.ts';
 import { useReportScreenSubject } from '../../ui/kit/use-subject.ts';
 import { DecisionsLink } from './decisions/decisions-link.tsx';
 import '../../ui/mode/dials.css';
@@ -18,7 +18,7 @@ export function ScenarioLinks() {
   const name = useApp(({ scenario }) => scenario.name);
   useReportScreenSubject(useLazy(loadGalleryMessages)?.scenarios[name]?.name ?? null);
   const { rows, readings, labelOf } = useScoreboard(useLazy(loadControlMessages)?.cases);
-  const values = useReadings(
+  const values = useReadingValues(
     rows.map(({ reading }) => reading),
     readings,
   );

@@ -7,7 +7,7 @@ import { loadAllSystemTexts } from '../../ui/systems/load-system.ts';
 import { openSystem } from './story/open-system.ts';
 import { storyControllerOf } from './story/story.ts';
 
-export async function searchEntries(language: Language): Promise<SearchEntry[]> {
+export async function loadSearchEntries(language: Language): Promise<SearchEntry[]> {
   const texts = await loadAllSystemTexts(language);
   return BUILT_IN_SYSTEMS.map(({ scenario: { name }, demos = [] }) => {
     const textOf = (key: string): string => withoutPlaceholders(texts[name]![key] ?? '');

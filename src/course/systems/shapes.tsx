@@ -106,7 +106,7 @@ export function CrossMark({ x, y = MIDDLE, tone = 'cut' }: Placed) {
 }
 
 /** Draws a network connection that has been cut. */
-export function CutLink({ x, y = MIDDLE }: Placed) {
+export function CutCable({ x, y = MIDDLE }: Placed) {
   return (
     <>
       <Line d={`M${x - 38} ${y}h76`} tone="cut" dashed />

@@ -1,7 +1,7 @@
 import { endingTextKeysOf, readingsForEndings } from '../../engine/internal.ts';
-import { fillMetricTemplate } from '../../ui/text/readings.ts';
+import { fillReadingTemplate } from '../../ui/text/readings.ts';
 import { useShell } from '../../ui/kit/context.ts';
-import { useReadings } from '../../ui/systems/system.ts';
+import { useReadingValues } from '../../ui/systems/system.ts';
 
 /**
  * Returns the open system's written summary of the run so far, or null until the metrics that it
@@ -9,12 +9,12 @@ import { useReadings } from '../../ui/systems/system.ts';
  */
 export function useRunSummaryText(): string | null {
   const { system, words } = useShell();
-  const values = useReadings(
+  const values = useReadingValues(
     system ? readingsForEndings(system.record, undefined, system.text) : [],
   );
   if (!system || !values) return null;
   const { record, text } = system;
   return endingTextKeysOf(record, undefined, values)
-    .map((key) => fillMetricTemplate(words, text[key] ?? key, record.readings, values))
+    .map((key) => fillReadingTemplate(words, text[key] ?? key, record.readings, values))
     .join(' ');
 }

@@ -28,7 +28,7 @@ import { hasPanel } from '../../app/state/panels.ts';
 import { systemItem } from '../content/chapters.ts';
 import type { CourseItem } from '../content/chapters.ts';
 import { isFinished } from '../path/marks.ts';
-import { itemOfLesson } from '../content/classics/guided.ts';
+import { courseItemOfLesson } from '../content/classics/guided.ts';
 import '../lesson/views/learn.css';
 import './teach.css';
 
@@ -127,7 +127,7 @@ export function PresentSection() {
             value={lesson.id}
             options={series.map((option, index) => [
               option.id,
-              `${index + 1}. ${lessonTitle(context, option)}${tickOf(itemOfLesson(option))}`,
+              `${index + 1}. ${lessonTitle(context, option)}${tickOf(courseItemOfLesson(option))}`,
             ])}
             onChange={(selected) => choices.setState({ lessonId: selected })}
           />

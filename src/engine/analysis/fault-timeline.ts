@@ -11,10 +11,10 @@ import type { PartitionSpan } from '../measure/outcomes/judge.ts';
 import type { SideOfSite } from '../measure/outcomes/places.ts';
 import { MIN_LABELLED_FAULT_MICROS, WHOLE_RUN_WINDOW } from '../measure/outcomes/types.ts';
 import type { WindowFaultKind, OutcomeWindow } from '../measure/outcomes/types.ts';
-import { siteComponents } from '../measure/world.ts';
-import type { World } from '../measure/world.ts';
+import { connectedComponentBySite } from '../measure/world.ts';
+import type { IndexedScenario } from '../measure/world.ts';
 import type { Micros } from '../model.ts';
-import { parseSetPath } from '../scenario/set-path.ts';
+import { parseSetInterventionPath } from '../scenario/set-path.ts';
 import { sidesWithIds } from '../scenario/sides.ts';
 import type { Intervention, Scenario, Run } from '../scenario/types.ts';
 import { playedInterventions } from '../scenario/layout/absent.ts';
@@ -100,7 +100,7 @@ function faultChangeOf(
     return ['skew', [intervention.host], intervention.offset !== usual];
   }
   if (intervention.kind === 'set') {
-    const { what, id } = parseSetPath(intervention.path)!;
+    const { what, id } = parseSetInterventionPath(intervention.path)!;
     const usual = what === 'loss' ? fibres.find((fibre) => fibre.id === id)?.loss : 0;
     return what === 'rate' ? null : [what, [id], intervention.value > (usual ?? 0)];
   }
@@ -151,12 +151,12 @@ export function faultSpansOf(
 
 function partitionOf(
   scenario: Scenario,
-  world: World,
+  world: IndexedScenario,
   cut: readonly number[],
 ): Partition | undefined {
   const sides = sidesWithIds(scenario, cut);
   if (sides.length < 2) return undefined;
-  const component = siteComponents(world, new Set(cut));
+  const component = connectedComponentBySite(world, new Set(cut));
   return { sides, sideOf: (place) => component[place]! };
 }
 
@@ -170,7 +170,7 @@ export class FaultTimeline {
   private readonly splits: (PartitionSpan & { readonly name: string })[] = [];
   private readonly downtimesByHost: readonly (readonly FaultSpan[])[];
 
-  constructor(scenario: Scenario, world: World, run: Run) {
+  constructor(scenario: Scenario, world: IndexedScenario, run: Run) {
     const spans = faultSpansOf(scenario, playedInterventions(scenario, run));
     const edges = [...new Set(spans.flatMap(({ since, until }) => [since, until]))].sort(
       (a, b) => a - b,

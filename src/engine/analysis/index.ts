@@ -13,12 +13,12 @@ export {
 } from './model-card.ts';
 export {
   countOutcomes,
-  expectedBalance,
+  expectedBalanceRange,
   judgedRequestOf,
   lastRequestsOf,
-  reportedOutcomes,
+  outcomesForReport,
   type OutcomeScope,
-  type ReportedOutcomes,
+  type OutcomesForReport,
   type RunOutcomes,
 } from './outcomes.ts';
 export { paymentEffectOf, type PaymentEffect } from './payment-effect.ts';

@@ -22,7 +22,7 @@ import { WindowTally } from '../measure/outcomes/tally.ts';
 import { WHOLE_RUN_WINDOW } from '../measure/outcomes/types.ts';
 import type { MedianLatencies, OutcomeWindow, Outcomes } from '../measure/outcomes/types.ts';
 import type { LostWrite } from '../measure/measures.ts';
-import type { World } from '../measure/world.ts';
+import type { IndexedScenario } from '../measure/world.ts';
 import { FaultTimeline } from './fault-timeline.ts';
 import type { TimeSpan } from './fault-timeline.ts';
 import { lastTimeInterventionsMatch } from '../scenario/same.ts';
@@ -224,11 +224,11 @@ export class OutcomeCounter {
 }
 
 /**
- * The cached counter of each run. A simulation and its clones share one `World` object, so they
+ * The cached counter of each run. A simulation and its clones share one `IndexedScenario` object, so they
  * also share one counter. Jumping forward to a saved clone therefore does not count the earlier
  * requests again.
  */
-const counters = new WeakMap<World, OutcomeCounter>();
+const counters = new WeakMap<IndexedScenario, OutcomeCounter>();
 
 /**
  * Returns the run's cached counter, updated to the simulation's current state. Creates a new
@@ -283,7 +283,7 @@ export function lastRequestsOf(
  * Returns the range in which an account's balance should be, given its initial value and the run's
  * payments and deposits. Returns null if anything else has changed the account.
  */
-export function expectedBalance(
+export function expectedBalanceRange(
   simulation: Simulation,
   { service, key }: ScenarioFocus,
   keySubset?: KeySubset,
@@ -297,7 +297,7 @@ export function expectedBalance(
   return change && { least: start + change.least, most: start + change.most };
 }
 
-export interface ReportedOutcomes {
+export interface OutcomesForReport {
   readonly wholeRun: Outcomes<HostSide>;
   readonly latestFault: Outcomes<HostSide> | null;
   /**
@@ -308,7 +308,7 @@ export interface ReportedOutcomes {
 }
 
 /** Returns the outcomes of all services together, for each of the windows that a report lists. */
-export function reportedOutcomes(simulation: Simulation): ReportedOutcomes {
+export function outcomesForReport(simulation: Simulation): OutcomesForReport {
   const { outcomes, wholeRun } = countOutcomes(simulation);
   const namedWindow = simulation.scenario.shown?.window;
   const own = namedWindow && countOutcomes(simulation, { namedWindow }).outcomes;

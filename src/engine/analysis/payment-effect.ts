@@ -7,7 +7,7 @@ import type { ReplicaView } from '../kernel/ports.ts';
 import { branchRankOf } from '../measure/branches.ts';
 import { INITIAL_VERSION_ID } from '../model.ts';
 import { PaymentTracker } from '../simulation/payment-watch.ts';
-import type { WatchedPayment } from '../simulation/payment-watch.ts';
+import type { TrackedPayment } from '../simulation/payment-watch.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 
 /**
@@ -78,10 +78,10 @@ export function paymentEffectOf(
   return isRecorded ? effectInVersions(simulation, watched, replicas) : null;
 }
 
-const holdersOf = (simulation: Simulation, { holders }: WatchedPayment): string[] =>
+const holdersOf = (simulation: Simulation, { holders }: TrackedPayment): string[] =>
   holders.map(({ slot }) => hostOf(simulation, slot));
 
-function effectInLog(simulation: Simulation, payment: WatchedPayment): PaymentEffect | null {
+function effectInLog(simulation: Simulation, payment: TrackedPayment): PaymentEffect | null {
   const { committed, dropped, applied } = payment;
   const hosts = holdersOf(simulation, payment);
   if (committed) {
@@ -96,7 +96,7 @@ function effectInLog(simulation: Simulation, payment: WatchedPayment): PaymentEf
 
 function effectInVersions(
   simulation: Simulation,
-  payment: WatchedPayment,
+  payment: TrackedPayment,
   replicas: readonly ReplicaView[],
 ): PaymentEffect | null {
   const { writes } = simulation;

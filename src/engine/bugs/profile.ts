@@ -4,7 +4,7 @@
  */
 import type { Micros } from '../model.ts';
 import type { DynamoScenarioSettings } from '../protocol/dynamo/settings-schema.ts';
-import { MODES } from '../protocol/modes.ts';
+import { SWITCHABLE_MODES } from '../protocol/modes.ts';
 import type { RaftScenarioSettings } from '../protocol/raft/settings-schema.ts';
 import type { TendermintSettings } from '../protocol/tendermint/record.ts';
 import type { Mode, ServiceSettings } from '../scenario/types.ts';
@@ -111,7 +111,7 @@ export interface RandomRunProfile {
 }
 
 export const DEFAULT_PROFILE: RandomRunProfile = {
-  modes: MODES,
+  modes: SWITCHABLE_MODES,
   service: {},
   raft: {},
   dynamo: {},
@@ -140,7 +140,7 @@ export const DEFAULT_PROFILE: RandomRunProfile = {
   pace: null,
 };
 
-export function withoutBug(profile: RandomRunProfile): RandomRunProfile {
+export function profileWithoutBug(profile: RandomRunProfile): RandomRunProfile {
   const { bug: _raft, ...raft } = profile.raft;
   const { bug: _dynamo, ...dynamo } = profile.dynamo;
   const { bug: _tendermint, ...tendermint } = profile.tendermint ?? {};

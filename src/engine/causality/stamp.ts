@@ -26,7 +26,7 @@ interface Stamped {
   readonly value: { readonly id: number };
 }
 
-export function compareVersions(a: Stamped, b: Stamped): number {
+export function compareVersionsByStamp(a: Stamped, b: Stamped): number {
   return compareStamps(a.stamp, b.stamp) || a.value.id - b.value.id;
 }
 
@@ -34,7 +34,7 @@ export function newestVersionPerKey(versions: readonly HeldVersion[]): HeldVersi
   const newest = new Map<Key, HeldVersion>();
   for (const version of versions) {
     const known = newest.get(version.key);
-    if (!known || compareVersions(version, known) > 0) newest.set(version.key, version);
+    if (!known || compareVersionsByStamp(version, known) > 0) newest.set(version.key, version);
   }
   return [...newest.values()];
 }

@@ -12,8 +12,8 @@
  *   graph.
  */
 import { initialValueFor } from '../history/recorded.ts';
-import { splitIntoSnapshotsAndCommits, serialUnitsOf } from './search/reads-from.ts';
-import type { SerialUnit } from './search/reads-from.ts';
+import { splitIntoSnapshotsAndCommits, atomicStepsOf } from './search/reads-from.ts';
+import type { AtomicStep } from './search/reads-from.ts';
 import { SerialOrderSearch, searchStepBudgetFor } from './search/serial-order.ts';
 import { ISOLATION_LEVELS, violatesLevel } from './serial/anomalies.ts';
 import type { IsolationLevel } from './serial/anomalies.ts';
@@ -56,15 +56,15 @@ function sourcesOf(transactions: Transactions, init: unknown): Sources {
 }
 
 /**
- * Converts `part`, a subset of the history's transactions, to `SerialUnit`s, the form in which the
+ * Converts `part`, a subset of the history's transactions, to `AtomicStep`s, the form in which the
  * search for a serial order takes transactions. A read is dropped if its writer is unknown or is
  * not in `part`. Dropping a read only removes constraints on the order, so it can hide a violation
  * but cannot create one.
  */
-function unitsWithin(part: Transactions, sources: Sources, init: unknown): readonly SerialUnit[] {
+function unitsWithin(part: Transactions, sources: Sources, init: unknown): readonly AtomicStep[] {
   const members = new Set<unknown>([...part, null]);
   const isKnown = (step: MicroOperation) => step.f === 'w' || members.has(sources.get(step));
-  const units = serialUnitsOf(
+  const units = atomicStepsOf(
     part.map((transaction) => ({
       ...transaction,
       microOperations: transaction.microOperations.filter(isKnown),
@@ -75,7 +75,7 @@ function unitsWithin(part: Transactions, sources: Sources, init: unknown): reado
 }
 
 /** Creates a search for an order that satisfies `level`. This may modify `units`. */
-function searchAt(level: IsolationLevel, units: readonly SerialUnit[]): SerialOrderSearch {
+function searchAt(level: IsolationLevel, units: readonly AtomicStep[]): SerialOrderSearch {
   if (level === 'snapshot-isolation')
     return new SerialOrderSearch(splitIntoSnapshotsAndCommits(units), false);
   if (level === 'serializable') for (const unit of units) unit.sessionPredecessor = null;
@@ -86,9 +86,9 @@ function searchAt(level: IsolationLevel, units: readonly SerialUnit[]): SerialOr
  * Returns an order in which each writer comes before its readers, which is all that read committed
  * requires.
  */
-function readOrder(units: readonly SerialUnit[]): readonly SerialUnit[] {
-  const seen = new Set<SerialUnit>();
-  const order = new Set<SerialUnit>();
+function readOrder(units: readonly AtomicStep[]): readonly AtomicStep[] {
+  const seen = new Set<AtomicStep>();
+  const order = new Set<AtomicStep>();
   const open = units.toSorted((a, b) => b.completeIndex - a.completeIndex);
   for (let unit = open.pop(); unit; unit = open.pop()) {
     if (seen.has(unit)) order.add(unit);
@@ -102,8 +102,8 @@ function readOrder(units: readonly SerialUnit[]): readonly SerialUnit[] {
  * Adds Adya's dependencies (ww, wr and rw) to the graph. `units` must be in the order in which
  * their writes took effect.
  */
-function addDependencies(graph: DependencyGraph, units: readonly SerialUnit[]): void {
-  const places = new Map<SerialUnit | null, number>(units.map((unit, at) => [unit, at]));
+function addDependencies(graph: DependencyGraph, units: readonly AtomicStep[]): void {
+  const places = new Map<AtomicStep | null, number>(units.map((unit, at) => [unit, at]));
   const latest = new Map<string, number>();
   const next = new Map<string, number>();
   for (const [at, { writtenKeys }] of units.entries()) {

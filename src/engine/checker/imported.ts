@@ -3,13 +3,13 @@
  * A read is matched to a write only if no other write could have supplied its value.
  */
 import type { OperationRecord } from '../history/history.ts';
-import { operationsOf, initialValueFor } from '../history/recorded.ts';
+import { recordedOperationsOf, initialValueFor } from '../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../history/recorded.ts';
-import { INITIAL_VERSION_ID, operationId } from '../model.ts';
+import { INITIAL_VERSION_ID, packOperationId } from '../model.ts';
 import type { Operation, OperationId, VersionId } from '../model.ts';
 import { registerEffectOf } from './search/registers.ts';
 
-export interface ImportedRecords {
+export interface ImportedOperationRecords {
   readonly records: readonly OperationRecord[];
   /**
    * The number of results that could not be matched to a single version, such as a read of a value
@@ -36,19 +36,19 @@ export function toOperationRecords({
   model,
   init,
   events,
-}: RecordedHistory): ImportedRecords | null {
+}: RecordedHistory): ImportedOperationRecords | null {
   if (!isRegisterModel(model)) return null;
-  const operations = operationsOf(events);
+  const operations = recordedOperationsOf(events);
   const sessions = new Map<number | string, number>();
   const ordinals: number[] = [];
   const ids = operations.map(({ process }) => {
     const client = sessions.get(process) ?? sessions.size;
     sessions.set(process, client);
     ordinals[client] = (ordinals[client] ?? -1) + 1;
-    return operationId(client, ordinals[client]);
+    return packOperationId(client, ordinals[client]);
   });
   const effects = operations.map((operation) => registerEffectOf(model, operation));
-  const versions = new Versions(init, operationId(sessions.size, 0));
+  const versions = new Versions(init, packOperationId(sessions.size, 0));
   operations.forEach(({ key, call }, at) => {
     if ('writtenValue' in (effects[at] ?? {}))
       versions.recordWrite(key, effects[at]!.writtenValue, ids[at]!, call);

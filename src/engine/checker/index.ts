@@ -49,10 +49,10 @@ export {
 } from './promised-models.ts';
 export { judgeLinearizable, type JudgeOptions } from './search/judge.ts';
 export type { AnomalyName, ReadAnomaly } from './serial/anomalies.ts';
-export { isTransactional, judgeIsolation, type IsolationJudgement } from './transactional.ts';
+export { isTransactionalModel, judgeIsolation, type IsolationJudgement } from './transactional.ts';
 export type * from './verdict.ts';
 export type { ReplicaConvergence } from './weak/agreement.ts';
 export type { ModelVerdict } from './weak/judged.ts';
 export type { ModelProof } from './weak/proof.ts';
 export { judgeWeakIsolation } from './weak/transactional.ts';
-export { transactionsOf, type WeakModelTransaction } from './weak/transactions.ts';
+export { transactionsOfSessions, type WeakModelTransaction } from './weak/transactions.ts';

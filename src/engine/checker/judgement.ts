@@ -25,7 +25,7 @@ export interface OrderingEdge {
  * A witness is a minimal set of operations that is not linearizable. Removing any one of them,
  * together with the reads that depend on it, leaves a linearizable history.
  */
-export interface Witness {
+export interface ViolationWitness {
   readonly operations: readonly number[];
   /** The ordering constraints that form a cycle among the operations. Empty if no cycle was found. */
   readonly edges: readonly OrderingEdge[];
@@ -53,7 +53,7 @@ export interface Judgement {
    * A minimal counterexample. It is null if there is no violation, or if the counterexample was not
    * requested or is too large.
    */
-  readonly witness: Witness | null;
+  readonly witness: ViolationWitness | null;
   /** How much of the search budget was used. */
   readonly steps: number;
 }

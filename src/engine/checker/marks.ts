@@ -10,7 +10,7 @@
  * counting the marks would give too low a total, so no total is reported for that kind of anomaly.
  */
 import { bisectLeft } from 'd3-array';
-import { groupByKey, initialValueFor, operationsOf } from '../history/recorded.ts';
+import { groupByKey, initialValueFor, recordedOperationsOf } from '../history/recorded.ts';
 import type { RecordedHistory, RecordedOperation } from '../history/recorded.ts';
 
 /**
@@ -61,7 +61,7 @@ type Marker = (
 ) => readonly AnomalyMark[];
 
 export function markAnomalies(history: RecordedHistory): MarkedHistory {
-  const operations = operationsOf(history.events);
+  const operations = recordedOperationsOf(history.events);
   const marked: Marked = { stale: new Set(), dirty: new Set(), lost: new Set() };
   const marker = history.isUntimed ? undefined : MARKERS[history.model];
   const finals = new Set<number>();

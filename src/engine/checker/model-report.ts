@@ -9,7 +9,7 @@
  */
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
 import type { RecordedHistory } from '../history/recorded.ts';
-import { eventsOf } from '../history/recorder.ts';
+import { historyEventsOf } from '../history/recorder.ts';
 import { INITIAL_VERSION_ID, clientOf } from '../model.ts';
 import type { OperationId, VersionId } from '../model.ts';
 import { toOperationRecords } from './imported.ts';
@@ -34,7 +34,7 @@ import type { StalenessBounds } from './weak/recency.ts';
 import { judgeWeakIsolation } from './weak/transactional.ts';
 import type { WeakModelTransaction } from './weak/transactions.ts';
 import type { ServiceKeyMap } from '../history/by-key.ts';
-import { checkValues } from './values.ts';
+import { findValueViolation } from './values.ts';
 import type { ValueRules } from './values.ts';
 
 export interface ModelResult {
@@ -298,9 +298,9 @@ class HistoryReplay {
   constructor(records: readonly OperationRecord[]) {
     this.records = records;
     this.positionsById = new Map(records.map(({ id }, place) => [id, place]));
-    // `eventsOf` skips the events that carry no information, which leaves holes in its array.
+    // `historyEventsOf` skips the events that carry no information, which leaves holes in its array.
     // `filter` removes the holes.
-    this.events = eventsOf(records).filter(() => true);
+    this.events = historyEventsOf(records).filter(() => true);
   }
 
   readonly lookup = (id: OperationId): OperationRecord | undefined =>
@@ -312,7 +312,7 @@ class HistoryReplay {
 
   proofOfWrongValue(valueRules: ServiceKeyMap<ValueRules>): ModelProof | null {
     for (const event of this.events) {
-      if (!checkValues(event, valueRules, { operation: this.lookup })) continue;
+      if (!findValueViolation(event, valueRules, { operation: this.lookup })) continue;
       const blame = this.positionOf(event.operation);
       return { kind: 'thin-air', operations: [blame], blame, cycle: [], support: [] };
     }

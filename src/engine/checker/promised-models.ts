@@ -2,11 +2,11 @@
  * Checks a history of transactions against the consistency models that its database claims to
  * provide, like the `:consistency-models` option of the Elle checker.
  */
-import { operationsOf } from '../history/recorded.ts';
+import { recordedOperationsOf } from '../history/recorded.ts';
 import type { RecordedHistory } from '../history/recorded.ts';
 import type { IsolationModel } from './isolation-models.ts';
 import type { JudgeOptions } from './search/judge.ts';
-import { splitIntoSnapshotsAndCommits, serialUnitsOf } from './search/reads-from.ts';
+import { splitIntoSnapshotsAndCommits, atomicStepsOf } from './search/reads-from.ts';
 import { SerialOrderSearch, searchStepBudgetFor } from './search/serial-order.ts';
 import { CYCLE_SEARCHES, violatesLevel, weakerLevel } from './serial/anomalies.ts';
 import type { AnomalyName, OrderSuffix, IsolationLevel } from './serial/anomalies.ts';
@@ -45,7 +45,7 @@ function forbids(model: IsolationModel, name: AnomalyName): boolean {
  * snapshot of the second must include the first.
  */
 function orderedSnapshots({ model, init, events }: RecordedHistory, order: OrderSuffix): Verdict {
-  const transactions = operationsOf(events).map(transactionOf);
+  const transactions = recordedOperationsOf(events).map(transactionOf);
   if (model === 'list-append') {
     const { edgeFilter } = CYCLE_SEARCHES.find(
       ({ name, counted }) => name === 'G-nonadjacent' && counted === order,
@@ -57,7 +57,7 @@ function orderedSnapshots({ model, init, events }: RecordedHistory, order: Order
     );
     return graph.components(edgeFilter).cyclicComponents.length > 0 ? 'violated' : 'ok';
   }
-  const units = serialUnitsOf(transactions, init);
+  const units = atomicStepsOf(transactions, init);
   if (typeof units === 'string') return 'unknown';
   const parts = splitIntoSnapshotsAndCommits(units, true);
   const found = new SerialOrderSearch(parts, order === '-realtime').run(
@@ -119,7 +119,8 @@ export function judgeRequestedModels(
   );
   const isAmbiguous =
     found.isUnproven &&
-    serialUnitsOf(operationsOf(history.events).map(transactionOf), history.init) === 'ambiguous';
+    atomicStepsOf(recordedOperationsOf(history.events).map(transactionOf), history.init) ===
+      'ambiguous';
   const witness = anomalies[0] ? witnessOf(anomalies[0]) : null;
   return {
     ...found,

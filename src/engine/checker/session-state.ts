@@ -28,7 +28,7 @@ export interface VersionFloor {
  * servers' version order does.
  */
 type RelativeAge = 'same' | 'values' | 'versions' | 'newer' | 'undecided';
-export type CompareVersions = (a: VersionId, b: VersionId) => RelativeAge;
+export type VersionAgeComparator = (a: VersionId, b: VersionId) => RelativeAge;
 
 export const SESSION_GUARANTEES = [
   'read-your-writes',
@@ -63,7 +63,7 @@ export class GuaranteeState {
     key: number,
     version: VersionId,
     viaWrite: VersionId | null,
-    ageOf: CompareVersions,
+    ageOf: VersionAgeComparator,
   ): boolean {
     const latest = this.floors[key];
     let staying: VersionFloor[] | undefined;

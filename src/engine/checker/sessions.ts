@@ -27,7 +27,7 @@ import { INITIAL_VERSION_ID, clientOf } from '../model.ts';
 import type { ClientId, VersionId } from '../model.ts';
 import { VersionLineage } from './lineage.ts';
 import { SessionState, mapSessionGuarantees } from './session-state.ts';
-import type { CompareVersions, GuaranteeState } from './session-state.ts';
+import type { VersionAgeComparator, GuaranteeState } from './session-state.ts';
 import type { SessionStatus, SessionViolation } from './verdict.ts';
 
 /**
@@ -228,7 +228,7 @@ export class SessionChecker {
     return violation;
   }
 
-  private readonly compareVersions: CompareVersions = (a, b) => {
+  private readonly compareVersions: VersionAgeComparator = (a, b) => {
     const kinship = this.lineage.relationOf(a, b);
     if (kinship === 'same') return 'same';
     if (kinship !== 'none') return kinship === 'ancestor' ? 'values' : 'newer';

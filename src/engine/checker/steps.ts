@@ -55,7 +55,7 @@ export function transactionOf(operation: RecordedOperation): RecordedTransaction
 }
 
 /** Converts `value` to a key for a Map, so that structurally equal values get the same key. */
-export const valueKeyOf = (value: unknown): unknown =>
+export const toMapKey = (value: unknown): unknown =>
   typeof value === 'object' && value !== null ? JSON.stringify(value) : value;
 
 /**

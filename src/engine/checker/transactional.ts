@@ -9,10 +9,10 @@
  */
 
 import { binarySearchFirst } from '../bisect.ts';
-import { operationsOf } from '../history/recorded.ts';
+import { recordedOperationsOf } from '../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../history/recorded.ts';
 import { blindWriteAnomaly } from './blind-writes.ts';
-import type { Judgement, Witness } from './judgement.ts';
+import type { Judgement, ViolationWitness } from './judgement.ts';
 import { judgeLinearizable } from './search/judge.ts';
 import type { JudgeOptions } from './search/judge.ts';
 import { operationsUntil } from './search/objects.ts';
@@ -27,7 +27,7 @@ import type { IsolationLevel } from './serial/anomalies.ts';
 import { hasAnomaly, classifyIsolation } from './serial/judge.ts';
 import type { IsolationAnomaly } from './serial/judge.ts';
 import { ListAppendAnalysis } from './serial/list-append.ts';
-import { splitIntoSnapshotsAndCommits, serialUnitsOf } from './search/reads-from.ts';
+import { splitIntoSnapshotsAndCommits, atomicStepsOf } from './search/reads-from.ts';
 import { RwRegisterAnalysis } from './serial/rw-register.ts';
 import { transactionOf } from './steps.ts';
 import type { RecordedTransaction } from './steps.ts';
@@ -60,7 +60,7 @@ const MAX_STEPS_TO_LOCATE = 100_000;
  */
 const MAX_TRANSACTIONS_TO_SHOW = 50;
 
-export const isTransactional = (model: RecordedModel): boolean =>
+export const isTransactionalModel = (model: RecordedModel): boolean =>
   model === 'list-append' || model === 'rw-register';
 
 const analysisOf = (
@@ -88,7 +88,7 @@ export function judgeIsolation(
   const violated = ISOLATION_LEVELS[ISOLATION_LEVELS.indexOf(holds) - 1]!;
   if (anomalies.some(({ name }) => violatesLevel(name, violated))) return found;
   const anomaly = blindWriteAnomaly(
-    operationsOf(history.events).map(transactionOf),
+    recordedOperationsOf(history.events).map(transactionOf),
     history.init,
     violated,
   );
@@ -106,7 +106,7 @@ function judgeByGraphAndSearch(
   options: JudgeOptions,
 ): IsolationJudgement {
   const { model, init, events, isUntimed = false } = history;
-  const operations = operationsOf(events);
+  const operations = recordedOperationsOf(events);
   const transactions = operations.map(transactionOf);
   const records = analysisOf(history, transactions);
   const { length } = operations;
@@ -158,7 +158,7 @@ function strongestSatisfied(
   init: unknown,
   most: IsolationLevel | null,
 ): { readonly holds: IsolationLevel | null; readonly isUnproven?: true } {
-  const units = serialUnitsOf(transactions, init);
+  const units = atomicStepsOf(transactions, init);
   if (most === null) return { holds: null };
   if (units === 'ambiguous') return { holds: most, isUnproven: true };
   for (const holds of ISOLATION_LEVELS.slice(ISOLATION_LEVELS.indexOf(most))) {
@@ -194,10 +194,10 @@ function firstBadOf(
 }
 
 /**
- * Converts an anomaly to a `Witness`, the counterexample that is shown to the user. Returns null if
+ * Converts an anomaly to a `ViolationWitness`, the counterexample that is shown to the user. Returns null if
  * the anomaly has no dependency cycle and involves too many transactions to show.
  */
-export function witnessOf({ operations, edges }: IsolationAnomaly): Witness | null {
+export function witnessOf({ operations, edges }: IsolationAnomaly): ViolationWitness | null {
   if (edges.length === 0 && operations.length > MAX_TRANSACTIONS_TO_SHOW) return null;
   return {
     operations: operations.toSorted((a, b) => a - b),

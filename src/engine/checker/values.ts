@@ -30,7 +30,7 @@ const compare = (
  * Returns a violation if a successful operation shows an impossible amount, or was wrongly accepted
  * or declined. Keys that have no entry in `rulesByKey` are not checked.
  */
-export function checkValues(
+export function findValueViolation(
   event: HistoryEvent,
   rulesByKey: ServiceKeyMap<ValueRules> | undefined,
   history: Pick<History, 'operation'>,

@@ -34,4 +34,4 @@ export const DATA_KINDS = {
   clearing: clearingKind,
   flow: customFlowKind,
 };
-export type KindName = keyof typeof DATA_KINDS;
+export type DataKindName = keyof typeof DATA_KINDS;

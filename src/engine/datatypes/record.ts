@@ -2,7 +2,7 @@ import {
   FIRST_SERVICE_CLIENT_ID,
   CALL_IDS_PER_OPERATION,
   clientOf,
-  operationId,
+  packOperationId,
   ordinalOf,
 } from '../model.ts';
 import type {
@@ -146,7 +146,7 @@ export interface ServiceCall {
  * Returns the operation id for one of a payment's calls to a bank. `step` is the index of the call.
  */
 export const paymentStepId = (payment: OperationId, step: number): OperationId =>
-  operationId(
+  packOperationId(
     FIRST_SERVICE_CLIENT_ID + clientOf(payment),
     CALL_IDS_PER_OPERATION * ordinalOf(payment) + step,
   );
@@ -326,10 +326,10 @@ function combined(
 }
 
 /** Merges two sets of per-replica counts by taking each maximum. Counts only grow, so the greater is the newer. */
-export const maxCounts = (a: ReplicaCounts, b: ReplicaCounts): ReplicaCounts =>
+export const mergeCountsByMax = (a: ReplicaCounts, b: ReplicaCounts): ReplicaCounts =>
   combined(a, b, (count, other) => Math.max(count, other));
 
-export const addCounts = (a: ReplicaCounts, b: ReplicaCounts): ReplicaCounts =>
+export const mergeCountsBySum = (a: ReplicaCounts, b: ReplicaCounts): ReplicaCounts =>
   combined(a, b, (count, other) => count + other);
 
 /**

@@ -7,7 +7,7 @@ import type { DynamoNote } from '../protocol/dynamo/notes.ts';
 import type { RaftNote } from '../protocol/raft/messages.ts';
 import { typeOfMessage } from '../simulation/message-type.ts';
 import type { DiagramParticipant, ParticipantLookup } from './lanes.ts';
-import { isReply } from './messages.ts';
+import { isReplyOrAck } from './messages.ts';
 import type { Candidacy } from './messages.ts';
 import type { ParticipantMark } from './replica-marks.ts';
 import type { LoggedMessage } from './run-log.ts';
@@ -61,7 +61,7 @@ export function messageMarks(partyOf: ParticipantLookup, drawn: readonly LoggedM
         lacksLeader: reply.why === 'no-leader',
       });
     const isNamed =
-      LABELLED_KINDS.test(kind) || ('json' in (payload as object) && !isReply(flight));
+      LABELLED_KINDS.test(kind) || ('json' in (payload as object) && !isReplyOrAck(flight));
     return isNamed && partyOf(from).kind === 'replica'
       ? markAt(partyOf(from), sentAt, { is: 'sends', kind: typeOfMessage(flight) })
       : [];

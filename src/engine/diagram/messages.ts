@@ -30,7 +30,7 @@ export type MessageArrow = Omit<DiagramMessage, 'from' | 'to'> & {
   readonly to: DiagramParticipant;
 };
 
-export const isReply = ({ messageClass, kind }: Flight): boolean =>
+export const isReplyOrAck = ({ messageClass, kind }: Flight): boolean =>
   messageClass === 'answer' || /-(reply|ack)$/.test(kind);
 
 const endOf = ({ flight: { death, status } }: LoggedMessage): DiagramMessage['end'] =>
@@ -49,9 +49,9 @@ export function requestsOfMessages({ messages, requests }: DiagramTrace): Map<nu
     // A reply belongs to the same request as the message that it answers. The reply's own `serves`
     // field can be misleading: Raft may batch the write of request A into a message whose `serves`
     // names request B, and the reply to that batch still belongs to A.
-    const answered = isReply(flight) && parent?.from === flight.to ? served.get(parent.id) : 0;
+    const answered = isReplyOrAck(flight) && parent?.from === flight.to ? served.get(parent.id) : 0;
     const isOthers = flight.serves !== 0 && flight.kind !== 'append-entries';
-    const carried = isReply(flight) || isOthers ? [] : flight.carries;
+    const carried = isReplyOrAck(flight) || isOthers ? [] : flight.carries;
     const own = [flight.serves, ...carried, answered ?? 0].find((candidate) => ids.has(candidate));
     const isOthersLeg = [flight.from, flight.to].some(
       (end) => end < 0 && -1 - end !== clientOf(own ?? 0),
@@ -75,7 +75,7 @@ function kindOf(trace: DiagramTrace, flight: Flight, request: OperationId): Diag
       return 'entries';
   }
   if (messageClass === 'beat' && !request) return 'heartbeat';
-  if (isReply(flight)) return 'reply';
+  if (isReplyOrAck(flight)) return 'reply';
   if (messageClass === 'repair') return 'repair';
   const isWrite = trace.requests.some(({ id, op }) => id === request && op.f !== 'read');
   if (carries.length > 0 || (from < 0 && isWrite)) return 'write';
@@ -178,18 +178,18 @@ export function selectRequestMessages(
     );
     const decided = Math.min(
       decidedAt.get(request)!,
-      (isReply(flight) && relayed?.flight.sentAt) || Infinity,
+      (isReplyOrAck(flight) && relayed?.flight.sentAt) || Infinity,
     );
     const isInTime = endOf(message) === 'arrived' ? endedAt <= decided : flight.sentAt <= decided;
     const isUseless = answered.has(flight.id) || (endedAt === Infinity && decided < Infinity);
     const isCopy =
-      !isReply(flight) && flight.messageClass !== 'repair' && flight.carries.includes(request);
+      !isReplyOrAck(flight) && flight.messageClass !== 'repair' && flight.carries.includes(request);
     const isBetweenServices = flight.kind === 'request' || flight.kind === 'reply';
     if (isBetweenServices || isCopy || needed.has(flight.id) || (isInTime && !isUseless)) {
       wanted.add(flight.id);
       needed.add(causedBy);
     }
-    if (isReply(flight)) answered.add(causedBy);
+    if (isReplyOrAck(flight)) answered.add(causedBy);
   }
   const counts = new Map<string, number>();
   for (const message of own.filter(({ flight }) => wanted.has(flight.id))) {

@@ -21,7 +21,7 @@ export interface Replay {
  * Creates a `Replay` that always simulates from the start. It suits a short run, which needs no
  * saved snapshots.
  */
-export const replayFromStart = (run: Run): Replay => ({
+export const createReplayFromStart = (run: Run): Replay => ({
   simulationAt(time) {
     const simulation = createSimulation(run);
     simulation.runUntil(time);

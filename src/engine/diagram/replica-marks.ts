@@ -5,7 +5,7 @@
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { Slot } from '../kernel/ports.ts';
-import { parentOperation } from '../model.ts';
+import { parentOperationId } from '../model.ts';
 import type { Micros, OperationId, ReplicaLog } from '../model.ts';
 import type { ReplicaChange } from './recording.ts';
 import type { DiagramParticipant } from './lanes.ts';
@@ -139,7 +139,7 @@ export class ReplicaMarks {
         // This lane stands for a whole service, whose replicas all store the same values. Mark the
         // key's first value. After that, mark only a value that a drawn request produced, and only
         // at the first replica that stores it.
-        const isOwn = requests.some(({ id }) => id === parentOperation(value.version));
+        const isOwn = requests.some(({ id }) => id === parentOperationId(value.version));
         const isShown = this.marks.some((mark) => mark.is === 'value' && isSame(mark));
         if (!this.lastShown(value.key, at) || (isOwn && !isShown)) this.mark(value, at);
         return;

@@ -17,7 +17,7 @@ import type { Micros, OperationId } from '../model.ts';
 import { eventLogRulesOf } from './happenings.ts';
 import type { EventLogLine, RunEvent, EventLogRules } from './happenings.ts';
 import type { Measurer } from '../measure/measurer.ts';
-import type { World } from '../measure/world.ts';
+import type { IndexedScenario } from '../measure/world.ts';
 import { logEndsOf, logsWithUncommittedEntries } from './undecided-entries.ts';
 import type { LogEnd } from './undecided-entries.ts';
 
@@ -79,7 +79,7 @@ interface Attached {
 }
 
 export class EventLog implements CloneableObserver {
-  private readonly world: World;
+  private readonly world: IndexedScenario;
   private attached: Attached | null = null;
   private entries: EventLogEntry[] = [];
   /**
@@ -108,7 +108,7 @@ export class EventLog implements CloneableObserver {
    */
   private lastDroppedMessageId = -1;
 
-  constructor(world: World) {
+  constructor(world: IndexedScenario) {
     this.world = world;
   }
 

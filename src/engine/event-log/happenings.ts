@@ -6,7 +6,7 @@
 import type { OperationRecord } from '../history/history.ts';
 import type { LossReason, Endpoint, Slot, InterceptAction } from '../kernel/ports.ts';
 import type { FoundViolation, LostWrite } from '../measure/measures.ts';
-import { parentOperation } from '../model.ts';
+import { parentOperationId } from '../model.ts';
 import type { MessageClass, Micros, OperationId, ReplicaId, VersionId } from '../model.ts';
 import type { DynamoNote } from '../protocol/dynamo/notes.ts';
 import type { PolicyNote } from '../protocol/policy/notes.ts';
@@ -110,7 +110,7 @@ export interface EventLogRules<H = RunEvent> {
  * Returns the client operation to log an event under. For a call between services, or its result,
  * that is the operation that caused the call.
  */
-const id = (event: { readonly id: OperationId }) => [parentOperation(event.id)];
+const id = (event: { readonly id: OperationId }) => [parentOperationId(event.id)];
 const operation = (event: { readonly operation: OperationId }) => [event.operation];
 const version = (event: { readonly version: VersionId }) => [event.version];
 const fibre = (event: { readonly fibre: number }) => (event.fibre < 0 ? [] : [event.fibre]);

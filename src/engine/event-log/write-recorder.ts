@@ -8,10 +8,10 @@ import { ChunkedList } from '../history/chunked-list.ts';
 import type { CloneableObserver, ReplicaView, Slot } from '../kernel/ports.ts';
 import { branchRankOf } from '../measure/branches.ts';
 import { versionLookupFor } from '../measure/world.ts';
-import type { World } from '../measure/world.ts';
+import type { IndexedScenario } from '../measure/world.ts';
 import { FIRST_SERVICE_CLIENT_ID, INITIAL_VERSION_ID, clientOf } from '../model.ts';
 import type {
-  Input,
+  ReplicaInput,
   Key,
   LogEntry,
   Micros,
@@ -88,12 +88,12 @@ const newReplica = (): ReplicaWrites => ({
 });
 
 export class WriteRecorder implements CloneableObserver {
-  private readonly world: World;
+  private readonly world: IndexedScenario;
   private views: readonly ReplicaView[] = [];
   private readonly services: ServiceWrites[];
   private readonly replicas: ReplicaWrites[];
 
-  constructor(world: World, from?: WriteRecorder) {
+  constructor(world: IndexedScenario, from?: WriteRecorder) {
     this.world = world;
     this.services =
       from?.services.map(({ marks, truncations, versions }) => ({
@@ -141,7 +141,7 @@ export class WriteRecorder implements CloneableObserver {
     return this.replicas[slot]!;
   }
 
-  stepped(now: Micros, slot: Slot, input: Input<ProtocolTypes>): void {
+  stepped(now: Micros, slot: Slot, input: ReplicaInput<ProtocolTypes>): void {
     const view = this.views[slot];
     if (!view?.state) return;
     const { protocol, state } = view;

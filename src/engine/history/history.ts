@@ -82,6 +82,6 @@ export interface HistoryEvent {
 }
 
 /** Returns true if the operation got an answer, which includes being declined. */
-export function isServed(record: OperationRecord): boolean {
+export function isAnswered(record: OperationRecord): boolean {
   return record.outcome === 'ok' || record.outcome === 'declined';
 }

@@ -104,7 +104,7 @@ export interface RecordedOperation {
 }
 
 /** Pairs invocations with completions. The events must be well-formed, which the file reader ensures. */
-export function operationsOf(events: readonly RecordedEvent[]): RecordedOperation[] {
+export function recordedOperationsOf(events: readonly RecordedEvent[]): RecordedOperation[] {
   const operations: RecordedOperation[] = [];
   const open = new Map<number | string, number>();
   events.forEach((event, position) => {

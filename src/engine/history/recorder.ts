@@ -96,7 +96,7 @@ export class History {
     }
     const record = draft(invocation, this.eventCount++);
     this.operations.push(record);
-    this.notify(invokeEvent, record);
+    this.notify(invocationEventOf, record);
   }
 
   /** Completes an open operation with a reply, or with `unknown` at the client's deadline. */
@@ -115,7 +115,7 @@ export class History {
     record.seen = reply.seen;
     record.data = reply.data;
     this.operations.set(position, record);
-    this.notify(completionEvent, record);
+    this.notify(completionEventOf, record);
   }
 
   private notify(
@@ -184,7 +184,7 @@ function eventOf(
   };
 }
 
-export function invokeEvent(record: OperationRecord): HistoryEvent {
+export function invocationEventOf(record: OperationRecord): HistoryEvent {
   const { op } = record;
   const event = eventOf(record, record.invokedIndex, record.invokedAt, 'invoke');
   if (op.f !== 'read') event.version = record.id;
@@ -192,7 +192,7 @@ export function invokeEvent(record: OperationRecord): HistoryEvent {
   return event;
 }
 
-export function completionEvent(record: OperationRecord): HistoryEvent {
+export function completionEventOf(record: OperationRecord): HistoryEvent {
   const { op, outcome } = record;
   const seen = record.seen?.id;
   const event = eventOf(record, record.finishedIndex, record.finishedAt, typeOf(record));
@@ -229,11 +229,11 @@ function typeOf({ id, op, outcome, seen }: OperationRecord): HistoryEvent['type'
   }
 }
 
-export function eventsOf(records: readonly OperationRecord[]): HistoryEvent[] {
+export function historyEventsOf(records: readonly OperationRecord[]): HistoryEvent[] {
   const events: HistoryEvent[] = [];
   for (const record of records) {
-    events[record.invokedIndex] = invokeEvent(record);
-    if (record.outcome !== null) events[record.finishedIndex] = completionEvent(record);
+    events[record.invokedIndex] = invocationEventOf(record);
+    if (record.outcome !== null) events[record.finishedIndex] = completionEventOf(record);
   }
   return events;
 }

@@ -5,7 +5,7 @@
  * change what happens to the service's calls. So a call's destination, delay and loss are derived
  * from the call alone, and do not depend on other traffic.
  */
-import { CALL_IDS_PER_OPERATION, ordinalOf, parentOperation } from '../model.ts';
+import { CALL_IDS_PER_OPERATION, ordinalOf, parentOperationId } from '../model.ts';
 import type { Request } from '../model.ts';
 import { attemptCauseId, hashText, mixHash } from './random.ts';
 import { createRequestTransit } from './envelopes.ts';
@@ -39,7 +39,7 @@ export const createCallBuilderFactory =
   (from, service, request, attempt, era) => {
     const replicas = replicasFrom(from.slot, service);
     const to = all[replicas[attempt % replicas.length]!]!;
-    const parent = parentOperation(request.id);
+    const parent = parentOperationId(request.id);
     const index = mixHash(
       mixHash(mixHash(CALL, ordinalOf(request.id) % CALL_IDS_PER_OPERATION), era),
       attempt,

@@ -1,4 +1,4 @@
-import type { Input, Micros, OperationId, ProtocolTypes, Reply, Request } from '../model.ts';
+import type { ReplicaInput, Micros, OperationId, ProtocolTypes, Reply, Request } from '../model.ts';
 import { kernelAssertions } from './assertions.ts';
 import { cloneObservers, observersByHook } from './observers.ts';
 import type { ObserversByHook } from './observers.ts';
@@ -29,7 +29,7 @@ export const eventKindOf = (value: number): number => value & ((1 << KIND_BITS) 
 /**
  * Extracts the index of the event's subject, such as a message or a timer, from an encoded event.
  */
-export const eventIndexOf = (value: number): number => value >> KIND_BITS;
+export const eventSubjectIndexOf = (value: number): number => value >> KIND_BITS;
 
 /**
  * The state that all parts of the kernel share: the simulated time, the event queue, the random
@@ -104,7 +104,7 @@ export class KernelCore {
     for (let i = 0; i < invoked.length; i++) invoked[i]!.invoked(this.now, slot, request);
   }
 
-  stepped(slot: Slot, input: Input<ProtocolTypes>): void {
+  stepped(slot: Slot, input: ReplicaInput<ProtocolTypes>): void {
     const { stepped } = this.subscribers;
     for (let i = 0; i < stepped.length; i++) stepped[i]!.stepped(this.now, slot, input);
   }

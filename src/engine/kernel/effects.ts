@@ -21,7 +21,7 @@ import { TransitMessage } from './transit.ts';
 import type { CausalContext } from './transit.ts';
 
 /** An event that a protocol reports to explain what it did, such as starting an election. */
-export type Note = ProtocolTypes['Note'];
+export type ProtocolNote = ProtocolTypes['Note'];
 
 /** The services that `EffectCollector` needs from a replica's host: timers and the disk. */
 export interface HostPort {
@@ -50,7 +50,7 @@ export class EffectCollector implements StepEffects<ProtocolTypes> {
    * The messages and notes of the current step. The array is reused between steps, so only its
    * first `bufferedCount` items are valid.
    */
-  readonly buffer: (TransitMessage | Note)[] = [];
+  readonly buffer: (TransitMessage | ProtocolNote)[] = [];
   bufferedCount = 0;
   private readonly host: HostPort;
   /**
@@ -138,7 +138,7 @@ export class EffectCollector implements StepEffects<ProtocolTypes> {
     return false;
   }
 
-  note(note: Note): void {
+  note(note: ProtocolNote): void {
     if (this.recordsNotes()) this.buffer[this.bufferedCount++] = note;
   }
 

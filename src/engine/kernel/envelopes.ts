@@ -3,7 +3,7 @@
  * kernel's record of a message on the network.
  */
 
-import { parentOperation } from '../model.ts';
+import { parentOperationId } from '../model.ts';
 import type {
   MessageClass,
   OperationId,
@@ -42,7 +42,7 @@ export function createProtocolTransit(
     replica.slotOf(to),
     messageClass,
     message.kind,
-    parentOperation(protocol.serves(message)),
+    parentOperationId(protocol.serves(message)),
     protocol.carries(message),
     reason,
     mixHash(reason.index, ordinal),
@@ -65,7 +65,7 @@ export function createRequestTransit(
     to.slot,
     'request',
     'request',
-    parentOperation(request.id),
+    parentOperationId(request.id),
     NO_VERSIONS,
     reason,
     reason.index,
@@ -88,7 +88,7 @@ export function createReplyTransit(
     to,
     'answer',
     'reply',
-    parentOperation(id),
+    parentOperationId(id),
     NO_VERSIONS,
     reason,
     reason.index,

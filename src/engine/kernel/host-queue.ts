@@ -5,7 +5,7 @@
  * votes bypass the queue. Unlike a real server, the host processes only one input at a time.
  */
 import type { Micros } from '../model.ts';
-import { offeredWorkAt } from './offered-work.ts';
+import { offeredWorkEntryAt } from './offered-work.ts';
 import type { OfferedWork, WorkKind } from './offered-work.ts';
 import type { TransitMessage } from './transit.ts';
 
@@ -59,7 +59,7 @@ export class HostQueue {
    * processing the input. Returns Infinity if the input must wait, and null if the queue is full.
    */
   offer(now: Micros, transit: TransitMessage, serviceTime: Micros, kind: WorkKind): Micros | null {
-    this.offered = offeredWorkAt(now, this.offered);
+    this.offered = offeredWorkEntryAt(now, this.offered);
     this.offered[kind] += serviceTime;
     const isRequest = kind === 'reads' || kind === 'writes';
     const { length } = this.waiting;

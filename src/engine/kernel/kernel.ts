@@ -19,7 +19,7 @@
 import { asSmallInteger } from '../model.ts';
 import type { ClientId, Micros, Request } from '../model.ts';
 import { kernelAssertions } from './assertions.ts';
-import { KernelCore, EVENT_KINDS, eventKindOf, eventIndexOf } from './core.ts';
+import { KernelCore, EVENT_KINDS, eventKindOf, eventSubjectIndexOf } from './core.ts';
 import { attemptCauseId, KeyedRandom } from './random.ts';
 import { DeliveryFilter } from './delivery-filter.ts';
 import { NO_REJECTIONS } from './host-queue.ts';
@@ -334,7 +334,7 @@ export class Kernel implements ClientActions {
   }
 
   private processEvent(value: number): void {
-    const subject = eventIndexOf(value);
+    const subject = eventSubjectIndexOf(value);
     switch (eventKindOf(value)) {
       case EVENT_KINDS.transit:
         return this.onArrivalEvent(subject);

@@ -28,7 +28,7 @@ export interface OfferedWork extends Record<WorkKind, Micros> {
  * Returns the entry for the second that contains `now`. This is `latest`, or a new empty entry if a
  * new second has begun.
  */
-export function offeredWorkAt(now: Micros, latest: OfferedWork | null): OfferedWork {
+export function offeredWorkEntryAt(now: Micros, latest: OfferedWork | null): OfferedWork {
   const second = Math.floor(now / SECOND);
   return latest?.second === second
     ? latest

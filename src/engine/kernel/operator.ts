@@ -1,5 +1,5 @@
 /** Converts administrative interventions (changes of voters or leader) into inputs for a service's replicas. */
-import type { Input, Micros, ProtocolTypes, ReplicaId } from '../model.ts';
+import type { ReplicaInput, Micros, ProtocolTypes, ReplicaId } from '../model.ts';
 import type { ReplicaView } from './ports.ts';
 import type { ResolvedIntervention } from './spec.ts';
 
@@ -34,7 +34,7 @@ export function toOperatorInput(
   replica: ReplicaId,
   times: { readonly now: Micros; readonly steady: Micros; readonly order: number },
   after: number,
-): Input<ProtocolTypes> | null {
+): ReplicaInput<ProtocolTypes> | null {
   if (request.kind === 'members') return { kind: 'configure', ...times, members: request.members };
   const { kind, to, members, delay } = request;
   if (kind === 'transfer') return { kind, ...times, to, ...(members && { members }) };

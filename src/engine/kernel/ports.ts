@@ -6,7 +6,7 @@
 import type {
   ProtocolInfo,
   ClientId,
-  Input,
+  ReplicaInput,
   MessageClass,
   Micros,
   Operation,
@@ -197,7 +197,7 @@ export interface RunObserver {
   /** Called just before a replica processes a request. */
   invoked?(now: Micros, slot: Slot, request: Request): void;
   overloaded?(now: Micros, slot: Slot, request: Request): void;
-  stepped?(now: Micros, slot: Slot, input: Input<ProtocolTypes>): void;
+  stepped?(now: Micros, slot: Slot, input: ReplicaInput<ProtocolTypes>): void;
   responded?(now: Micros, slot: Slot, id: OperationId, reply: Reply): void;
   noted?(now: Micros, slot: Slot, note: { readonly kind: string }): void;
   /** Called when a replica crashes. `lost` holds the journal records that it had not yet synced to disk. */

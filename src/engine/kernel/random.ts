@@ -15,7 +15,7 @@ export interface RandomPurpose {
 }
 
 /** A random draw, recorded so that tests can check that the same seed and key always give the same value. */
-export interface RecordedDraw {
+export interface RecordedRandomDraw {
   readonly purpose: string;
   readonly key: readonly number[];
   readonly value: number;
@@ -68,8 +68,14 @@ export function timerCauseId(slot: number, timerHash: number, ordinal: number): 
  */
 const key = new Int32Array(6);
 
-/** Sets the inputs that `keyedDraw` hashes into a random number. Any call to `KeyedRandom.uniform` overwrites them. */
-export function setDrawKey(a: number, b: number, c: number, cause: number, index: number): void {
+/** Sets the inputs that `keyedRandomDraw` hashes into a random number. Any call to `KeyedRandom.uniform` overwrites them. */
+export function setRandomDrawKey(
+  a: number,
+  b: number,
+  c: number,
+  cause: number,
+  index: number,
+): void {
   key[0] = a;
   key[1] = b;
   key[2] = c;
@@ -78,8 +84,8 @@ export function setDrawKey(a: number, b: number, c: number, cause: number, index
   key[5] = index;
 }
 
-/** Hashes the inputs given to `setDrawKey` into a random number. `prefix` comes from `KeyedRandom.prefix`. */
-export function keyedDraw(prefix: number): number {
+/** Hashes the inputs given to `setRandomDrawKey` into a random number. `prefix` comes from `KeyedRandom.prefix`. */
+export function keyedRandomDraw(prefix: number): number {
   let h = prefix;
   for (let i = 0; i < 6; i++) h = mixHash(h, key[i]!);
   return (h >>> 0) * 2 ** -32;
@@ -91,10 +97,10 @@ export function keyedDraw(prefix: number): number {
  */
 export class KeyedRandom {
   readonly seed: number;
-  private readonly recorder: ((drawn: RecordedDraw) => void) | null;
+  private readonly recorder: ((drawn: RecordedRandomDraw) => void) | null;
   private readonly purposes = new Map<string, RandomPurpose>();
 
-  constructor(seed: number, recorder: ((drawn: RecordedDraw) => void) | null = null) {
+  constructor(seed: number, recorder: ((drawn: RecordedRandomDraw) => void) | null = null) {
     this.seed = mixHash(seed | 0, upper32Bits(seed));
     this.recorder = recorder;
   }
@@ -112,14 +118,14 @@ export class KeyedRandom {
     cause: number,
     index: number,
   ): number {
-    setDrawKey(a, b, c, cause, index);
-    const value = keyedDraw(this.prefix(purpose, entity));
+    setRandomDrawKey(a, b, c, cause, index);
+    const value = keyedRandomDraw(this.prefix(purpose, entity));
     this.recorder?.({ purpose: purpose.name, key: [entity, a, b, c, cause, index], value });
     return value;
   }
 
   /**
-   * Hashes the seed, `purpose` and `entity` into a prefix for `keyedDraw`. Drawing with a saved
+   * Hashes the seed, `purpose` and `entity` into a prefix for `keyedRandomDraw`. Drawing with a saved
    * prefix is faster than calling `uniform`, but such draws are not reported to `recorder`.
    */
   prefix(purpose: RandomPurpose, entity: number): number {

@@ -4,7 +4,7 @@
  * crash.
  */
 import type {
-  Input,
+  ReplicaInput,
   Micros,
   OperationId,
   StepEffects,
@@ -144,7 +144,7 @@ export class Replica implements ReplicaView {
     return true;
   }
 
-  step(input: Input<ProtocolTypes>, out: StepEffects<ProtocolTypes>): void {
+  step(input: ReplicaInput<ProtocolTypes>, out: StepEffects<ProtocolTypes>): void {
     if (!this.state) throw new Error(`replica ${this.slot} is down`);
     this.protocol.step(this.state, input, this.config, out);
   }

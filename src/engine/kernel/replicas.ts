@@ -10,7 +10,7 @@
  * the protocol had to persist before sending. A replica that is down or paused never takes a step.
  */
 
-import type { Input, Micros, ProtocolTypes, Request } from '../model.ts';
+import type { ReplicaInput, Micros, ProtocolTypes, Request } from '../model.ts';
 import { kernelAssertions } from './assertions.ts';
 import { Clocks } from './clocks.ts';
 import { EVENT_KINDS } from './core.ts';
@@ -18,7 +18,7 @@ import type { KernelCore } from './core.ts';
 import { Disk } from './disk.ts';
 import { hashText, mixHash, timerCauseId } from './random.ts';
 import { EffectCollector } from './effects.ts';
-import type { HostPort, Note } from './effects.ts';
+import type { HostPort, ProtocolNote } from './effects.ts';
 import type { DueTimer, DeliveryFilter } from './delivery-filter.ts';
 import type { HostQueue } from './host-queue.ts';
 import { isRequestOrReply } from './envelopes.ts';
@@ -37,7 +37,7 @@ import { TRACE_EVENT_CODES } from './trace.ts';
 import { TransitMessage } from './transit.ts';
 import type { CausalContext } from './transit.ts';
 import { createHostQueue, serviceTimesBySlot } from './queue-setup.ts';
-import { drawForTimer } from './timer-draw.ts';
+import { randomDrawForTimer } from './timer-draw.ts';
 
 const BOOT = hashText('boot');
 const SWITCH = hashText('switch');
@@ -363,7 +363,7 @@ export class ReplicaRunner implements HostPort {
     const timer = timers.indexOf(replica, name);
     let wait = min;
     if (max > min) {
-      const draw = drawForTimer(core.draws, replica.slot, timers.nameHash(timer), reason);
+      const draw = randomDrawForTimer(core.draws, replica.slot, timers.nameHash(timer), reason);
       wait = sampleTimerDelay(min, max, mean, draw);
     }
     const deadline = core.now + this.clocks.toSimulatedDuration(replica, wait);
@@ -392,7 +392,7 @@ export class ReplicaRunner implements HostPort {
     this.step(replica, { kind: 'synced', now, steady, record }, reason);
   }
 
-  private step(replica: Replica, input: Input<ProtocolTypes>, reason: CausalContext): void {
+  private step(replica: Replica, input: ReplicaInput<ProtocolTypes>, reason: CausalContext): void {
     const { core, effects } = this;
     kernelAssertions.active?.stepping(replica);
     effects.begin(replica, reason, input.kind === 'synced');
@@ -402,7 +402,7 @@ export class ReplicaRunner implements HostPort {
     for (let i = 0; i < effects.bufferedCount; i++) this.applyEffect(replica, effects.buffer[i]!);
   }
 
-  private applyEffect(replica: Replica, effect: TransitMessage | Note): void {
+  private applyEffect(replica: Replica, effect: TransitMessage | ProtocolNote): void {
     const { core } = this;
     if (!(effect instanceof TransitMessage)) {
       core.noted(replica.slot, effect);

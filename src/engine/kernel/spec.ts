@@ -10,7 +10,7 @@ import type {
   ReplicaId,
 } from '../model.ts';
 import type { DelayDistribution } from './delay.ts';
-import type { RecordedDraw, KeyedRandom } from './random.ts';
+import type { RecordedRandomDraw, KeyedRandom } from './random.ts';
 import type { CallBuilderFactory } from './calls.ts';
 import type { InterceptionFactory } from './interception.ts';
 import type { HostPair } from './pairs.ts';
@@ -61,7 +61,7 @@ export interface HostSpec {
  * The access link, which is the network hop between a client and the site at which the client is
  * located.
  */
-export interface ClientAccessLinkSpec {
+export interface ClientAccessHopSpec {
   readonly site: number;
   readonly delay: DelayDistribution;
 }
@@ -305,14 +305,14 @@ export interface KernelSpec {
   /** Builds the messages for calls between services. Required if services call each other. */
   readonly calls?: CallBuilderFactory;
   readonly clients: ClientPort;
-  readonly accessLinks: readonly ClientAccessLinkSpec[];
+  readonly accessLinks: readonly ClientAccessHopSpec[];
   readonly observers: readonly RunObserver[];
   /**
    * The interventions that are known in advance, each with `at` > 0. Interventions with the same
    * time are applied in list order.
    */
   readonly interventions: readonly ResolvedIntervention[];
-  readonly onRandomDraw?: (drawn: RecordedDraw) => void;
+  readonly onRandomDraw?: (drawn: RecordedRandomDraw) => void;
   readonly trace?: TraceHasher;
   /**
    * The scenario that this spec was built from. `MessageInterceptor` reads its `manualFrom`, the time

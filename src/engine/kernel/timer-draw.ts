@@ -9,7 +9,7 @@ const TIMEOUT = createRandomPurpose('timeout');
  * Returns a number in [0, 1). It depends on the replica, the timer's name and the event that set
  * the timer, so unrelated events cannot change it.
  */
-export function drawForTimer(
+export function randomDrawForTimer(
   draws: KeyedRandom,
   slot: number,
   nameHash: number,

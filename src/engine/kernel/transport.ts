@@ -16,7 +16,7 @@ import { sampleDelay } from './delay.ts';
 import { mixHash, createRandomPurpose } from './random.ts';
 import { InFlightMessages } from './in-flight.ts';
 import type { Endpoint, Slot } from './ports.ts';
-import type { ClientAccessLinkSpec, Network } from './spec.ts';
+import type { ClientAccessHopSpec, Network } from './spec.ts';
 import type { TcpStreams, TcpStreamsFactory, TcpStreamsPort } from './streams.ts';
 import { TRACE_EVENT_CODES } from './trace.ts';
 import type { MessageLoss, TransitMessage } from './transit.ts';
@@ -33,7 +33,7 @@ export class Transport implements TcpStreamsPort {
   delivered = 0;
   lost = 0;
   private readonly core: KernelCore;
-  private readonly accessLinks: readonly ClientAccessLinkSpec[];
+  private readonly accessLinks: readonly ClientAccessHopSpec[];
   private readonly replicaSites: readonly number[];
   /**
    * The current site of each client. It starts as the site given in the client's entry of
@@ -47,7 +47,7 @@ export class Transport implements TcpStreamsPort {
 
   constructor(
     core: KernelCore,
-    accessLinks: readonly ClientAccessLinkSpec[],
+    accessLinks: readonly ClientAccessHopSpec[],
     replicaSites: readonly number[],
     network: Network,
     streams: TcpStreamsFactory | null,

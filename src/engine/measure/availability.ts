@@ -6,7 +6,7 @@
  * - `majority` also requires that the receiving replica could reach a majority.
  */
 
-import { isServed } from '../history/history.ts';
+import { isAnswered } from '../history/history.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { clientOf } from '../model.ts';
 import type { OperationId } from '../model.ts';
@@ -68,7 +68,7 @@ export class AvailabilityMeter {
     if (record.outcome === null) throw new Error(`operation ${record.id} is still open`);
     this.pendingCount--;
     this.operations[record.outcome]++;
-    const yes = isServed(record);
+    const yes = isAnswered(record);
     add(this.bySite, record.place, yes);
     const all = this.marksByClient[record.client]!;
     // Exclude a request that reached no live replica from all availability metrics: no system could have served it.

@@ -27,11 +27,11 @@ import { CutIntervals } from './cut-intervals.ts';
 import { FaultIntervals } from './fault-intervals.ts';
 import type { FaultInterval } from './fault-intervals.ts';
 import { LeaseReadTracker } from './leases.ts';
-import { LocalReads } from './local-reads.ts';
+import { LocalReadTracker } from './local-reads.ts';
 import type { ViolationCause } from './measures.ts';
 import { subjectOfViolation } from './violation-subject.ts';
 import type { VersionComparator } from './violation-subject.ts';
-import type { World } from './world.ts';
+import type { IndexedScenario } from './world.ts';
 
 /** A write's coordinator and start time. `storesKey` is true if the coordinator also stores the key. */
 interface RequestOrigin {
@@ -83,7 +83,7 @@ interface MissedWrite {
 }
 
 export class ViolationCauseTracker {
-  private readonly world: World;
+  private readonly world: IndexedScenario;
   private origins = new OperationMap<RequestOrigin>();
   private answerTimes = new OperationMap<Micros>();
   /**
@@ -100,7 +100,7 @@ export class ViolationCauseTracker {
   readonly cutIntervals: CutIntervals;
   private readonly faultIntervals: FaultIntervals;
   readonly leases: LeaseReadTracker;
-  localReads = new LocalReads();
+  localReads = new LocalReadTracker();
   /**
    * The names of the services that reply without consensus (not through Raft), now or earlier in
    * the run.
@@ -108,7 +108,7 @@ export class ViolationCauseTracker {
   private servicesWithoutConsensus: ReadonlySet<string>;
 
   constructor(
-    world: World,
+    world: IndexedScenario,
     cutIntervals = new CutIntervals(world),
     faultIntervals = new FaultIntervals(),
     leases = new LeaseReadTracker(world),
@@ -230,7 +230,7 @@ export class ViolationCauseTracker {
     return this.causeOfMiss({ reader, write, history, propagation, orderOf, depth: 0 });
   }
 
-  private serviceOf({ service }: OperationRecord): World['services'][number] | undefined {
+  private serviceOf({ service }: OperationRecord): IndexedScenario['services'][number] | undefined {
     return this.world.services.find(({ name }) => name === service);
   }
 

@@ -13,7 +13,7 @@ import type { Flight, ReplicaView, Slot } from '../kernel/ports.ts';
 import type { HeldVersion, Key, MessageClass, Micros, Value } from '../model.ts';
 import { branchRankOf, replicasOnSurvivingBranch } from './branches.ts';
 import { versionLookupFor } from './world.ts';
-import type { LiveRunState, World } from './world.ts';
+import type { LiveRunState, IndexedScenario } from './world.ts';
 
 type Stamp = readonly [number, number];
 /**
@@ -59,7 +59,7 @@ const isSameValue = (a: Value, b: Value): boolean =>
   a.id === b.id && a.data === b.data && a.mark === b.mark;
 
 export class ConvergenceMeter {
-  private readonly world: World;
+  private readonly world: IndexedScenario;
   private targets: readonly ConvergenceTarget[] = [];
   /**
    * For each replica that has not converged, the number of keys or log entries that it lacks. The
@@ -78,7 +78,7 @@ export class ConvergenceMeter {
   private hasHealed = false;
   private at: Micros | null = null;
 
-  constructor(world: World) {
+  constructor(world: IndexedScenario) {
     this.world = world;
   }
 
@@ -299,7 +299,7 @@ function targetOf(replicas: readonly ReplicaView[]): ConvergenceTarget {
  * Returns true if, for every key, all live replicas that are responsible for the key hold the same
  * value.
  */
-export function haveReplicasConverged(world: World, { replicas }: LiveRunState): boolean {
+export function haveReplicasConverged(world: IndexedScenario, { replicas }: LiveRunState): boolean {
   return world.services.every(({ slots, keys }) => {
     const live = slots.map((slot) => replicas[slot]!).filter(isLive);
     return keys.every((key) => {

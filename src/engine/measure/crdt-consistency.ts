@@ -6,7 +6,7 @@
 import { hashText32 } from '../causality/hash.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
 import type { Key, Micros } from '../model.ts';
-import type { World } from './world.ts';
+import type { IndexedScenario } from './world.ts';
 
 export interface CrdtMismatch {
   readonly at: Micros;
@@ -39,7 +39,7 @@ interface Observation {
 const MAX_OBSERVATIONS = 4096;
 
 export class CrdtConsistencyMeter {
-  private readonly world: World;
+  private readonly world: IndexedScenario;
   private observations = new Map<string, Observation>();
   private lowestValues = new Map<string, number>();
   /** The number of comparisons between replicas, keyed by "service/key". */
@@ -47,7 +47,7 @@ export class CrdtConsistencyMeter {
   private readonly appliedIndexes: number[] = [];
   unlike: CrdtMismatch | null = null;
 
-  constructor(world: World) {
+  constructor(world: IndexedScenario) {
     this.world = world;
   }
 

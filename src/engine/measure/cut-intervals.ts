@@ -1,6 +1,6 @@
 import type { Slot } from '../kernel/ports.ts';
 import type { Micros } from '../model.ts';
-import type { World } from './world.ts';
+import type { IndexedScenario } from './world.ts';
 
 /** A period with a fixed set of cut links. It ends when the next period begins. */
 interface CutInterval {
@@ -15,10 +15,10 @@ interface CutInterval {
  * partitioned during a given period.
  */
 export class CutIntervals {
-  private readonly world: World;
+  private readonly world: IndexedScenario;
   private intervals: readonly CutInterval[];
 
-  constructor(world: World, intervals: readonly CutInterval[] = []) {
+  constructor(world: IndexedScenario, intervals: readonly CutInterval[] = []) {
     this.world = world;
     this.intervals = intervals;
   }

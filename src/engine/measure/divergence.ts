@@ -9,7 +9,7 @@ import type { HeldVersion, Key, Value } from '../model.ts';
 import { replicasOnSurvivingBranch } from './branches.ts';
 import type { ReplicaDivergence, PendingHints } from './measures.ts';
 import { versionLookupFor } from './world.ts';
-import type { LiveRunState, World } from './world.ts';
+import type { LiveRunState, IndexedScenario } from './world.ts';
 
 const MAX_LISTED_KEYS = 16;
 
@@ -17,7 +17,7 @@ const newer = (a: HeldVersion, b: HeldVersion): boolean =>
   a.stamp[0] > b.stamp[0] || (a.stamp[0] === b.stamp[0] && a.stamp[1] > b.stamp[1]);
 
 export function measureDivergence(
-  world: Pick<World, 'services'>,
+  world: Pick<IndexedScenario, 'services'>,
   { replicas }: Pick<LiveRunState, 'replicas'>,
 ): ReplicaDivergence {
   const behind = new Set<Slot>();
@@ -103,7 +103,7 @@ function lacking(
 }
 
 export function countPendingHints(
-  world: World,
+  world: IndexedScenario,
   { replicas }: LiveRunState,
   isCounted?: (service: string, key: Key) => boolean,
 ): readonly PendingHints[] {
@@ -123,7 +123,7 @@ export function countPendingHints(
  * Counts the replicas that are behind, and the keys on which they are behind. If there are several
  * services, it also gives the number of lagging replicas for each service.
  */
-export function countLaggingReplicas({ services }: World, watched: LiveRunState) {
+export function countLaggingReplicas({ services }: IndexedScenario, watched: LiveRunState) {
   const parts = services.map((service) => {
     const { replicas, keys } = measureDivergence({ services: [service] }, watched);
     return { name: service.name, replicas, keys };

@@ -4,7 +4,7 @@
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros, OperationId } from '../model.ts';
-import { isServed } from '../history/history.ts';
+import { isAnswered } from '../history/history.ts';
 import { haveReplicasConverged } from './convergence.ts';
 import { measureDivergence, countPendingHints } from './divergence.ts';
 import { MAX_LISTED_STALE_READS } from './traffic-meter.ts';
@@ -13,13 +13,13 @@ import { nearestRankQuantile } from './latency.ts';
 import { OPERATION_FLAG } from './measures.ts';
 import type { Availability, LatencySummary, Measures } from './measures.ts';
 import type { Measurer } from './measurer.ts';
-import { recountPeriods } from './series.ts';
-import type { World } from './world.ts';
+import { recountReachabilityPeriods } from './series.ts';
+import type { IndexedScenario } from './world.ts';
 import { isInSubset } from './subset.ts';
 import type { KeySubset } from './subset.ts';
 
-/** Restricts the scenario description (`World`) to the subset's keys, keeping service indices unchanged. */
-const worldOf = (world: World, { service, has }: KeySubset): World => ({
+/** Restricts the scenario description (`IndexedScenario`) to the subset's keys, keeping service indices unchanged. */
+const worldOf = (world: IndexedScenario, { service, has }: KeySubset): IndexedScenario => ({
   ...world,
   services: world.services.map((candidate) => ({
     ...candidate,
@@ -75,7 +75,7 @@ export function measureKeySubset(measurer: Measurer, now: Micros, subset: KeySub
     byPlace: all.byPlace.map((_, place) =>
       countOf(closed.filter((record) => record.place === place)),
     ),
-    ...recountPeriods(measurer.world, all.periods, closed),
+    ...recountReachabilityPeriods(measurer.world, all.periods, closed),
     formal: {
       total: countOf(own.filter(has('total'))),
       sticky: countOf(own.filter(has('sticky'))),
@@ -114,7 +114,7 @@ export function measureKeySubset(measurer: Measurer, now: Micros, subset: KeySub
 }
 
 const countOf = (closed: readonly OperationRecord[]): Availability => ({
-  answered: closed.filter(isServed).length,
+  answered: closed.filter(isAnswered).length,
   closed: closed.length,
 });
 

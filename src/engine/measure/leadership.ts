@@ -8,7 +8,7 @@ import type { Flight, RunObserver, ReplicaView, Slot } from '../kernel/ports.ts'
 import type { ProtocolInfo, Micros } from '../model.ts';
 import { formsMajority } from './voters.ts';
 import { ReplicaReachability } from './reachability.ts';
-import type { World } from './world.ts';
+import type { IndexedScenario } from './world.ts';
 
 export interface LeadershipSummary {
   readonly service: string;
@@ -64,12 +64,12 @@ const LEADERSHIP_NOTES = new Set([
 ]);
 
 export class LeadershipMeter implements RunObserver {
-  private readonly world: World;
+  private readonly world: IndexedScenario;
   private replicas: () => readonly ReplicaView[];
   private reachability: ReplicaReachability;
   private tallies: readonly LeadershipTally[];
 
-  constructor(world: World, replicas: () => readonly ReplicaView[]) {
+  constructor(world: IndexedScenario, replicas: () => readonly ReplicaView[]) {
     this.world = world;
     this.replicas = replicas;
     this.reachability = new ReplicaReachability(world);

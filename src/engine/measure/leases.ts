@@ -6,14 +6,14 @@ import { SECOND } from '../model.ts';
 import { OperationMap } from '../history/by-operation.ts';
 import type { Slot } from '../kernel/ports.ts';
 import type { OperationId, ReplicaId } from '../model.ts';
-import type { LiveRunState, World } from './world.ts';
+import type { LiveRunState, IndexedScenario } from './world.ts';
 
 export class LeaseReadTracker {
-  private readonly world: World;
+  private readonly world: IndexedScenario;
   /** For each read served under an expired lease, the leader that served it. */
   private leaderByExpiredRead = new OperationMap<ReplicaId>();
 
-  constructor(world: World) {
+  constructor(world: IndexedScenario) {
     this.world = world;
   }
 

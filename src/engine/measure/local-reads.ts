@@ -9,7 +9,7 @@ import type { Micros, OperationId } from '../model.ts';
 import type { CutIntervals } from './cut-intervals.ts';
 import type { FaultInterval } from './fault-intervals.ts';
 import type { ViolationCause } from './measures.ts';
-import type { World } from './world.ts';
+import type { IndexedScenario } from './world.ts';
 
 interface Faults {
   readonly cutIntervals: CutIntervals;
@@ -20,11 +20,11 @@ interface Faults {
 /** How long after a fault a replica may still be catching up. */
 const CATCH_UP_DURATION: Micros = 1_000_000;
 
-export class LocalReads {
+export class LocalReadTracker {
   private reads = new OperationMap<{ readonly slot: Slot; readonly at: Micros }>();
 
-  clone(): LocalReads {
-    const copy = new LocalReads();
+  clone(): LocalReadTracker {
+    const copy = new LocalReadTracker();
     copy.reads = this.reads.clone();
     return copy;
   }
@@ -44,7 +44,7 @@ export class LocalReads {
   staleReadCause(
     reader: OperationRecord,
     write: OperationRecord,
-    { services }: World,
+    { services }: IndexedScenario,
     faults: Faults,
   ): ViolationCause | null {
     const read = this.reads.get(reader.id);

@@ -5,7 +5,7 @@ const CHUNK = 1 << CHUNK_BITS;
  * Stores one byte of flags (`MARK`) for each operation in the history. Clones share their chunks of
  * bytes, which are copied on write.
  */
-export class OperationMarks {
+export class OperationFlags {
   private length = 0;
   private chunks: Uint8Array[] = [];
   /** For each chunk, true if no clone shares it, so that it can be written in place. */
@@ -36,8 +36,8 @@ export class OperationMarks {
     chunks[chunk]![position & (CHUNK - 1)]! |= marks;
   }
 
-  clone(): OperationMarks {
-    const copy = new OperationMarks();
+  clone(): OperationFlags {
+    const copy = new OperationFlags();
     copy.length = this.length;
     copy.chunks = this.chunks.slice();
     copy.ownsChunk = this.ownsChunk.fill(false).slice();

@@ -10,7 +10,7 @@
 import { LinearizabilityChecker, verdictSinceSwitch } from '../checker/linearizability.ts';
 import { SessionChecker } from '../checker/sessions.ts';
 import type { Staleness } from '../checker/staleness.ts';
-import { checkValues } from '../checker/values.ts';
+import { findValueViolation } from '../checker/values.ts';
 import type { SessionStatus } from '../checker/verdict.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { ReadonlyChunkedList } from '../history/chunked-list.ts';
@@ -20,7 +20,7 @@ import type { Flight, CloneableObserver, ReplicaView, Slot } from '../kernel/por
 import type {
   ProtocolInfo,
   ClientId,
-  Input,
+  ReplicaInput,
   Key,
   Micros,
   OperationId,
@@ -35,7 +35,7 @@ import { measureDivergence, countLaggingReplicas, countPendingHints } from './di
 import { TrafficMeter } from './traffic-meter.ts';
 import { FreshnessMeter } from './freshness.ts';
 import type { CrdtConsistencyMeter } from './crdt-consistency.ts';
-import { OperationMarks } from './marks.ts';
+import { OperationFlags } from './marks.ts';
 import { OPERATION_FLAG } from './measures.ts';
 import type {
   FoundViolation,
@@ -46,11 +46,11 @@ import type {
 } from './measures.ts';
 import type { MissedWriteTracker, VersionNote } from './missed-writes.ts';
 import { ReplicaReachability } from './reachability.ts';
-import { Sampler } from './sampler.ts';
-import { PeriodMeter } from './series.ts';
+import { MeterSampler } from './sampler.ts';
+import { ReachabilityPeriodMeter } from './series.ts';
 import { BatchedSessionChecker } from './session-rounds.ts';
 import { StaleReadTracker } from './stale-reads.ts';
-import type { LiveRunState, World } from './world.ts';
+import type { LiveRunState, IndexedScenario } from './world.ts';
 
 const LATEST_SESSIONS = 20;
 const NONE_LOST = new ChunkedList<LostWrite>();
@@ -60,7 +60,7 @@ const NONE_LOST = new ChunkedList<LostWrite>();
 const BUG: ViolationCause = { kind: 'bug' };
 
 export class Measurer implements CloneableObserver {
-  readonly world: World;
+  readonly world: IndexedScenario;
   private readonly replicasByService: ReadonlyMap<string, readonly Slot[]>;
   private runState: LiveRunState | null = null;
   private checker = new LinearizabilityChecker();
@@ -77,9 +77,9 @@ export class Measurer implements CloneableObserver {
   private activeMissedWrites: MissedWriteTracker | null;
   private readonly crdtMeter: CrdtConsistencyMeter | null;
   private convergence: ConvergenceMeter;
-  private sampler = new Sampler();
-  private series: PeriodMeter;
-  private marks = new OperationMarks();
+  private sampler = new MeterSampler();
+  private series: ReachabilityPeriodMeter;
+  private marks = new OperationFlags();
   private violations = new ChunkedList<FoundViolation>();
   private staleReads = new StaleReadTracker();
   private freshness = new FreshnessMeter();
@@ -92,7 +92,7 @@ export class Measurer implements CloneableObserver {
   private checkersSinceSwitch = new Map<string, LinearizabilityChecker>();
 
   constructor(
-    world: World,
+    world: IndexedScenario,
     missedWrites: MissedWriteTracker | null,
     crdtMeter: CrdtConsistencyMeter | null = null,
   ) {
@@ -104,7 +104,7 @@ export class Measurer implements CloneableObserver {
     this.sessions = this.batched(new SessionChecker((a, b) => this.compareVersions(a, b)));
     this.convergence = new ConvergenceMeter(world);
     this.reachability = new ReplicaReachability(world);
-    this.series = new PeriodMeter(world);
+    this.series = new ReachabilityPeriodMeter(world);
   }
 
   /**
@@ -288,7 +288,7 @@ export class Measurer implements CloneableObserver {
     this.availability.onRequest(request.id, formsMajority(this.reachedFrom(slot), request.op.key));
   }
 
-  stepped(now: Micros, slot: Slot, input: Input<ProtocolTypes>): void {
+  stepped(now: Micros, slot: Slot, input: ReplicaInput<ProtocolTypes>): void {
     this.crdtMeter?.stepped(now, slot, this.attached().replicas[slot]!);
     this.activeMissedWrites?.stepped(now, slot, input, this.attached());
     if (this.convergence.isTracking(now))
@@ -418,7 +418,7 @@ export class Measurer implements CloneableObserver {
   /** Passes the event to the checkers. Returns true if it reveals a violation. */
   private checkOrder(event: HistoryEvent, record: OperationRecord): boolean {
     this.sessions.push(event, record);
-    const wrongValue = checkValues(event, this.world.valueRules, this.attached().history);
+    const wrongValue = findValueViolation(event, this.world.valueRules, this.attached().history);
     const inWholeRun = this.checker.push(event, wrongValue);
     const later =
       this.checkersSinceSwitch.size > 0 ? this.checkersSinceSwitch.get(event.service) : undefined;

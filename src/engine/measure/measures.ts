@@ -10,7 +10,7 @@ import type { Key, Micros, OperationId, ReplicaId, VersionId } from '../model.ts
 import type { CrdtMeasures } from './crdt-consistency.ts';
 import type { SplitBrainDurations } from './split-brain.ts';
 
-export type CauseKind =
+export type ViolationCauseKind =
   | 'cut'
   | 'lag'
   | 'skew'
@@ -25,7 +25,7 @@ export type CauseKind =
  * describe what happened to the "missed version", the write that an operation should have seen.
  */
 export interface ViolationCause {
-  readonly kind: CauseKind;
+  readonly kind: ViolationCauseKind;
   /**
    * The index of the cut fibre (a network connection between two sites) that dropped the message.
    * It is set if the cause is `cut` and a message was lost.
@@ -196,7 +196,7 @@ export interface StaleRead {
   readonly k: number;
   readonly t: Micros;
 }
-export interface StaleSummary {
+export interface StaleReadSummary {
   readonly reads: number;
   readonly worstK: number;
   readonly worstT: Micros;
@@ -268,7 +268,7 @@ export interface Measures extends Partial<CrdtMeasures> {
     readonly violations: number;
   };
   readonly staleReads: number;
-  readonly stale: StaleSummary;
+  readonly stale: StaleReadSummary;
   readonly latency: { readonly read: LatencySummary; readonly write: LatencySummary };
   readonly traffic: TrafficCounts;
   /**

@@ -14,7 +14,7 @@ import type { HostPair, PairFault } from '../kernel/pairs.ts';
 import type { Flight, ReplicaView, Slot } from '../kernel/ports.ts';
 import type {
   AgreementMethod,
-  Input,
+  ReplicaInput,
   Key,
   Micros,
   OperationId,
@@ -24,14 +24,14 @@ import type {
 } from '../model.ts';
 import { PropagationTracker } from './propagation.ts';
 import { ViolationCauseTracker } from './causes.ts';
-import type { LossList } from './lost-writes/loss-list.ts';
+import type { LostWriteList } from './lost-writes/loss-list.ts';
 import { LostWriteMeter } from './lost-writes/meter.ts';
 import { hasForked } from './lost-writes/rollbacks.ts';
 import type { MissingWritesSummary, LostWrite, Measures, ViolationCause } from './measures.ts';
 import { LEADER_CHANGE_NOTE_KINDS, updateSplitBrainDurations } from './split-brain.ts';
 import type { SplitBrainDurations } from './split-brain.ts';
 import type { VersionTimestamps } from './stamps.ts';
-import type { LiveRunState, World } from './world.ts';
+import type { LiveRunState, IndexedScenario } from './world.ts';
 
 /** An annotation that a protocol has emitted, reduced to the fields that this module reads. */
 export interface VersionNote {
@@ -43,7 +43,7 @@ export interface VersionNote {
 }
 
 export class MissedWriteTracker {
-  private readonly world: World;
+  private readonly world: IndexedScenario;
   private propagation = new PropagationTracker();
   private causes: ViolationCauseTracker;
   private lostWrites: LostWriteMeter;
@@ -56,7 +56,7 @@ export class MissedWriteTracker {
    */
   splitBrains: SplitBrainDurations | null = null;
 
-  constructor(world: World) {
+  constructor(world: IndexedScenario) {
     this.world = world;
     this.causes = new ViolationCauseTracker(world);
     this.lostWrites = new LostWriteMeter(world);
@@ -81,7 +81,7 @@ export class MissedWriteTracker {
     return this.world.services.some((_, service) => this.mayMiss(service));
   }
 
-  get losses(): LossList {
+  get losses(): LostWriteList {
     return this.lostWrites.losses;
   }
 
@@ -190,7 +190,12 @@ export class MissedWriteTracker {
     this.lostWrites.onCoordinating(request, there);
   }
 
-  stepped(now: Micros, slot: Slot, input: Input<ProtocolTypes>, watched: LiveRunState): void {
+  stepped(
+    now: Micros,
+    slot: Slot,
+    input: ReplicaInput<ProtocolTypes>,
+    watched: LiveRunState,
+  ): void {
     const { protocol, state, service } = watched.replicas[slot]!;
     if (this.mayMiss(service)) {
       if (input.kind === 'deliver' && this.unprocessedMessage?.to === slot) {

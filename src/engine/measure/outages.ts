@@ -7,7 +7,7 @@
 import type { OperationRecord } from '../history/history.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
-import { isServed } from '../history/history.ts';
+import { isAnswered } from '../history/history.ts';
 
 type Routed = Pick<OperationRecord, 'place' | 'service' | 'replica' | 'op'>;
 type Timed = Routed & Pick<OperationRecord, 'invokedAt' | 'finishedAt'>;
@@ -79,7 +79,7 @@ export function longestOutageInAnyStream<R extends Timed>(
 export const longestOutageOf = (
   requests: readonly OperationRecord[],
   isFailed: IsFailed<OperationRecord> = (request) =>
-    !isServed(request) || request.finishedAt > request.deadline,
+    !isAnswered(request) || request.finishedAt > request.deadline,
 ): Outage =>
   longestOutageInAnyStream(
     requests.filter(({ outcome }) => outcome !== null),

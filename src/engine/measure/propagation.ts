@@ -8,7 +8,7 @@
  */
 import { OperationMap } from '../history/by-operation.ts';
 import type { LossReason, Flight, Slot } from '../kernel/ports.ts';
-import { clientOf, operationId, ordinalOf, asSmallInteger } from '../model.ts';
+import { clientOf, packOperationId, ordinalOf, asSmallInteger } from '../model.ts';
 import type { Micros, VersionId } from '../model.ts';
 
 /**
@@ -122,7 +122,7 @@ function unpack(numbers: Packed): CarrierMessage[] {
     });
     carrier.status = head & BEATEN ? 'beaten' : 'arrived';
     carrier.at = dueAt;
-    if (head & BEATEN) carrier.supersededBy = operationId(numbers[i++]!, numbers[i++]!);
+    if (head & BEATEN) carrier.supersededBy = packOperationId(numbers[i++]!, numbers[i++]!);
     carriers.push(carrier);
   }
   return carriers;

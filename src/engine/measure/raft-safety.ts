@@ -22,10 +22,10 @@ export const RAFT_PROPERTIES = [
 export type RaftProperty = (typeof RAFT_PROPERTIES)[number];
 
 /** The things that the properties are about: an elected leader, a log entry or a commit. */
-export type RaftSubject = 'leader' | 'entry' | 'commit';
+export type RaftPropertySubject = 'leader' | 'entry' | 'commit';
 
 /** The part of a replica's Raft state that the safety checker reads. */
-export interface RaftView {
+export interface RaftSafetyState {
   readonly role: string;
   readonly term: number;
   readonly log: readonly DeclaredEntry[];
@@ -33,7 +33,7 @@ export interface RaftView {
 }
 
 /** The state of a replica after one of its steps. */
-export interface RaftStateSnapshot extends RaftView {
+export interface RaftStateSnapshot extends RaftSafetyState {
   readonly replica: ReplicaId;
   readonly at: Micros;
 }
@@ -112,13 +112,13 @@ export class RaftSafetyChecker {
    * Lists which of these have occurred in the run so far: an elected leader, a log entry and a
    * commit.
    */
-  *subjects(): Generator<RaftSubject> {
+  *subjects(): Generator<RaftPropertySubject> {
     if (this.leaderOfTerm.size > 0) yield 'leader';
     if (this.firstHolder.size > 0) yield 'entry';
     if (this.committedBy.length > 0) yield 'commit';
   }
 
-  observe(replica: ReplicaId, at: Micros, view: RaftView, isRestart = false): void {
+  observe(replica: ReplicaId, at: Micros, view: RaftSafetyState, isRestart = false): void {
     const { role, term, log, commitIndex } = view;
     const now = { replica, at, role, term, log, commitIndex };
     const before = this.latest[replica];
@@ -136,7 +136,7 @@ export class RaftSafetyChecker {
    * Returns the latest known log of the leader of `term`. Only states from that term are used,
    * because the same replica's log in a later term may have changed.
    */
-  private leaderLog(term: number): RaftView['log'] {
+  private leaderLog(term: number): RaftSafetyState['log'] {
     const elected = this.leaderOfTerm.get(term);
     const latest = elected && this.latest[elected.replica];
     return (latest?.term === term ? latest : elected)?.log ?? [];

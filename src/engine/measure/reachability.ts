@@ -4,11 +4,11 @@
  */
 import type { HostPair, PairFault } from '../kernel/pairs.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
-import { siteComponents } from './world.ts';
-import type { World } from './world.ts';
+import { connectedComponentBySite } from './world.ts';
+import type { IndexedScenario } from './world.ts';
 
 export class ReplicaReachability {
-  private readonly world: World;
+  private readonly world: IndexedScenario;
   readonly cutLinks: Set<number>;
   componentOfSite: readonly number[];
   /** Directed host pairs whose messages are dropped or held back, e.g. "block 0/2" or "hold 0/2" (host indices). */
@@ -16,10 +16,11 @@ export class ReplicaReachability {
   /** A cache of the replicas that each replica can reach. It is cleared on every fault. */
   private reachableCache: (readonly ReplicaView[] | undefined)[] = [];
 
-  constructor(world: World, original?: ReplicaReachability) {
+  constructor(world: IndexedScenario, original?: ReplicaReachability) {
     this.world = world;
     this.cutLinks = new Set(original?.cutLinks);
-    this.componentOfSite = original?.componentOfSite ?? siteComponents(world, this.cutLinks);
+    this.componentOfSite =
+      original?.componentOfSite ?? connectedComponentBySite(world, this.cutLinks);
     this.blockedPairs = new Set(original?.blockedPairs);
   }
 
@@ -30,7 +31,7 @@ export class ReplicaReachability {
   cutChanged(fibre: number, cut: boolean): void {
     if (cut) this.cutLinks.add(fibre);
     else this.cutLinks.delete(fibre);
-    this.componentOfSite = siteComponents(this.world, this.cutLinks);
+    this.componentOfSite = connectedComponentBySite(this.world, this.cutLinks);
     this.clearCache();
   }
 

@@ -2,7 +2,7 @@ import { StalenessMeter } from '../checker/staleness.ts';
 import type { Staleness } from '../checker/staleness.ts';
 import { freshnessTimeOf } from '../history/as-of.ts';
 import type { OperationRecord } from '../history/history.ts';
-import { eventsOf } from '../history/recorder.ts';
+import { historyEventsOf } from '../history/recorder.ts';
 import type { ClientId, Micros, OperationId } from '../model.ts';
 
 export function stalenessByRead(
@@ -11,7 +11,7 @@ export function stalenessByRead(
   const operations = new Map(records.map((record) => [record.id, record]));
   const meter = new StalenessMeter();
   const behind = new Map<OperationId, Staleness>();
-  for (const event of eventsOf(records)) {
+  for (const event of historyEventsOf(records)) {
     const record = operations.get(event.operation)!;
     const staleness = meter.push(event, record, (id) => operations.get(id));
     if (staleness) behind.set(event.operation, staleness);

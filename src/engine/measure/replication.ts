@@ -1,7 +1,7 @@
 /** Determines which replicas are primaries or followers of a replicated log, and each follower's lag. */
 import type { OperationRecord } from '../history/history.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
-import { parentOperation } from '../model.ts';
+import { parentOperationId } from '../model.ts';
 import type { Micros, OperationId } from '../model.ts';
 import { branchRankOf } from './branches.ts';
 
@@ -48,7 +48,7 @@ export function replicationLagOf(
   const { lastApplied } = replica.protocol.facts(replica.state);
   const entries = Math.max(0, commitOf(primary) - lastApplied);
   const missing = primary.protocol.branches.operations(primary, lastApplied + 1).slice(0, entries);
-  const oldest = run.operation(parentOperation(missing.find((id) => id > 0) ?? 0));
+  const oldest = run.operation(parentOperationId(missing.find((id) => id > 0) ?? 0));
   if (!oldest?.outcome) return { entries, time: 0 };
   return {
     entries,

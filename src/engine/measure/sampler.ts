@@ -12,7 +12,7 @@ import type { MeterSample, MeterSamples } from './measures.ts';
 const INITIAL_INTERVAL: Micros = 250_000;
 export const MAX_METER_SAMPLES = 240;
 
-export class Sampler {
+export class MeterSampler {
   private interval: Micros = INITIAL_INTERVAL;
   private list: readonly MeterSample[] = [];
 
@@ -31,8 +31,8 @@ export class Sampler {
     this.list = this.list.filter(({ at }) => at % this.interval === 0);
   }
 
-  clone(): Sampler {
-    const copy = new Sampler();
+  clone(): MeterSampler {
+    const copy = new MeterSampler();
     copy.interval = this.interval;
     copy.list = this.list;
     return copy;

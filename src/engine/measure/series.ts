@@ -6,10 +6,10 @@
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
-import { isServed } from '../history/history.ts';
+import { isAnswered } from '../history/history.ts';
 import type { Measures, ReachabilityPeriod } from './measures.ts';
-import { siteComponents } from './world.ts';
-import type { World } from './world.ts';
+import { connectedComponentBySite } from './world.ts';
+import type { IndexedScenario } from './world.ts';
 
 interface RequestCount {
   answered: number;
@@ -55,26 +55,27 @@ function openPeriod(since: Micros, cutFibres: number[], sideOf: readonly number[
 }
 
 /** Counts availability separately for each period in which the same sites can reach each other. */
-export class PeriodMeter {
-  private readonly world: World;
+export class ReachabilityPeriodMeter {
+  private readonly world: IndexedScenario;
   private readonly periods: ChunkedList<ReachabilityPeriod>;
   private period: OpenPeriod;
 
-  constructor(world: World, original?: PeriodMeter) {
+  constructor(world: IndexedScenario, original?: ReachabilityPeriodMeter) {
     this.world = world;
     this.periods = original?.periods.clone() ?? new ChunkedList();
-    const period = original?.period ?? openPeriod(0, [], siteComponents(world, new Set()));
+    const period =
+      original?.period ?? openPeriod(0, [], connectedComponentBySite(world, new Set()));
     this.period = { ...period, byPlace: shallowCopies(period.byPlace) };
   }
 
-  clone(): PeriodMeter {
-    return new PeriodMeter(this.world, this);
+  clone(): ReachabilityPeriodMeter {
+    return new ReachabilityPeriodMeter(this.world, this);
   }
 
   /** Starts a new period if the cut or heal changed which sites are connected. */
   onConnectivityChange(now: Micros, cut: Iterable<number>): void {
     const fibres = new Set(cut);
-    const sideOf = siteComponents(this.world, fibres);
+    const sideOf = connectedComponentBySite(this.world, fibres);
     if (sideOf.every((side, site) => side === this.period.sideOf[site])) return;
     // Save the current period, unless it began just now and has no requests. Otherwise several cuts
     // at the same moment would each leave an empty period.
@@ -88,7 +89,7 @@ export class PeriodMeter {
     if (record.invokedAt < this.period.since) return;
     const count = this.period.byPlace[record.place]!;
     count.closed++;
-    if (isServed(record)) count.answered++;
+    if (isAnswered(record)) count.answered++;
   }
 
   measures(): Pick<Measures, 'periods'> {
@@ -97,12 +98,12 @@ export class PeriodMeter {
 }
 
 /** Recomputes the counts of each period for a subset of the operations. */
-export function recountPeriods(
-  world: World,
+export function recountReachabilityPeriods(
+  world: IndexedScenario,
   periods: readonly ReachabilityPeriod[],
   closed: readonly OperationRecord[],
 ): Pick<Measures, 'periods'> {
-  const meter = new PeriodMeter(world);
+  const meter = new ReachabilityPeriodMeter(world);
   let next = 0;
   const beginUntil = (time: Micros): void => {
     for (; next < periods.length && periods[next]!.since <= time; next++)

@@ -5,7 +5,7 @@
  */
 import type { SessionChecker } from '../checker/sessions.ts';
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
-import { completionEvent } from '../history/recorder.ts';
+import { completionEventOf } from '../history/recorder.ts';
 import type { VersionTimestamps } from './stamps.ts';
 
 /**
@@ -49,7 +49,7 @@ export class BatchedSessionChecker {
     const { checker, pendingBatch } = this;
     for (const record of pendingBatch) {
       if (record.outcome === null) checker.recordInvocation(record);
-      else if (checker.push(completionEvent(record), record).length > 0) this.onViolation(record);
+      else if (checker.push(completionEventOf(record), record).length > 0) this.onViolation(record);
     }
     pendingBatch.length = 0;
     return checker;

@@ -1,7 +1,7 @@
 /** Sums, for each service, the time spent in split brain (several primaries at once). */
 import type { Micros } from '../model.ts';
 import { splitBrainLeadersOf } from './replication.ts';
-import type { LiveRunState, World } from './world.ts';
+import type { LiveRunState, IndexedScenario } from './world.ts';
 
 /**
  * The time that each service has spent in split brain, by service name. `past` is the total length
@@ -26,7 +26,7 @@ export const LEADER_CHANGE_NOTE_KINDS: ReadonlySet<string> = new Set([
 export function updateSplitBrainDurations(
   known: SplitBrainDurations,
   now: Micros,
-  { services }: World,
+  { services }: IndexedScenario,
   { replicas }: LiveRunState,
 ): SplitBrainDurations {
   return services.reduce((all, { name, slots }) => {

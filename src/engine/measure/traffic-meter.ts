@@ -1,12 +1,12 @@
 import type { OperationRecord } from '../history/history.ts';
 import type { OperationId } from '../model.ts';
 import { ExactQuantiles } from './quantiles.ts';
-import { isServed } from '../history/history.ts';
+import { isAnswered } from '../history/history.ts';
 import type {
   LatencySummary,
   Measures,
   StaleRead,
-  StaleSummary,
+  StaleReadSummary,
   TrafficCounts,
 } from './measures.ts';
 
@@ -16,7 +16,7 @@ export const MAX_LISTED_STALE_READS = 50;
  * Counts the messages and the answered operations of a run, and records latencies and stale reads.
  */
 export class TrafficMeter {
-  stale: StaleSummary = { reads: 0, worstK: 0, worstT: 0, latest: [] };
+  stale: StaleReadSummary = { reads: 0, worstK: 0, worstT: 0, latest: [] };
   private counts = { sent: 0, serving: 0, answered: 0 };
   private readLatencies = new ExactQuantiles();
   private writeLatencies = new ExactQuantiles();
@@ -35,7 +35,7 @@ export class TrafficMeter {
   }
 
   finished(record: OperationRecord): void {
-    if (isServed(record)) this.counts.answered++;
+    if (isAnswered(record)) this.counts.answered++;
     if (record.outcome !== 'ok') return;
     const list = record.op.f === 'read' ? this.readLatencies : this.writeLatencies;
     list.add(record.finishedAt - record.invokedAt);

@@ -8,7 +8,7 @@ import type { ServiceCallTracker } from './call-paths.ts';
 /**
  * The parts of a scenario that stay constant during a run, in the indexed form that the meters use.
  */
-export interface World {
+export interface IndexedScenario {
   readonly sites: number;
   readonly fibres: readonly { readonly a: number; readonly b: number }[];
   /** All replicas of all services. A replica's index in this list is called its slot. */
@@ -70,7 +70,10 @@ export function versionLookupFor({
  * Labels each site with the lowest site index in its connected component. `cut` holds the indices
  * of the fibres (network connections between sites) that are cut.
  */
-export function siteComponents(world: World, cut: ReadonlySet<number>): readonly number[] {
+export function connectedComponentBySite(
+  world: IndexedScenario,
+  cut: ReadonlySet<number>,
+): readonly number[] {
   const label = Array.from({ length: world.sites }, (_, site) => site);
   // Give the two sites at the ends of each uncut fibre the lower of their labels, and repeat until
   // nothing changes. That takes at most one round per site, which is fast enough because topologies

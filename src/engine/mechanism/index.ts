@@ -2,7 +2,7 @@
 export { blockTreeOf, type BlockTree, type TreeBlock } from './block-tree.ts';
 export type { ChainSnapshot } from './chain.ts';
 export type { LanesSnapshot, RequestLane } from './lanes.ts';
-export type { MachineLoad, LoadResult, LoadSnapshot } from './load.ts';
+export type { MachineLoad, LoadRequestResult, LoadSnapshot } from './load.ts';
 export type { WriteCountSnapshot } from './log/count.ts';
 export type { TermsSnapshot } from './log/terms.ts';
 export type { LogCellState, LogCell, LogColumn, WriteColumn } from './log/types.ts';
@@ -10,7 +10,7 @@ export type { WritesSnapshot } from './log/writes.ts';
 export type { WriteOrderSnapshot } from './order.ts';
 export type { QueueRequestState, QueueSnapshot } from './queue.ts';
 export { MechanismReader, type MechanismQuery, type MechanismSnapshot } from './reader.ts';
-export type { DiagramSnapshot, DiagramView } from './sequence.ts';
+export type { DiagramSnapshot, DiagramViewConfig } from './sequence.ts';
 export type { ShownRequest } from './source.ts';
 export type { WriteSpreadSnapshot } from './spread.ts';
 export { mechanismTextKeys, mechanismTextPrefix } from './text-keys.ts';

@@ -7,7 +7,7 @@ import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { requestClassifierFor } from '../reading/results.ts';
 import type { RequestResult } from '../reading/results.ts';
-import { matchesNamePattern, timeOfMoment } from '../reading/select.ts';
+import { matchesNamePattern, resolveSymbolicTime } from '../reading/select.ts';
 import {
   contactedHostOf,
   hostsThatAnsweredLast,
@@ -26,12 +26,12 @@ import type { LoadMechanism } from './types.ts';
  */
 export type MachineLoad = Record<'requests' | 'replication' | 'checks', number>;
 
-export type LoadResult =
+export type LoadRequestResult =
   | Exclude<RequestResult, 'declined' | 'atRisk' | 'lost'>
   | 'breaker'
   | 'pending'
   | 'late';
-type Counts = Partial<Record<LoadResult, number>>;
+type Counts = Partial<Record<LoadRequestResult, number>>;
 
 export interface LoadSnapshot {
   readonly view: 'load';
@@ -83,7 +83,7 @@ const MIN_SPAN = 10 * SECOND;
 const MIN_ELAPSED_FRACTION = 0.3;
 
 function axisOf({ simulation }: MechanismSource, mechanism: LoadMechanism): Axis {
-  const wanted = timeOfMoment(mechanism.from ?? 0, simulation);
+  const wanted = resolveSymbolicTime(mechanism.from ?? 0, simulation);
   const from = wanted > simulation.now ? 0 : wanted - (wanted % SECOND);
   let span = Math.max(SECOND, mechanism.span ?? MIN_SPAN);
   while (from + span < simulation.now) span *= 2;
@@ -124,7 +124,7 @@ function machinesOf(
 function lanesOf(source: MechanismSource, mechanism: LoadMechanism, { from, step }: Axis) {
   const { flows, now } = source.simulation;
   const { resultOf } = requestClassifierFor(source.simulation);
-  const statusOf = (request: OperationRecord): LoadResult => {
+  const statusOf = (request: OperationRecord): LoadRequestResult => {
     const result = resultOf(request);
     if (result === 'declined' || result === 'atRisk' || result === 'lost') return 'ok';
     if (request.why === 'breaker-open') return 'breaker';

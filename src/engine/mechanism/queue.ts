@@ -8,7 +8,7 @@ import { SECOND, amountOf } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { evaluateReading } from '../reading/evaluate.ts';
 import { requestClassifierFor } from '../reading/results.ts';
-import { matchesNamePattern, timeOfMoment } from '../reading/select.ts';
+import { matchesNamePattern, resolveSymbolicTime } from '../reading/select.ts';
 import { valueKindOfKey } from '../scenario/value-kind.ts';
 import { isUnanswered, selectRequests } from './source.ts';
 import type { MechanismSource } from './source.ts';
@@ -105,7 +105,7 @@ export function queueSnapshotOf(source: MechanismSource, mechanism: QueueMechani
   const { scenario, congestion, flows, now } = simulation;
   const { service = source.service, operation } = mechanism;
   const requests = selectRequests(source, mechanism);
-  const from = timeOfMoment(mechanism.from ?? 0, simulation);
+  const from = resolveSymbolicTime(mechanism.from ?? 0, simulation);
   const retrying = new Set(congestion.retrying);
   // Find the latest request of each retrying client, whether it is open or not. A client that
   // retries under a new id has no open request between its attempts.

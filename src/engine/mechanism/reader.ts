@@ -27,7 +27,7 @@ import type { WritesSnapshot } from './log/writes.ts';
 import { queueSnapshotOf } from './queue.ts';
 import type { QueueSnapshot } from './queue.ts';
 import { diagramSnapshotOf, diagramForLanesView, sequenceSnapshotOf } from './sequence.ts';
-import type { DiagramSnapshot, DiagramView } from './sequence.ts';
+import type { DiagramSnapshot, DiagramViewConfig } from './sequence.ts';
 import type { Replay } from '../diagram/recording.ts';
 import type { MechanismSource } from './source.ts';
 import type { Mechanism } from './types.ts';
@@ -50,7 +50,7 @@ export type MechanismSnapshot =
   | TermsSnapshot;
 
 export interface MechanismQuery {
-  readonly mechanism: Mechanism | DiagramView;
+  readonly mechanism: Mechanism | DiagramViewConfig;
   readonly service: string;
   readonly key: Key;
   /** How many write columns fit side by side on the screen. */

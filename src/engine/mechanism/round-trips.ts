@@ -4,7 +4,7 @@
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { Flight } from '../kernel/ports.ts';
-import { isReply } from '../diagram/messages.ts';
+import { isReplyOrAck } from '../diagram/messages.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { replicasByHost, contactedHostOf } from './source.ts';
@@ -77,9 +77,9 @@ export function coordinatorContactsOf(
     replicas.get(entry)!.slot;
   const sent = messages.filter(({ from }) => from === coordinator);
   const decidedAt =
-    sent.find((message) => message.to < 0 || (isReply(message) && message.to !== coordinator))
+    sent.find((message) => message.to < 0 || (isReplyOrAck(message) && message.to !== coordinator))
       ?.sentAt ?? Infinity;
-  const outgoing = sent.filter((message) => message.to >= 0 && !isReply(message));
+  const outgoing = sent.filter((message) => message.to >= 0 && !isReplyOrAck(message));
   const lastRound = outgoing.findLast(({ sentAt }) => sentAt < decidedAt)?.kind;
   const questions = outgoing.filter(({ sentAt }) => sentAt < decidedAt);
   const wasAnswered = ({ to, dueAt, death }: Flight): boolean => {
@@ -87,7 +87,7 @@ export function coordinatorContactsOf(
       (message) =>
         message.from === to &&
         message.to === coordinator &&
-        isReply(message) &&
+        isReplyOrAck(message) &&
         message.sentAt >= dueAt,
     );
     return !death && !!reply && !reply.death && reply.dueAt <= Math.min(now, decidedAt);

@@ -2,7 +2,7 @@
 import { diagramPartDetailsOf } from '../diagram/details.ts';
 import type { DiagramPartDetails } from '../diagram/details.ts';
 import { diagramOf, diagramOfTrace, recordDiagramTrace } from '../diagram/diagram.ts';
-import { replayFromStart } from '../diagram/recording.ts';
+import { createReplayFromStart } from '../diagram/recording.ts';
 import type { Diagram, DiagramPart, DiagramQuery } from '../diagram/types.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
@@ -14,7 +14,7 @@ import type { LanesMechanism, SequenceMechanism } from './types.ts';
  * The configuration of a space-time diagram that the UI creates at run time. Unlike the
  * configurations of other views, it is never stored in a file.
  */
-export interface DiagramView extends Pick<DiagramQuery, 'about' | 'shows'> {
+export interface DiagramViewConfig extends Pick<DiagramQuery, 'about' | 'shows'> {
   readonly view: 'diagram';
   readonly selected?: DiagramPart;
 }
@@ -36,7 +36,10 @@ export interface DiagramSnapshot {
   readonly details?: DiagramPartDetails | null;
 }
 
-export function diagramSnapshotOf(source: MechanismSource, view: DiagramView): DiagramSnapshot {
+export function diagramSnapshotOf(
+  source: MechanismSource,
+  view: DiagramViewConfig,
+): DiagramSnapshot {
   const { service, key } = source;
   const trace = recordDiagramTrace(source, { ...view, service, key });
   const diagram = diagramOfTrace(trace);
@@ -97,7 +100,7 @@ export function sequenceSnapshotOf(
   const interventions = simulation.run.interventions.filter(
     (intervention) => intervention.kind !== 'invoke' || intervention.client !== without,
   );
-  const replay = replayFromStart({ ...simulation.run, interventions });
+  const replay = createReplayFromStart({ ...simulation.run, interventions });
   const twin = replay.simulationAt(Math.min(simulation.now, query.until));
   const other = diagramOf({ simulation: twin, replay }, query);
   const alike = own.lanes.flatMap(({ id, kind }, lane) => {

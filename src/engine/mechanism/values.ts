@@ -6,7 +6,7 @@ import { calleeOf } from '../datatypes/flow/record.ts';
 import { DATA_KINDS } from '../datatypes/index.ts';
 import { createKindLookupFactory } from '../scenario/kinds.ts';
 import { createFlowStateQueries, payeeOf } from '../money/flow-state.ts';
-import { reconcile } from '../money/reconciliation.ts';
+import { reconcileAccounts } from '../money/reconciliation.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { amountOf } from '../model.ts';
 import type { Micros, Value } from '../model.ts';
@@ -168,7 +168,7 @@ function partitionOf(
   );
   const { count } = requestClassifierFor(simulation);
   const isThroughFlow = during.some((request) => request.byHand && request.service !== service);
-  const declined = (isThroughFlow ? reconcile(simulation).conflicts : []).flatMap(
+  const declined = (isThroughFlow ? reconcileAccounts(simulation).conflicts : []).flatMap(
     ({ kind, payments }) => (kind === 'declined' ? payments : []),
   );
   const isMerged = until !== null && hasMerged(source, apart, now);

@@ -6,7 +6,7 @@ import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
 import { requestClassifierFor } from '../reading/results.ts';
 import type { ResultCounts } from '../reading/results.ts';
-import { latencyOf, timeOfMoment } from '../reading/select.ts';
+import { latencyOf, resolveSymbolicTime } from '../reading/select.ts';
 import {
   createMinoritySidePredicate,
   contactedHostOf,
@@ -76,7 +76,7 @@ export function waitsSnapshotOf(
   // times.
   const cutAt =
     partition?.since ??
-    (cuts.some((where) => where >= 0) ? timeOfMoment('partition', simulation) : Infinity);
+    (cuts.some((where) => where >= 0) ? resolveSymbolicTime('partition', simulation) : Infinity);
   const repairedAt = partition?.until ?? Infinity;
   const periodOf = (request: OperationRecord) => {
     if (request.invokedAt >= repairedAt) return 'repaired';

@@ -11,9 +11,9 @@ import { bankOf } from '../datatypes/record.ts';
 import type { DataKind } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { replicasOnSurvivingBranch } from '../measure/branches.ts';
-import { parentOperation } from '../model.ts';
+import { parentOperationId } from '../model.ts';
 import type { Content, HeldVersion, Key, Micros, OperationId } from '../model.ts';
-import { isOnDisk } from './on-disk.ts';
+import { mayHavePaymentOnDisk } from './on-disk.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { dataKindLookupFor } from '../scenario/built-in-kinds.ts';
 
@@ -100,7 +100,7 @@ function bookedIn(method: PaymentMethod, content: Content): AccountBook['posting
   const { postings } = method === 'card' ? accountOf(content) : clearingAccountOf(content);
   return new Map(
     postings.map(({ id, status, ...more }): [OperationId, PostingState] => [
-      parentOperation(id),
+      parentOperationId(id),
       { ...more, status: POSTING_STATUSES[status] ?? 'refused' },
     ]),
   );
@@ -150,7 +150,7 @@ export function accountBooksOf(run: LedgerSource): readonly AccountBook[] {
         mayStillBePosted: (id) =>
           method !== 'wallet' ||
           versions.some(({ value }) => ledgerOf(value).entries.some((entry) => entry.id === id)) ||
-          all.some(({ replica }) => isOnDisk(replica, key, id)),
+          all.some(({ replica }) => mayHavePaymentOnDisk(replica, key, id)),
         ...(kind.batches && { batchInterval: kind.batches.every }),
         clientUpdates,
       };

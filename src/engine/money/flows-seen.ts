@@ -9,7 +9,7 @@ import type { FlowCall, FlowTable } from '../datatypes/flow/table.ts';
 import { paymentStepId } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { ServiceCallHop } from '../measure/call-paths.ts';
-import { parentOperation, SECOND } from '../model.ts';
+import { parentOperationId, SECOND } from '../model.ts';
 import type { ClientId, Key, Micros } from '../model.ts';
 import type { PendingServiceCalls } from '../protocol/record.ts';
 import { createFlowStateQueries, paymentStageIn } from './flow-state.ts';
@@ -173,7 +173,7 @@ function linksOf(
     );
     const isOverdue = ({ call }: PendingServiceCalls['calls'][number]): boolean =>
       flows
-        .way(parentOperation(call))
+        .way(parentOperationId(call))
         .some((hop) => hop.call === call && now - hop.askedAt >= SECOND);
     return read.ids.flatMap((callee): Link[] => {
       const awaited = flows.awaited(caller, callee);

@@ -21,7 +21,7 @@ import { paymentStepId } from '../datatypes/record.ts';
 import type { DataKind } from '../datatypes/record.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
 import { replicasOnSurvivingBranch } from '../measure/branches.ts';
-import { parentOperation } from '../model.ts';
+import { parentOperationId } from '../model.ts';
 import type { Key, OperationId } from '../model.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { Scenario, ServiceSettings } from '../scenario/types.ts';
@@ -212,7 +212,7 @@ export function moneyTotalsFromReplicas(
   for (const posting of postings.values()) {
     const { id, amount, status } = posting;
     if (amount < 0 ? isDoneOrHeld(posting) : status === 'done')
-      owed.set(parentOperation(id), (owed.get(parentOperation(id)) ?? 0) - amount);
+      owed.set(parentOperationId(id), (owed.get(parentOperationId(id)) ?? 0) - amount);
   }
   for (const [payment, rupees] of owed) away[destinationOf(payment)] += Math.max(0, rupees);
   const { onTheWay, paidOut } = away;

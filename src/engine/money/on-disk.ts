@@ -8,7 +8,7 @@ import type { RaftJournalRecord } from '../protocol/raft/messages.ts';
  * Returns true if the replica's disk may hold the payment, whether or not the payment has been
  * applied.
  */
-export function isOnDisk(replica: ReplicaView, key: Key, id: OperationId): boolean {
+export function mayHavePaymentOnDisk(replica: ReplicaView, key: Key, id: OperationId): boolean {
   const { protocol, state, journal } = replica;
   if (protocol.agreesBy === 'log') {
     return (

@@ -112,7 +112,7 @@ function belowZero({ clientUpdates, postings, initialBalance }: AccountBook): Di
 }
 
 /** Reconciles the accounts in `books` with the replies to clients. Discrepancies are sorted by kind. */
-export function reconcile(
+export function reconcileAccounts(
   run: LedgerSource,
   books: readonly AccountBook[] = accountBooksOf(run),
 ): Reconciliation {

@@ -7,7 +7,7 @@
  * A storm is a temporary fault with these effects on a fibre:
  * - The delay is multiplied by `STORM_DELAY_FACTOR`, and the capacity by `STORM_BANDWIDTH`.
  * - The loss rate rises by `STORM_EXTRA_LOSS_RATE`.
- * - The fibre flaps. Time is divided into slots of length `UNSTABLE_LINK_SLOT_MICROS`, and in a
+ * - The fibre flaps. Time is divided into slots of length `FLAPPING_FIBRE_SLOT_MICROS`, and in a
  *   random `FLAP_SHARE` of the slots the fibre drops everything. Flaps are too short for routing
  *   tables to notice.
  */
@@ -23,7 +23,7 @@ const STORM_BANDWIDTH = 0.6;
  * The length of the time slots in which a flapping fibre is up or down. Fixed slots give all
  * protocols the same outages.
  */
-export const UNSTABLE_LINK_SLOT_MICROS: Micros = 200_000;
+export const FLAPPING_FIBRE_SLOT_MICROS: Micros = 200_000;
 const FLAP_SHARE = 0.1;
 
 const FLAP = createRandomPurpose('flap');
@@ -104,7 +104,7 @@ export class FibreConditions {
 
   flaps(fibre: number, enter: Micros, draws: KeyedRandom): boolean {
     if (!this.isStormy(fibre, enter)) return false;
-    const window = Math.floor(enter / UNSTABLE_LINK_SLOT_MICROS);
+    const window = Math.floor(enter / FLAPPING_FIBRE_SLOT_MICROS);
     return draws.uniform(FLAP, fibre, 0, 0, 0, window, 0) < FLAP_SHARE;
   }
 

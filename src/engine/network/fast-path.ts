@@ -5,7 +5,7 @@
  */
 import { sampleDelay } from '../kernel/delay.ts';
 import type { DelayDistribution } from '../kernel/delay.ts';
-import { keyedDraw, setDrawKey } from '../kernel/random.ts';
+import { keyedRandomDraw, setRandomDrawKey } from '../kernel/random.ts';
 import type { RouteLeg } from '../kernel/ports.ts';
 import type { RouteResolver, TransitMessage } from '../kernel/transit.ts';
 import { asSmallInteger } from '../model.ts';
@@ -24,11 +24,11 @@ export interface FastPathHop {
 }
 
 const drawFor = ({ from, to, classIndex, reason, index }: TransitMessage): void =>
-  setDrawKey(from, to, classIndex, reason.cause, index);
+  setRandomDrawKey(from, to, classIndex, reason.cause, index);
 
 /** Draws a message's random delay on one fibre. Call `drawFor` with the message first. */
 const drawCrossingTime = ({ delay, crossRegionDelay, linkHash }: FastPathHop): Micros =>
-  asSmallInteger(Math.max(1, sampleDelay(delay, keyedDraw(linkHash))) + crossRegionDelay);
+  asSmallInteger(Math.max(1, sampleDelay(delay, keyedRandomDraw(linkHash))) + crossRegionDelay);
 
 export class FastPath implements RouteResolver {
   private readonly hops: readonly FastPathHop[];

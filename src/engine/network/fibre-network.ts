@@ -24,7 +24,7 @@ import { asSmallInteger } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { FibreConditions } from './conditions.ts';
 import { FibreLatencies } from './latency.ts';
-import type { PathSpec } from './latency.ts';
+import type { PathLatencySpec } from './latency.ts';
 import { FastPath } from './fast-path.ts';
 import { routingTable } from './routing.ts';
 import type { FibreSpec, RoutingTable } from './routing.ts';
@@ -32,7 +32,7 @@ import type { FibreSpec, RoutingTable } from './routing.ts';
 export interface NetworkSpec {
   readonly sites: number;
   readonly fibres: readonly FibreSpec[];
-  readonly paths?: readonly PathSpec[];
+  readonly paths?: readonly PathLatencySpec[];
   /** How long routing tables take to learn of a cut or heal. */
   readonly detectionDelay: Micros;
   /** Returns a message's size in bytes. It is needed only if a fibre has a capacity. */

@@ -13,20 +13,20 @@ import type { FibreSpec } from './routing.ts';
  * sites). Replies have separate classes.
  */
 type LinkLatencyClass = MessageClass | 'vote-reply' | 'beat-reply' | 'repair-reply' | 'copy-reply';
-export type ClassDelays = Partial<Readonly<Record<LinkLatencyClass, DelayDistribution>>>;
+export type DelaysByLatencyClass = Partial<Readonly<Record<LinkLatencyClass, DelayDistribution>>>;
 
 /**
  * The end-to-end latency between two sites, which overrides the latencies of the fibres on the
  * route.
  */
-export interface PathSpec {
+export interface PathLatencySpec {
   readonly from: number;
   readonly to: number;
   readonly latency: DelayDistribution;
-  readonly classes?: ClassDelays;
+  readonly classes?: DelaysByLatencyClass;
 }
 
-interface Path extends PathSpec {
+interface Path extends PathLatencySpec {
   /** The sum of the fibres' expected latencies along the shortest route between the two sites. */
   readonly expectedLatency: number;
   /**
@@ -53,7 +53,7 @@ function classOf({ messageClass, kind }: TransitMessage): LinkLatencyClass {
 }
 
 function delayOf(
-  classes: ClassDelays | undefined,
+  classes: DelaysByLatencyClass | undefined,
   transit: TransitMessage,
 ): DelayDistribution | undefined {
   if (!classes) return undefined;
@@ -67,7 +67,7 @@ export class FibreLatencies {
   private readonly siteCount: number;
   private readonly paths: ReadonlyMap<number, Path>;
 
-  constructor(siteCount: number, fibres: readonly FibreSpec[], paths: readonly PathSpec[]) {
+  constructor(siteCount: number, fibres: readonly FibreSpec[], paths: readonly PathLatencySpec[]) {
     this.fibres = fibres;
     this.siteCount = siteCount;
     const open = fibres.map(({ a, b }, index) => ({ a, b, cost: costOf(fibres[index]!) }));

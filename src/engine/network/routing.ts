@@ -5,7 +5,7 @@
 import { expectedDelay } from '../kernel/delay.ts';
 import type { DelayDistribution } from '../kernel/delay.ts';
 import type { Micros } from '../model.ts';
-import type { ClassDelays } from './latency.ts';
+import type { DelaysByLatencyClass } from './latency.ts';
 
 export interface FibreSpec {
   /** The site index of one end of the fibre. `b` is the other end. */
@@ -15,7 +15,7 @@ export interface FibreSpec {
   /** The latency from `b` to `a`, if it differs from `latency`. Routing uses only `latency`. */
   readonly reverse?: DelayDistribution;
   /** Latencies by message class, which override `latency` and `reverse`. */
-  readonly classes?: ClassDelays;
+  readonly classes?: DelaysByLatencyClass;
   /** The extra delay of a fibre between regions. */
   readonly remote?: Micros;
   /** The probability that a message entering the fibre is lost. */

@@ -23,6 +23,6 @@ export const MODE_PRESETS = {
 export type Mode = keyof typeof MODE_PRESETS;
 export type SwitchableMode = keyof typeof SWITCHABLE;
 /** The modes that a run can choose or switch to, in display order. */
-export const MODES = Object.keys(SWITCHABLE) as readonly Mode[];
+export const SWITCHABLE_MODES = Object.keys(SWITCHABLE) as readonly Mode[];
 /** All modes, including those that a service can start in but not switch to. */
 export const ALL_MODES = Object.keys(MODE_PRESETS) as readonly Mode[];

@@ -8,8 +8,8 @@
  */
 import type { Micros } from '../model.ts';
 
-/** The helpers and options that the search passes to the functions of a `SearchView`. */
-export interface SearchViewContext {
+/** The helpers and options that the search passes to the functions of a `StateComparison`. */
+export interface StateComparisonContext {
   /**
    * Converts a time to its rank among the other times. Use it for a time that is only ever compared
    * with other times.
@@ -29,10 +29,10 @@ export interface SearchViewContext {
  * Returns the part of a field's value that matters when states are compared, or undefined if the
  * field can be ignored.
  */
-type FieldView = (value: never, context: SearchViewContext) => unknown;
+type FieldView = (value: never, context: StateComparisonContext) => unknown;
 
 /** Defines how the search for bugs compares replica states, to skip states that it has seen. */
-export interface SearchView {
+export interface StateComparison {
   /**
    * The function to apply to each field, by field name. It applies to fields of that name at any
    * depth.
@@ -54,8 +54,8 @@ export interface SearchView {
   };
 }
 
-/** Returns entries for `SearchView.fields` that make the search ignore the named fields. */
-export const ignoreFields = (...names: readonly string[]): SearchView['fields'] =>
+/** Returns entries for `StateComparison.fields` that make the search ignore the named fields. */
+export const ignoreFields = (...names: readonly string[]): StateComparison['fields'] =>
   Object.fromEntries(names.map((name) => [name, () => undefined]));
 
 /**
@@ -64,5 +64,5 @@ export const ignoreFields = (...names: readonly string[]): SearchView['fields'] 
  */
 export const toSortedItemTexts = (
   items: Iterable<unknown>,
-  { text }: SearchViewContext,
+  { text }: StateComparisonContext,
 ): string[] => Array.from(items, text).sort();

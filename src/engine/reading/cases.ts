@@ -5,7 +5,7 @@
 import { sum } from 'd3-array';
 import { actionFieldsOf } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
-import { isServed } from '../history/history.ts';
+import { isAnswered } from '../history/history.ts';
 import type { Key, Micros, Outcome } from '../model.ts';
 import { paymentAmountOf } from '../money/reconciliation.ts';
 import { moneyTotalsOf, openPaymentsIn } from '../money/money.ts';
@@ -131,7 +131,7 @@ function find(reading: Reading, run: Simulation): Found[] {
       }));
     case 'availability':
       return selectOperations(run, measured)
-        .filter((request) => request.outcome !== null && !isServed(request))
+        .filter((request) => request.outcome !== null && !isAnswered(request))
         .map((request) => ofOperation(request, 'unanswered'));
     case 'stored':
       return (

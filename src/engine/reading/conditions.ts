@@ -8,17 +8,17 @@ export type ReadingValues = Readonly<Record<string, ReadingValue>>;
 
 /**
  * A comparison of a reading with the value `to`. A string `to` names another reading, unless it is
- * one of `OUTCOMES`.
+ * one of `OUTCOME_LITERALS`.
  */
 export type ReadingCondition =
   | readonly [reading: string, is: 'is' | '>=' | '<=', to: ReadingValue]
   | readonly [reading: string, is: 'in', among: readonly ReadingValue[]];
 
-export const OUTCOMES: readonly string[] = ['ok', 'declined', 'failed', 'unknown'];
+export const OUTCOME_LITERALS: readonly string[] = ['ok', 'declined', 'failed', 'unknown'];
 
 /** Returns true if a condition's right-hand side is the name of a reading rather than a literal. */
 export const isReadingName = (value: unknown): value is string =>
-  typeof value === 'string' && !OUTCOMES.includes(value);
+  typeof value === 'string' && !OUTCOME_LITERALS.includes(value);
 
 export const readingNamesIn = (conditions: readonly ReadingCondition[]): readonly string[] => [
   ...new Set(conditions.flatMap(([name, , to]) => (isReadingName(to) ? [name, to] : [name]))),

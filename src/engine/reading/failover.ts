@@ -1,10 +1,10 @@
 /** The measures of a failover: recovery point, recovery time, split brain and replication lag. */
-import { isServed } from '../history/history.ts';
+import { isAnswered } from '../history/history.ts';
 import { longestOutageOf } from '../measure/outages.ts';
 import { replicationLagOf } from '../measure/replication.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { runningReplicas } from './replica-view.ts';
-import { matchesNamePattern, selectOperations, timeOfMoment } from './select.ts';
+import { matchesNamePattern, selectOperations, resolveSymbolicTime } from './select.ts';
 import type { OperationFilter, MeasureParameters, ReadingResult } from './types.ts';
 
 export const FAILOVER_MEASURES = {
@@ -26,12 +26,15 @@ export const FAILOVER_MEASURES = {
     const { duration, unanswered } = longestOutageOf(requests);
     // Report no value, instead of an outage of 0, until some request has been both sent and
     // answered since the fault. Before that, an outage may have begun without being visible yet.
-    const faultAt = Math.min(timeOfMoment('partition', run), timeOfMoment('crash', run));
+    const faultAt = Math.min(
+      resolveSymbolicTime('partition', run),
+      resolveSymbolicTime('crash', run),
+    );
     const isUntested =
       duration === 0 &&
       faultAt <= run.now &&
-      faultAt < timeOfMoment(filter.to ?? Infinity, run) &&
-      !requests.some((request) => request.invokedAt >= faultAt && isServed(request));
+      faultAt < resolveSymbolicTime(filter.to ?? Infinity, run) &&
+      !requests.some((request) => request.invokedAt >= faultAt && isAnswered(request));
     const value = requests.length === 0 || isUntested ? null : duration / 1000;
     return { value, operations: unanswered.map(({ id }) => id) };
   },

@@ -4,7 +4,7 @@
  */
 import { sum } from 'd3-array';
 import type { OperationRecord } from '../history/history.ts';
-import { isServed } from '../history/history.ts';
+import { isAnswered } from '../history/history.ts';
 import type { Micros } from '../model.ts';
 import { createFlowStateQueries } from '../money/flow-state.ts';
 import { moneyTotalsOf } from '../money/money.ts';
@@ -55,7 +55,7 @@ export const FLOW_MEASURES = {
     const { flows } = run;
     const { isOpen } = createFlowStateQueries(run);
     const endOf = (record: OperationRecord): Micros => {
-      if (!flows) return isServed(record) ? record.finishedAt : 0;
+      if (!flows) return isAnswered(record) ? record.finishedAt : 0;
       return Math.max(0, ...flows.way(record.id).map(({ answer }) => answer?.at ?? 0));
     };
     const ended = selectOperations(run, filter).filter(

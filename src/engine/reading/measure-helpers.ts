@@ -5,8 +5,8 @@
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import { selectOperations, timeOfMoment } from './select.ts';
-import type { OperationFilter, MeasureName, Moment } from './types.ts';
+import { selectOperations, resolveSymbolicTime } from './select.ts';
+import type { OperationFilter, MeasureName, SymbolicTime } from './types.ts';
 import type { MeasureParameters, ReadingResult } from './types.ts';
 
 export type Operations = readonly OperationRecord[];
@@ -52,8 +52,8 @@ export function longestTimeResult(
  * Returns the milliseconds from the moment `since` to `time`. Returns null if `time` is null, or if
  * the run has not reached that moment yet.
  */
-export function msSince(run: Simulation, since: Moment, time: Micros | null): number | null {
-  const start = timeOfMoment(since, run);
+export function msSince(run: Simulation, since: SymbolicTime, time: Micros | null): number | null {
+  const start = resolveSymbolicTime(since, run);
   return time === null || start > run.now ? null : (time - start) / 1000;
 }
 

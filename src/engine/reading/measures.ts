@@ -9,13 +9,13 @@ import { sum } from 'd3-array';
 import { DATA_KINDS } from '../datatypes/index.ts';
 import { freshnessTimeOf } from '../history/as-of.ts';
 import type { OperationRecord } from '../history/history.ts';
-import { isServed } from '../history/history.ts';
+import { isAnswered } from '../history/history.ts';
 import { replicasOnSurvivingBranch } from '../measure/branches.ts';
 import { nearestRankQuantile } from '../measure/latency.ts';
 import { stalenessByRead } from '../measure/read-back.ts';
 import type { Micros } from '../model.ts';
 import { isRegisterKey } from '../scenario/key-operations.ts';
-import { paymentAmountOf, reconcile, totalRupeesOf } from '../money/reconciliation.ts';
+import { paymentAmountOf, reconcileAccounts, totalRupeesOf } from '../money/reconciliation.ts';
 import { convergedContent, accountBooksOf } from '../money/balances.ts';
 import { evaluateInvariants } from '../run/invariants.ts';
 import { createKindLookupFactory } from '../scenario/kinds.ts';
@@ -129,7 +129,7 @@ export function convergedValuesOf(run: Simulation, filter: ReplicaFilter) {
 
 /**
  * Translates the names of payment discrepancies, such as `overdraft`, from those used in filters to
- * those that `reconcile` reports.
+ * those that `reconcileAccounts` reports.
  */
 export const CONFLICT_KIND_BY_DISCREPANCY = {
   overdraft: 'below-zero',
@@ -149,7 +149,7 @@ export function findDiscrepancies(
   run: Simulation,
   { kind, above = -Infinity, ...keys }: DiscrepancyFilter,
 ) {
-  const found = reconcile(run, accounts(run, keys)).conflicts.filter(
+  const found = reconcileAccounts(run, accounts(run, keys)).conflicts.filter(
     (conflict) =>
       (!kind || conflict.kind === CONFLICT_KIND_BY_DISCREPANCY[kind]) && conflict.rupees > above,
   );
@@ -190,10 +190,10 @@ export const MEASURES: MeasureFunctions = {
   ok: (run, filter) =>
     toCountResult(selectFinishedOperations(run, filter).filter(({ outcome }) => outcome === 'ok')),
   unanswered: (run, filter) =>
-    toCountResult(selectFinishedOperations(run, filter).filter((record) => !isServed(record))),
+    toCountResult(selectFinishedOperations(run, filter).filter((record) => !isAnswered(record))),
   availability(run, filter) {
     const all = selectFinishedOperations(run, filter);
-    const yes = all.filter(isServed);
+    const yes = all.filter(isAnswered);
     return toReadingResult(all.length === 0 ? null : yes.length / all.length, yes);
   },
   amount(run, filter) {
@@ -359,7 +359,7 @@ export const MEASURES: MeasureFunctions = {
     const { found, operations } = findDiscrepancies(run, filter);
     return { value: totalRupeesOf(found), operations };
   },
-  covered: (run, filter) => toReadingResult(reconcile(run, accounts(run, filter)).covered),
+  covered: (run, filter) => toReadingResult(reconcileAccounts(run, accounts(run, filter)).covered),
   postingDelay(run, filter) {
     const { found, operations } = findDiscrepancies(run, { ...filter, kind: 'late' });
     const delays = found.map(({ paidAt, payments }) => (paidAt! - payments[0]!.at) / 1000);

@@ -2,7 +2,7 @@
  * Judges an adaptive policy's decisions by comparing the run with the same run without the policy.
  * See docs/system-fields.md.
  */
-import { isServed } from '../history/history.ts';
+import { isAnswered } from '../history/history.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { hasPolicy } from '../scenario/references/policies.ts';
@@ -60,7 +60,8 @@ const failuresAt = (run: Simulation, service: string, replica: number): Micros[]
   run.history
     .filter((request) => request.replica === replica && request.service === service)
     .filter(
-      (request) => request.outcome !== null && !isServed(request) && request.why !== 'replica-down',
+      (request) =>
+        request.outcome !== null && !isAnswered(request) && request.why !== 'replica-down',
     )
     .map(({ invokedAt }) => invokedAt);
 

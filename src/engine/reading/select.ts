@@ -5,7 +5,7 @@ import { paymentAmountOf, wasApprovedOffline } from '../money/reconciliation.ts'
 import { createFlowStateQueries, payeeOf } from '../money/flow-state.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { createMinorityOriginPredicate } from './minority.ts';
-import type { OperationFilter, Moment, NamePatterns, ReplicaFilter } from './types.ts';
+import type { OperationFilter, SymbolicTime, NamePatterns, ReplicaFilter } from './types.ts';
 import { playedInterventions } from '../scenario/layout/absent.ts';
 
 const fits = (name: string, id: string): boolean =>
@@ -29,7 +29,10 @@ const INTERVENTIONS = { partition: ['cut', 'block'], heal: ['heal', 'unblock'], 
  * Converts a time that may be symbolic, such as `partition`, to microseconds. Returns Infinity if
  * the run has no such event.
  */
-export function timeOfMoment(moment: Moment, { scenario, played: run, now }: Simulation): Micros {
+export function resolveSymbolicTime(
+  moment: SymbolicTime,
+  { scenario, played: run, now }: Simulation,
+): Micros {
   if (typeof moment === 'number') return moment;
   const timesOf = (of: typeof moment) =>
     playedInterventions(scenario, run)
@@ -90,10 +93,10 @@ export function selectOperations(
   const { scenario, flows } = simulation;
   const { operation, outcome, reason, within, above, calls, offline, minority } = filter;
   const from = Math.max(
-    timeOfMoment(filter.from ?? 0, simulation),
+    resolveSymbolicTime(filter.from ?? 0, simulation),
     simulation.now - (filter.last ?? Infinity),
   );
-  const to = timeOfMoment(filter.to ?? Infinity, simulation);
+  const to = resolveSymbolicTime(filter.to ?? Infinity, simulation);
   const fitsFlow = flowTest(simulation, filter);
   const succeeded = ({ id }: OperationRecord, call: string): boolean =>
     flows?.way(id).some(({ act, answer }) => act === call && answer?.yes) ?? false;

@@ -13,7 +13,7 @@ export type NamePatterns = string | readonly string[];
  * A time in microseconds, or a symbolic time: the run's first cut (`partition`), its last repair
  * (`heal`) or its first crash (`crash`).
  */
-export type Moment = Micros | 'partition' | 'heal' | 'crash';
+export type SymbolicTime = Micros | 'partition' | 'heal' | 'crash';
 
 export interface KeyFilter {
   readonly service?: NamePatterns;
@@ -36,8 +36,8 @@ export interface OperationFilter extends ReplicaFilter {
   readonly outcome?: Outcome;
   readonly reason?: OutcomeReason;
   /** Matches operations invoked at `from` or later, and before `to`. */
-  readonly from?: Moment;
-  readonly to?: Moment;
+  readonly from?: SymbolicTime;
+  readonly to?: SymbolicTime;
   /** Matches operations invoked at most this long before the current time. */
   readonly last?: Micros;
   /** Matches operations that finished within this time of their invocation. */
@@ -127,7 +127,7 @@ export interface MeasureParameters extends Record<
   missedWrites: ScenarioFocus & { readonly host: string };
   debited: ScenarioFocus & { readonly client: string };
   prepared: OperationFilter & { readonly participant?: NamePatterns };
-  completionTime: OperationFilter & { readonly since?: Moment };
+  completionTime: OperationFilter & { readonly since?: SymbolicTime };
   stored: ReplicaFilter;
   siblings: ReplicaFilter;
   replicas: ReplicaFilter & {
@@ -155,8 +155,8 @@ export interface MeasureParameters extends Record<
   moneyInTransit: unknown;
   cancelledCreditSpent: unknown;
   breaches: { readonly invariant: (typeof COUNTED_INVARIANTS)[number] };
-  convergenceTime: { readonly since: Moment };
-  elapsed: { readonly since: Moment };
+  convergenceTime: { readonly since: SymbolicTime };
+  elapsed: { readonly since: SymbolicTime };
 }
 
 export type MeasureName = keyof MeasureParameters;

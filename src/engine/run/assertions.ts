@@ -7,7 +7,10 @@ import { createKernelAssertions, kernelAssertions } from '../kernel/assertions.t
 import type { KernelAssertions } from '../kernel/assertions.ts';
 import type { Slot } from '../kernel/ports.ts';
 import type { KernelSpec } from '../kernel/spec.ts';
-import { createMeterAssertions, meterAssertions } from '../measure/lost-writes/assertions.ts';
+import {
+  createLostWriteAssertions,
+  lostWriteAssertions,
+} from '../measure/lost-writes/assertions.ts';
 import type { FailAssertion, Micros, ReplicaId } from '../model.ts';
 import { createDynamoAssertions, dynamoAssertions } from '../protocol/dynamo/assertions.ts';
 import { MODE_PRESETS } from '../protocol/modes.ts';
@@ -78,31 +81,31 @@ const KERNEL: KernelAssertions = {
   enter(spec, clock) {
     const outer = running;
     running = { spec, clock, slot: -1 };
-    if (spec.scenario && isMeantToGoWrong(spec.scenario as Scenario)) setAssertions(false);
+    if (spec.scenario && isMeantToGoWrong(spec.scenario as Scenario)) setAssertionsEnabled(false);
     return () => {
       running = outer;
-      setAssertions(true);
+      setAssertionsEnabled(true);
     };
   },
 };
 const RAFT = createRaftAssertions(fail);
 const DYNAMO = createDynamoAssertions(fail);
-const METER = createMeterAssertions(fail);
+const METER = createLostWriteAssertions(fail);
 
 /** Switches the assertions on or off for this thread. */
-export function setAssertions(on: boolean): void {
+export function setAssertionsEnabled(on: boolean): void {
   kernelAssertions.active = on ? KERNEL : null;
   raftAssertions.active = on ? RAFT : null;
   dynamoAssertions.active = on ? DYNAMO : null;
-  meterAssertions.active = on ? METER : null;
+  lostWriteAssertions.active = on ? METER : null;
 }
 
 export function withAssertions<Result>(on: boolean, action: () => Result): Result {
   const wereOn = kernelAssertions.active !== null;
-  setAssertions(on);
+  setAssertionsEnabled(on);
   try {
     return action();
   } finally {
-    setAssertions(wereOn);
+    setAssertionsEnabled(wereOn);
   }
 }

@@ -5,7 +5,7 @@ import type { ReplicaView } from '../kernel/ports.ts';
 import { branchRankOf } from '../measure/branches.ts';
 import type { InvariantName } from '../measure/invariants.ts';
 import type { Micros } from '../model.ts';
-import { activeRules } from '../protocol/policy/config.ts';
+import { enabledPolicyRules } from '../protocol/policy/config.ts';
 import { valueAtPath } from '../scenario/assign.ts';
 import { protocolSetup } from '../scenario/protocol-setup.ts';
 import { builtIn } from './built-in.ts';
@@ -96,10 +96,10 @@ const OF_QUORUMS: readonly InvariantName[] = ['linearizable', 'no-double-spend',
  * failover.
  */
 const addsRiskyRule = (was: ServiceSettings, is: ServiceSettings): boolean =>
-  activeRules(is.policy).some(
+  enabledPolicyRules(is.policy).some(
     (rule) =>
       (rule.read ?? rule.write ?? rule.takeover) !== undefined &&
-      !activeRules(was.policy).some((before) => isSameRunPart(before, rule)),
+      !enabledPolicyRules(was.policy).some((before) => isSameRunPart(before, rule)),
   );
 
 /**

@@ -12,7 +12,7 @@ import { expandPayees } from '../scenario/payees.ts';
 import { builtIn } from './built-in.ts';
 import { applyMode, deepCopy, withMode } from '../simulation/plain.ts';
 import {
-  AS_SHIPPED_SETTING_PATH,
+  UPSTREAM_DEFAULTS_SETTING_PATH,
   HEDGED_REQUESTS_SETTING_PATH,
   usesUpstreamDefaults,
   modePreset,
@@ -130,7 +130,7 @@ function scenarioWithSettings(run: Run, bare: boolean): Parsed<Scenario> {
     )
       continue;
     const problem =
-      path === AS_SHIPPED_SETTING_PATH || path === HEDGED_REQUESTS_SETTING_PATH
+      path === UPSTREAM_DEFAULTS_SETTING_PATH || path === HEDGED_REQUESTS_SETTING_PATH
         ? notYesOrNo(path, value)
         : assignAtPath(draft, path, value);
     if (problem) return problem;

@@ -17,7 +17,10 @@ import type { UnknownFields } from '../validation/spelling.ts';
 import { ALL_MODES } from '../protocol/modes.ts';
 import { builtIn, builtInScenarios } from './built-in.ts';
 import { withScenarioDefaults } from '../scenario/defaults.ts';
-import { AS_SHIPPED_SETTING_PATH, HEDGED_REQUESTS_SETTING_PATH } from '../scenario/presets.ts';
+import {
+  UPSTREAM_DEFAULTS_SETTING_PATH,
+  HEDGED_REQUESTS_SETTING_PATH,
+} from '../scenario/presets.ts';
 import { TRAFFIC_SETTING_PATH } from '../scenario/traffic.ts';
 import { runSchema, scenarioSchema } from '../scenario/schema.ts';
 import { STRATEGY_SETTING_PATH } from '../scenario/strategy-path.ts';
@@ -108,7 +111,7 @@ function respelledSetting(
     return setting;
   const ofRun = createLenientMatcher([
     STRATEGY_SETTING_PATH,
-    AS_SHIPPED_SETTING_PATH,
+    UPSTREAM_DEFAULTS_SETTING_PATH,
     HEDGED_REQUESTS_SETTING_PATH,
     TRAFFIC_SETTING_PATH,
     REPLICAS_SETTING_PATH,

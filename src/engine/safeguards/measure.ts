@@ -20,7 +20,7 @@ import type { SafeguardOutcome, SuspendableComputation } from './outcome.ts';
 import { safeguardsOfRun, withSafeguards } from './switch.ts';
 import { playedInterventions } from '../scenario/layout/absent.ts';
 
-export interface SafeguardsInput extends SafeguardScope {
+export interface SafeguardTaskInput extends SafeguardScope {
   readonly run: Run;
   readonly until: Micros;
 }
@@ -118,7 +118,7 @@ type Measure = (run: Run, end: Micros) => SuspendableComputation<SafeguardOutcom
  */
 export function createSafeguardMeasurer(replayer = new Replayer()) {
   let outcomes = new Map<string, SafeguardOutcome>();
-  return (input: SafeguardsInput) => {
+  return (input: SafeguardTaskInput) => {
     const { service } = input;
     const earlier = outcomes;
     outcomes = new Map();
@@ -138,7 +138,7 @@ export function createSafeguardMeasurer(replayer = new Replayer()) {
 }
 
 function* measureRows(
-  { run, until, ...scope }: SafeguardsInput,
+  { run, until, ...scope }: SafeguardTaskInput,
   measure: Measure,
 ): Generator<ReplayUpdate<SafeguardRow> | undefined> {
   const safeguards = safeguardsOfRun(run, scope);

@@ -10,7 +10,7 @@ import type { Micros } from '../model.ts';
 import { LEADERSHIP_TRANSFER_MICROS } from '../scenario/meaning.ts';
 import type { Run } from '../scenario/types.ts';
 import { REPLAY_STEP_MICROS, runWithProgress } from '../what-if/replay.ts';
-import type { ReplayWatch, Replayer } from '../what-if/replay.ts';
+import type { ReplayWatcher, Replayer } from '../what-if/replay.ts';
 
 /** A computation that yields wherever it can be suspended. */
 export type SuspendableComputation<Result> = Generator<undefined, Result, undefined>;
@@ -36,7 +36,7 @@ interface Sampled {
   readonly behind: Micros[];
 }
 
-const WATCH: ReplayWatch<Sampled> = {
+const WATCH: ReplayWatcher<Sampled> = {
   countSoFar: countOutcomes,
   create(simulation) {
     const { won, behind }: Sampled = { won: [], behind: [] };

@@ -13,9 +13,8 @@ const HIDDEN_BY = {
 } as const satisfies Readonly<Record<string, readonly SafeguardId[]>>;
 
 /** The name of an injectable bug that a course teaches. */
-export type ScriptedBug = keyof typeof HIDDEN_BY;
+export type TaughtBug = keyof typeof HIDDEN_BY;
 
-export const isScriptedBug = (name: string): name is ScriptedBug => Object.hasOwn(HIDDEN_BY, name);
+export const isTaughtBug = (name: string): name is TaughtBug => Object.hasOwn(HIDDEN_BY, name);
 
-export const safeguardsToDisableForBug = (bug: ScriptedBug): readonly SafeguardId[] =>
-  HIDDEN_BY[bug];
+export const safeguardsToDisableForBug = (bug: TaughtBug): readonly SafeguardId[] => HIDDEN_BY[bug];

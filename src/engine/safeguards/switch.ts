@@ -35,7 +35,7 @@ function applyChanges(run: Run, changes: Changes): Run {
  * Returns the setting changes that switch a safeguard on or off, or null if it cannot be switched.
  * Prefers to remove a setting, so that switching twice restores the original run.
  */
-export function safeguardChanges(
+export function settingsToSwitchSafeguard(
   run: Run,
   scope: SafeguardScope,
   id: SafeguardId,
@@ -65,6 +65,6 @@ export const withSafeguards = (
   isOn: boolean,
 ): Run =>
   ids.reduce(
-    (before, id) => applyChanges(before, safeguardChanges(before, scope, id, isOn) ?? []),
+    (before, id) => applyChanges(before, settingsToSwitchSafeguard(before, scope, id, isOn) ?? []),
     run,
   );

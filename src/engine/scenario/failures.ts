@@ -3,7 +3,7 @@ import type { Micros } from '../model.ts';
 import type { Fibre, Intervention, Scenario } from './types.ts';
 
 /** A data centre, which is a region in a multi-region scenario and a site otherwise. */
-export interface FailureDomain {
+export interface DataCentre {
   readonly id: string;
   readonly sites: readonly string[];
   readonly hosts: readonly string[];
@@ -16,7 +16,7 @@ export interface FailureSpan {
 }
 
 /** Groups sites into data centres: one per region if the hosts span several regions, else one per site. */
-export function failureDomainsOf({ sites, hosts }: Scenario): FailureDomain[] {
+export function dataCentresOf({ sites, hosts }: Scenario): DataCentre[] {
   const used = sites.filter(({ id }) => hosts.some(({ site }) => site === id));
   // Detect a scenario that models one data centre as several sites, one per rack. It has a hub site
   // without hosts, whose id is the racks' region and whose coordinates they share. Such a region
@@ -36,10 +36,10 @@ export function failureDomainsOf({ sites, hosts }: Scenario): FailureDomain[] {
 }
 
 /** Returns the data centres that have hosts. */
-export const failureDomainsWithHosts = (scenario: Scenario): FailureDomain[] =>
-  failureDomainsOf(scenario).filter(({ hosts }) => hosts.length > 0);
+export const dataCentresWithHosts = (scenario: Scenario): DataCentre[] =>
+  dataCentresOf(scenario).filter(({ hosts }) => hosts.length > 0);
 
-const leaves = ({ sites }: FailureDomain, { a, b }: Fibre): boolean =>
+const leaves = ({ sites }: DataCentre, { a, b }: Fibre): boolean =>
   sites.includes(a) !== sites.includes(b);
 
 /**
@@ -48,7 +48,7 @@ const leaves = ({ sites }: FailureDomain, { a, b }: Fibre): boolean =>
  */
 export function isolationInterventions(
   { fibres: all }: Scenario,
-  places: readonly FailureDomain[],
+  places: readonly DataCentre[],
   { from, to }: FailureSpan,
 ): Intervention[] {
   const side = { id: '', hosts: [], sites: places.flatMap(({ sites }) => sites) };
@@ -65,8 +65,8 @@ export function isolationInterventions(
  * rerouted around a cut fibre (network connection), but not around a block.
  */
 export function dataCentreBlockInterventions(
-  source: FailureDomain,
-  other: FailureDomain,
+  source: DataCentre,
+  other: DataCentre,
   { from, to }: FailureSpan,
   isOneWay = false,
 ): Intervention[] {
@@ -80,7 +80,7 @@ export function dataCentreBlockInterventions(
 
 /** Returns the ids of the fibres (network connections) between data centres. */
 export function interDataCentreFibreIds(scenario: Scenario): string[] {
-  const places = failureDomainsWithHosts(scenario);
+  const places = dataCentresWithHosts(scenario);
   return scenario.fibres
     .filter((fibre) => places.some((place) => leaves(place, fibre)))
     .map(({ id }) => id);

@@ -33,11 +33,11 @@ export {
   REPLICAS_SETTING_PATH,
   replicasSettingOf,
 } from './layout/maps.ts';
-export { isReplicationFactor, settingsChangedByLayout } from './layout/settings.ts';
+export { isReplicationFactorPath, settingsChangedByLayout } from './layout/settings.ts';
 export { mumbai } from './library/mumbai.ts';
 export {
   EMPTY_RESOLUTION,
-  PAYMENT_STOPS,
+  PAYMENT_TRIGGER_POINTS,
   interventionAsPlayed,
   latestMissedIntervention,
   applyResolutionToRun,
@@ -48,7 +48,7 @@ export {
 } from './meaning.ts';
 export { oneWayBlockIntervention } from './one-way.ts';
 export {
-  AS_SHIPPED_SETTING_PATH,
+  UPSTREAM_DEFAULTS_SETTING_PATH,
   HEDGED_REQUESTS_SETTING_PATH,
   isBlockchainMode,
   usesUpstreamDefaults,
@@ -83,8 +83,8 @@ export {
 export { supportsSerialLevels, serialLevelIn } from './serial.ts';
 export {
   LOSS_PROBABILITY_SCALE,
-  parseSetPath,
-  formatSetPath,
+  parseSetInterventionPath,
+  formatSetInterventionPath,
   type SetInterventionTarget,
   type SettableProperty,
 } from './set-path.ts';

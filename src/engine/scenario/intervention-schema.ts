@@ -3,7 +3,7 @@
  * the scenario's schema.
  */
 import * as v from 'valibot';
-import { MODES } from '../protocol/modes.ts';
+import { SWITCHABLE_MODES } from '../protocol/modes.ts';
 import {
   idSchema,
   integerInRange,
@@ -16,7 +16,7 @@ import {
 } from '../validation/fields.ts';
 import { LIMITS } from '../validation/limits.ts';
 import type { AreTypesIdentical } from '../validation/same-type.ts';
-import { PAYMENT_STOPS } from './meaning.ts';
+import { PAYMENT_TRIGGER_POINTS } from './meaning.ts';
 import type { ClientRequest, Intervention, PlainIntervention, TimelineEntry } from './types.ts';
 
 export const rupeesSchema = integerInRange(-LIMITS.money, LIMITS.money);
@@ -34,7 +34,7 @@ const newLeader = {
   host: idSchema,
   hosts: v.exactOptional(hostIdsSchema),
 };
-export const modeSchema = v.picklist(MODES);
+export const modeSchema = v.picklist(SWITCHABLE_MODES);
 
 const change = v.variant('kind', [
   v.strictObject({ kind: v.literal('pay'), amount: integerInRange(1, LIMITS.money) }),
@@ -153,7 +153,11 @@ const meant = v.exactOptional(
     follows: v.exactOptional(integerInRange(0, LIMITS.interventions)),
     ledBy: v.exactOptional(v.strictObject({ service: idSchema, host: idSchema })),
     stop: v.exactOptional(
-      v.strictObject({ client: idSchema, paidAt: runTimeSchema, name: v.picklist(PAYMENT_STOPS) }),
+      v.strictObject({
+        client: idSchema,
+        paidAt: runTimeSchema,
+        name: v.picklist(PAYMENT_TRIGGER_POINTS),
+      }),
     ),
   }),
 );

@@ -4,7 +4,7 @@ import { VALUE_UNITS } from '../datatypes/board/units.ts';
 import type { ValueUnit } from '../datatypes/board/units.ts';
 import type { FlowTable } from '../datatypes/flow/table.ts';
 import { DATA_KINDS } from '../datatypes/index.ts';
-import type { KindName } from '../datatypes/index.ts';
+import type { DataKindName } from '../datatypes/index.ts';
 import {
   integerInRange,
   keySchema,
@@ -18,7 +18,7 @@ import { CALL_IDS_PER_OPERATION } from '../model.ts';
 import type { Micros } from '../model.ts';
 
 export interface KeySettings {
-  kind: KindName;
+  kind: DataKindName;
   /**
    * How write conflicts are resolved: last write wins (default), a CRDT merge, keeping siblings, or the larger value.
    */
@@ -86,7 +86,7 @@ const flowTable = v.strictObject({
 });
 
 export const keySettingsSchema = v.strictObject({
-  kind: v.picklist(Object.keys(DATA_KINDS) as KindName[]),
+  kind: v.picklist(Object.keys(DATA_KINDS) as DataKindName[]),
   join: v.exactOptional(v.picklist(['last-writer', 'merge', 'siblings', 'greatest'])),
   unit: v.exactOptional(v.picklist(VALUE_UNITS)),
   limit: v.exactOptional(v.union([integerInRange(0, LIMITS.money), v.literal('share')])),

@@ -8,18 +8,18 @@
  */
 import type { Micros } from '../model.ts';
 import { isSameRunPart } from './same.ts';
-import type { Intervention, PaymentStop, PlainIntervention, Run } from './types.ts';
+import type { Intervention, PaymentTriggerPoint, PlainIntervention, Run } from './types.ts';
 
 /**
- * The points in a payment's progress at which an intervention can be triggered. `PaymentStop`
+ * The points in a payment's progress at which an intervention can be triggered. `PaymentTriggerPoint`
  * explains each.
  */
-export const PAYMENT_STOPS = [
+export const PAYMENT_TRIGGER_POINTS = [
   'first',
   'second',
   'committed',
   'told',
-] as const satisfies readonly PaymentStop[];
+] as const satisfies readonly PaymentTriggerPoint[];
 
 /** The longest time that a leadership transfer takes. */
 export const LEADERSHIP_TRANSFER_MICROS: Micros = 400_000;

@@ -121,7 +121,7 @@ export function modeAt(
 }
 
 /** The path of the run setting that applies the real systems' defaults (see as-shipped.ts). */
-export const AS_SHIPPED_SETTING_PATH = 'asShipped';
+export const UPSTREAM_DEFAULTS_SETTING_PATH = 'asShipped';
 
 /**
  * The path of the run setting that turns on hedged requests in every service. New playground runs
@@ -131,4 +131,4 @@ export const AS_SHIPPED_SETTING_PATH = 'asShipped';
 export const HEDGED_REQUESTS_SETTING_PATH = 'hedgedRequests';
 
 export const usesUpstreamDefaults = ({ settings }: Pick<Run, 'settings'>): boolean =>
-  settings.findLast(({ path }) => path === AS_SHIPPED_SETTING_PATH)?.value === true;
+  settings.findLast(({ path }) => path === UPSTREAM_DEFAULTS_SETTING_PATH)?.value === true;

@@ -18,7 +18,7 @@ import {
   levelNameSchema,
   levelOrCountSchema,
 } from '../validation/fields.ts';
-import { shownDataSchema } from '../validation/shown.ts';
+import { displayedScopeSchema } from '../validation/shown.ts';
 import { latencySchema } from '../validation/latency.ts';
 import { LIMITS } from '../validation/limits.ts';
 import { validationSuccess, validationFailure } from '../validation/problem.ts';
@@ -264,7 +264,7 @@ export const scenarioSchema = v.strictObject({
       v.maxEntries(LIMITS.strategies),
     ),
   ),
-  shown: v.exactOptional(shownDataSchema),
+  shown: v.exactOptional(displayedScopeSchema),
   system: v.exactOptional(v.union([identifierSchema, v.record(v.string(), v.unknown())])),
   labels: v.exactOptional(
     v.strictObject({

@@ -20,7 +20,7 @@ export const LOSS_PROBABILITY_SCALE = 1_000_000;
 
 const RATE = 'waitingRoom.rate';
 
-export function parseSetPath(path: string): SetInterventionTarget | null {
+export function parseSetInterventionPath(path: string): SetInterventionTarget | null {
   if (path === RATE) return { what: 'rate', id: '' };
   const [, fibre, what, host] =
     /^(?:fibres\.([^.]+)\.(loss|extra)|hosts\.([^.]+)\.disk)$/.exec(path) ?? [];
@@ -28,7 +28,7 @@ export function parseSetPath(path: string): SetInterventionTarget | null {
   return host === undefined ? null : { what: 'disk', id: host };
 }
 
-export function formatSetPath({ what, id }: SetInterventionTarget): string {
+export function formatSetInterventionPath({ what, id }: SetInterventionTarget): string {
   if (what === 'rate') return RATE;
   return what === 'disk' ? `hosts.${id}.disk` : `fibres.${id}.${what}`;
 }

@@ -351,7 +351,7 @@ export interface Scenario {
    * The service and key that the UI displays. The default is the service and key of the first
    * user-controlled client, or else the scenario's first key.
    */
-  shown?: ShownData;
+  shown?: DisplayedScope;
   /**
    * The system attached to this scenario, which adds prepared runs (demos), measurements and text.
    * The value is the name of a built-in system, an inline definition, or `{ variantOf: original }`
@@ -424,7 +424,7 @@ export interface InterventionIntent {
    * Triggers the intervention when a payment reaches the point `name` in its progress. The payment
    * is the one that `client` made at `paidAt`.
    */
-  stop?: { client: string; paidAt: Micros; name: PaymentStop };
+  stop?: { client: string; paidAt: Micros; name: PaymentTriggerPoint };
 }
 
 /**
@@ -434,7 +434,7 @@ export interface InterventionIntent {
  * - `committed`: the leader or coordinator knows that enough replicas have it.
  * - `told`: the client has received its answer.
  */
-export type PaymentStop = 'first' | 'second' | 'committed' | 'told';
+export type PaymentTriggerPoint = 'first' | 'second' | 'committed' | 'told';
 
 /** An intervention with a concrete target and time, without the user's intent (`meant`). */
 export type PlainIntervention =
@@ -584,7 +584,7 @@ export interface StatisticsWindow {
 }
 
 /** The service, key and time window that the page displays. */
-export interface ShownData extends ScenarioFocus {
+export interface DisplayedScope extends ScenarioFocus {
   /**
    * The time window that the displayed statistics cover, once that window has begun. The default is
    * the window of the latest fault.

@@ -61,7 +61,7 @@ import { IntentResolver } from './meaning-resolver.ts';
 import type { IntentResolverPort } from './meaning-resolver.ts';
 import { PaymentTracker } from './payment-watch.ts';
 import { activeProtocolOf, voterHostGroupsOf } from './active-protocol.ts';
-import { refusalOf } from './intervention-refusal.ts';
+import { interventionRefusalOf } from './intervention-refusal.ts';
 
 const isMeasuring = (observer: RunObserver): boolean =>
   observer instanceof Measurer || observer instanceof EventLog || observer instanceof WriteRecorder;
@@ -323,7 +323,7 @@ export class ComposedSimulation implements Simulation {
     const host =
       intervention.meant && this.meaningResolver.hostFor(intervention, this.resolverPort);
     const aimed = { ...intervention, ...(host && { host }) };
-    const refusal = refusalOf(this, this.kernel, this.parts, aimed);
+    const refusal = interventionRefusalOf(this, this.kernel, this.parts, aimed);
     if (refusal) return refusal;
     this.replay(intervention);
     return null;

@@ -6,7 +6,7 @@
 import type { Kernel } from '../kernel/kernel.ts';
 import type { CloneableObserver, ReplicaView, Slot } from '../kernel/ports.ts';
 import type { ResolvedIntervention } from '../kernel/spec.ts';
-import type { World } from '../measure/world.ts';
+import type { IndexedScenario } from '../measure/world.ts';
 import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import type { SimulatedClients } from '../workload/clients.ts';
@@ -15,7 +15,7 @@ import type { InterventionWarningCause, InterventionWarning } from './interventi
 import type { Mode, Scenario } from '../scenario/types.ts';
 import {
   isVoterChangeFinished,
-  isLeader,
+  isActiveLeader,
   unreachableVotersAfterChange,
   replicasOfService,
   votersOf,
@@ -49,7 +49,7 @@ function whyIneffective(intervention: ResolvedIntervention, kernel: Kernel): Dia
       return ['not-raft'];
     if (intervention.kind === 'takeover') return ['not-running', [replicas[intervention.to]!.host]];
     if (!replicas.some(({ up }) => up)) return ['not-running', hostsOf(replicas)];
-    if (intervention.kind === 'transfer' && !replicas.some(isLeader)) return ['no-leader'];
+    if (intervention.kind === 'transfer' && !replicas.some(isActiveLeader)) return ['no-leader'];
   }
   if (
     'host' in intervention &&
@@ -77,7 +77,7 @@ function emptyHosts(intervention: ResolvedIntervention, { replicas }: Kernel): r
 /** The fixed description of a run that an `InterventionMonitor` needs. */
 export interface MonitoredRun {
   readonly scenario: Scenario;
-  readonly world: World;
+  readonly world: IndexedScenario;
   readonly timeline: readonly ResolvedIntervention[];
 }
 

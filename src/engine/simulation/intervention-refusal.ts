@@ -13,7 +13,7 @@ import { idsAbsentFromLayout, withoutAbsentTargets } from '../scenario/layout/ab
  * Returns the reason to refuse `intervention`, or null if it can be applied. A target that is named
  * by role, such as "the leader", must already have been resolved to a host.
  */
-export function refusalOf(
+export function interventionRefusalOf(
   simulation: Simulation,
   kernel: Kernel,
   parts: EngineParts,

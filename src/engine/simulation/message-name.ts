@@ -65,7 +65,10 @@ export function toUniqueMessageSelector(
  * Returns the `messages` field of `Faults`: the messages that interventions are holding, and the
  * interventions that found no message. Returns an empty object if there are neither.
  */
-export function messageFaults(scenario: Scenario, kernel: Kernel): Pick<Faults, 'messages'> {
+export function activeMessageFaultsOf(
+  scenario: Scenario,
+  kernel: Kernel,
+): Pick<Faults, 'messages'> {
   const { touched } = kernel;
   if (!touched?.any) return {};
   const { inVain } = touched;

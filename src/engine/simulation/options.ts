@@ -1,7 +1,7 @@
 import type { RunObserver, ReplicaView } from '../kernel/ports.ts';
-import type { RecordedDraw } from '../kernel/random.ts';
+import type { RecordedRandomDraw } from '../kernel/random.ts';
 import type { TraceHasher } from '../kernel/trace.ts';
-import type { World } from '../measure/world.ts';
+import type { IndexedScenario } from '../measure/world.ts';
 import type { Micros } from '../model.ts';
 import type { Scenario } from '../scenario/types.ts';
 
@@ -11,11 +11,11 @@ export interface SimulationOptions {
    * A callback that receives every random draw. Tests use it to compare delays and losses across
    * modes. Clones of the simulation do not call it.
    */
-  readonly recorder?: (drawn: RecordedDraw) => void;
+  readonly recorder?: (drawn: RecordedRandomDraw) => void;
   /** Creates extra observers, such as invariant checkers, with access to the replicas. */
   readonly observers?: (
     replicas: () => readonly ReplicaView[],
-    topology: { readonly scenario: Scenario; readonly world: World },
+    topology: { readonly scenario: Scenario; readonly world: IndexedScenario },
   ) => readonly RunObserver[];
   /**
    * An end time that overrides the scenario's duration. If the run repairs no fault, the replicas'

@@ -15,7 +15,7 @@ import {
   createServiceCallQueries,
 } from './flows.ts';
 import { createReadStatusPredictor } from './read-availability.ts';
-import { messageFaults } from './message-name.ts';
+import { activeMessageFaultsOf } from './message-name.ts';
 import { measuresOfSubset } from '../money/missing.ts';
 import type { FullEngineParts } from './plain-parts.ts';
 import { policySupport } from './policies.ts';
@@ -37,7 +37,7 @@ export const fullEngineParts: FullEngineParts = {
     of: createServiceCallQueries,
     calls: serviceCallTrackerOf,
   },
-  messageFaults,
+  messageFaults: activeMessageFaultsOf,
   succession: createModeTransition,
   policies: policySupport,
   Monitor: InterventionMonitor,

@@ -25,7 +25,7 @@ import type {
   Reply,
   Request,
 } from '../model.ts';
-import type { PaymentStop } from '../scenario/types.ts';
+import type { PaymentTriggerPoint } from '../scenario/types.ts';
 
 /** The time at which something happened to a payment, and the replica at which it happened. */
 interface Sighting {
@@ -33,7 +33,7 @@ interface Sighting {
   readonly slot: Slot;
 }
 
-export interface WatchedPayment {
+export interface TrackedPayment {
   readonly id: OperationId;
   readonly service: number;
   readonly key: Key;
@@ -71,7 +71,7 @@ export interface WatchedPayment {
 const MOST_WATCHED = 4;
 
 export class PaymentTracker implements CloneableObserver {
-  private payments: WatchedPayment[] = [];
+  private payments: TrackedPayment[] = [];
   /**
    * For each client, its latest payment that has reached a replica, even if that payment is no
    * longer watched.
@@ -100,7 +100,7 @@ export class PaymentTracker implements CloneableObserver {
    * Returns the progress of a payment, or undefined if it has not reached a replica or is no longer
    * watched.
    */
-  find(id: OperationId): Readonly<WatchedPayment> | undefined {
+  find(id: OperationId): Readonly<TrackedPayment> | undefined {
     return this.payments.find((payment) => payment.id === id);
   }
 
@@ -113,16 +113,22 @@ export class PaymentTracker implements CloneableObserver {
    * Returns the stops that the payment reached by its deadline, each with its time, in time order.
    * A payment that timed out does not have the `told` stop.
    */
-  stopsOf({ id, outcome, why, finishedAt, deadline }: OperationRecord): [PaymentStop, Micros][] {
+  stopsOf({
+    id,
+    outcome,
+    why,
+    finishedAt,
+    deadline,
+  }: OperationRecord): [PaymentTriggerPoint, Micros][] {
     const { holders = [], committed } = this.find(id) ?? {};
-    const times: [PaymentStop, Micros | undefined][] = [
+    const times: [PaymentTriggerPoint, Micros | undefined][] = [
       ['first', holders[0]?.at],
       ['second', holders[1]?.at],
       ['committed', committed?.at],
       ['told', outcome && why !== 'timed-out' ? finishedAt : undefined],
     ];
     return times
-      .filter((stop): stop is [PaymentStop, Micros] => (stop[1] ?? Infinity) <= deadline)
+      .filter((stop): stop is [PaymentTriggerPoint, Micros] => (stop[1] ?? Infinity) <= deadline)
       .sort((a, b) => a[1] - b[1]);
   }
 
@@ -161,7 +167,7 @@ export class PaymentTracker implements CloneableObserver {
   }
 }
 
-function follow(payment: WatchedPayment, replica: ReplicaView, at: Micros, isKnown: boolean): void {
+function follow(payment: TrackedPayment, replica: ReplicaView, at: Micros, isKnown: boolean): void {
   const { protocol, slot } = replica;
   const state = replica.state!;
   const isStored =
@@ -177,7 +183,7 @@ function follow(payment: WatchedPayment, replica: ReplicaView, at: Micros, isKno
  * Returns true if the payment is in the replica's log, or undefined if the protocol has no log. As
  * a side effect, it uses the replica's commit index to mark the payment as committed or dropped.
  */
-function isInLog(payment: WatchedPayment, replica: ReplicaView, at: Micros): boolean | undefined {
+function isInLog(payment: TrackedPayment, replica: ReplicaView, at: Micros): boolean | undefined {
   const { protocol, slot } = replica;
   const log = protocol.log?.(replica.state!);
   if (!log) return undefined;

@@ -10,7 +10,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { TcpStreamsFactory } from '../kernel/streams.ts';
 import type { CrdtConsistencyMeter } from '../measure/crdt-consistency.ts';
 import type { MissedWriteTracker } from '../measure/missed-writes.ts';
-import type { World } from '../measure/world.ts';
+import type { IndexedScenario } from '../measure/world.ts';
 import { MODE_PRESETS } from '../protocol/modes.ts';
 import { createBasicRaftRecord } from '../protocol/raft/plain.ts';
 import type { ProtocolRecord, BasicProtocolRecord } from '../protocol/record.ts';
@@ -43,8 +43,8 @@ interface PartsOf<P extends BasicProtocolRecord> {
  */
 export interface FullEngineParts extends PartsOf<ProtocolRecord> {
   readonly refusedBy: typeof findUnsupportedTarget;
-  readonly missed: (world: World) => MissedWriteTracker;
-  readonly knowledge: (world: World) => CrdtConsistencyMeter | null;
+  readonly missed: (world: IndexedScenario) => MissedWriteTracker;
+  readonly knowledge: (world: IndexedScenario) => CrdtConsistencyMeter | null;
   readonly streams: TcpStreamsFactory;
   readonly interception: InterceptionFactory;
   readonly calls: (stage: Pick<Topology, 'services' | 'hosts' | 'network'>) => CallBuilderFactory;

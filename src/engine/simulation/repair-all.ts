@@ -2,7 +2,7 @@
  * Computes the interventions that repair all active faults. A storm (a timed period of network
  * delay and loss) is left to end by itself.
  */
-import { formatSetPath } from '../scenario/set-path.ts';
+import { formatSetInterventionPath } from '../scenario/set-path.ts';
 import type { SettableProperty } from '../scenario/set-path.ts';
 import type { Intervention, Scenario } from '../scenario/types.ts';
 import type { Simulation } from './simulation.ts';
@@ -20,7 +20,7 @@ export function crashedHostIds(
 
 const set = (what: SettableProperty, id: string, value: number): UntimedIntervention => ({
   kind: 'set',
-  path: formatSetPath({ what, id }),
+  path: formatSetInterventionPath({ what, id }),
   value,
 });
 

@@ -5,10 +5,10 @@
 
 import type { HostPair } from '../kernel/pairs.ts';
 import type { ResolvedIntervention, ModeTransition } from '../kernel/spec.ts';
-import { operationId } from '../model.ts';
+import { packOperationId } from '../model.ts';
 import type { ProtocolInfo, Micros } from '../model.ts';
 import { replicaIdsOnHosts } from '../protocol/record.ts';
-import { parseSetPath } from '../scenario/set-path.ts';
+import { parseSetInterventionPath } from '../scenario/set-path.ts';
 import type { Intervention, Mode, Scenario } from '../scenario/types.ts';
 
 interface Unknown {
@@ -160,7 +160,7 @@ function resolveSet(
   scenario: Scenario,
   { at, path, value }: Extract<Intervention, { kind: 'set' }>,
 ): ResolvedIntervention {
-  const target = parseSetPath(path);
+  const target = parseSetInterventionPath(path);
   if (!target) throw new UnknownName(path);
   const { what, id } = target;
   if (what === 'rate') return { kind: 'set', at, what, index: 0, value };
@@ -180,7 +180,7 @@ function resolveMessage(
     messageClass,
     hosts: between ? [position(hosts, between[0]), position(hosts, between[1])] : null,
     relayed,
-    serves: serves ? operationId(position(clients, serves.client), serves.operation) : 0,
+    serves: serves ? packOperationId(position(clients, serves.client), serves.operation) : 0,
     nth,
     duration,
   };

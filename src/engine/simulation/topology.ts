@@ -2,9 +2,9 @@
 import type { DataKind } from '../datatypes/record.ts';
 import { KeyedRandom, createRandomPurpose } from '../kernel/random.ts';
 import { isRequestOrReply } from '../kernel/envelopes.ts';
-import type { ClientAccessLinkSpec, HostSpec, ReplicaSpec, ServiceSpec } from '../kernel/spec.ts';
+import type { ClientAccessHopSpec, HostSpec, ReplicaSpec, ServiceSpec } from '../kernel/spec.ts';
 import type { TransitMessage } from '../kernel/transit.ts';
-import type { World } from '../measure/world.ts';
+import type { IndexedScenario } from '../measure/world.ts';
 import type { ProtocolTypes } from '../model.ts';
 import type { NetworkSpec } from '../network/fibre-network.ts';
 import type { ProtocolSetup } from '../protocol/record.ts';
@@ -23,8 +23,8 @@ export interface Topology {
   readonly hosts: readonly HostSpec[];
   readonly network: NetworkSpec;
   readonly clients: readonly ClientConfig[];
-  readonly access: readonly ClientAccessLinkSpec[];
-  readonly world: World;
+  readonly access: readonly ClientAccessHopSpec[];
+  readonly world: IndexedScenario;
 }
 
 function indexOf(items: readonly { readonly id: string }[]): (id: string) => number {
@@ -39,7 +39,7 @@ function indexOf(items: readonly { readonly id: string }[]): (id: string) => num
 function mergingIn(
   services: readonly ResolvedService[],
   parts: EngineParts,
-): Pick<World, 'merges' | 'shows'> {
+): Pick<IndexedScenario, 'merges' | 'shows'> {
   if (!services.some(({ settings }) => settings.keys)) return { merges: null };
   const kinds = new Map(services.map(({ id, settings }) => [id, parts.kindsOf(settings)]));
   const keysWhere = (holds: (kind: DataKind) => boolean): ReadonlySet<string> =>
@@ -146,7 +146,7 @@ function networkOf(
  */
 function routerOf(
   { sites, fibres }: NetworkSpec,
-  slots: World['slots'],
+  slots: IndexedScenario['slots'],
   place: number,
   usual: number,
   turn: number,
@@ -232,7 +232,7 @@ export function buildTopology(scenario: Scenario, seed: number, parts: EnginePar
       }),
     };
   });
-  const world: World = {
+  const world: IndexedScenario = {
     sites: scenario.sites.length,
     fibres: network.fibres,
     slots,

@@ -7,7 +7,7 @@ import type { ReplicaView } from '../kernel/ports.ts';
 import type { ResolvedIntervention } from '../kernel/spec.ts';
 import { ReplicaReachability } from '../measure/reachability.ts';
 import { newestKnownVoters } from '../measure/voters.ts';
-import type { World } from '../measure/world.ts';
+import type { IndexedScenario } from '../measure/world.ts';
 import type { VoterGroups } from '../model.ts';
 import { isMajority } from '../quorum.ts';
 
@@ -24,7 +24,7 @@ export const replicasOfService = ({ replicas }: Kernel, service: number): readon
 export const votersOf = (replicas: readonly ReplicaView[]): Groups =>
   newestKnownVoters(replicas, '')?.groups ?? [];
 
-export const isLeader = ({ state, paused, protocol }: ReplicaView): boolean =>
+export const isActiveLeader = ({ state, paused, protocol }: ReplicaView): boolean =>
   state !== undefined && !paused && protocol.facts(state).role === 'leader';
 
 /**
@@ -33,7 +33,7 @@ export const isLeader = ({ state, paused, protocol }: ReplicaView): boolean =>
  */
 export function isVoterChangeFinished({ request }: VoterChange, kernel: Kernel): boolean {
   return replicasOfService(kernel, request.service)
-    .filter(isLeader)
+    .filter(isActiveLeader)
     .some(({ id, protocol, state }) => {
       if (request.kind !== 'members') return id === request.to;
       const { groups, since } = protocol.deciders(state!, '');
@@ -58,7 +58,7 @@ const hasQuorum = (side: readonly ReplicaView[], groups: Groups): boolean =>
 export function unreachableVotersAfterChange(
   { request, previousVoters }: VoterChange,
   kernel: Kernel,
-  world: World,
+  world: IndexedScenario,
 ): readonly ReplicaView[] {
   const reach = new ReplicaReachability(world);
   for (const [fibre, where] of kernel.cuts.entries()) if (where >= 0) reach.cutChanged(fibre, true);

@@ -1,5 +1,5 @@
 /** Gives an old saved scenario (one with no `system` field) the UI controls of the most similar built-in system. */
-import { MODES } from '../protocol/modes.ts';
+import { SWITCHABLE_MODES } from '../protocol/modes.ts';
 import { resolveScenario } from '../run/resolve.ts';
 import type { Scenario, ServiceSettings } from '../scenario/types.ts';
 import { systemOf } from './carried.ts';
@@ -66,7 +66,13 @@ export function closestBuiltInSystem(
     .flatMap(([service, { initial }]) =>
       Object.keys(initial)
         .slice(0, 1)
-        .map((key) => ({ service, key, choices: [...MODES], sliders: [], scoreboard: [] })),
+        .map((key) => ({
+          service,
+          key,
+          choices: [...SWITCHABLE_MODES],
+          sliders: [],
+          scoreboard: [],
+        })),
     );
   const views = record.views && [...record.views, ...further];
   return { ...found, hasStory, record: { ...record, ...(views && { views }) } };

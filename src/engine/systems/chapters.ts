@@ -5,7 +5,7 @@
 import { isConditionMet, readingNamesIn } from '../reading/conditions.ts';
 import type { ReadingCondition, ReadingValues } from '../reading/conditions.ts';
 import type { ScenarioFocus } from '../scenario/types.ts';
-import type { ScoreboardRow, SystemView } from './controls.ts';
+import type { ScoreboardColumn, SystemView } from './controls.ts';
 import type { Chapter, Demo, Prediction } from './story.ts';
 import type { SystemRecord } from './system.ts';
 
@@ -23,7 +23,10 @@ export function systemViewFor(
 }
 
 /** Returns the results table's columns for use outside any chapter. */
-export const defaultColumns = (system: SystemRecord, view?: SystemView): readonly ScoreboardRow[] =>
+export const defaultColumns = (
+  system: SystemRecord,
+  view?: SystemView,
+): readonly ScoreboardColumn[] =>
   view?.scoreboard ??
   system.scoreboard ??
   system.chapters?.[0]?.columns ??
@@ -86,11 +89,11 @@ export function mainDemos(system: SystemRecord): Demo[] {
   );
 }
 
-const conditionsOf = ({ must, goal }: ScoreboardRow): ReadingCondition[] =>
+const conditionsOf = ({ must, goal }: ScoreboardColumn): ReadingCondition[] =>
   [must, goal].filter((condition) => condition !== undefined);
 
 /** Returns the names of the readings that the columns show or use in their conditions. */
-export const readingsOfColumns = (columns: readonly ScoreboardRow[]): string[] => [
+export const readingsOfColumns = (columns: readonly ScoreboardColumn[]): string[] => [
   ...new Set(
     columns.flatMap((column) => [column.reading, ...readingNamesIn(conditionsOf(column))]),
   ),
@@ -101,7 +104,7 @@ export const readingsOfColumns = (columns: readonly ScoreboardRow[]): string[] =
  * undefined if neither fails, or if the column's reading has no value.
  */
 export function unmetConditionKindOf(
-  column: ScoreboardRow,
+  column: ScoreboardColumn,
   values: ReadingValues,
 ): 'must' | 'goal' | undefined {
   if ((values[column.reading] ?? null) === null) return undefined;
@@ -114,7 +117,7 @@ export const allScoreboardColumns = ({
   chapters = [],
   views = [],
   scoreboard = [],
-}: SystemRecord): ScoreboardRow[] => [
+}: SystemRecord): ScoreboardColumn[] => [
   ...chapters.flatMap(({ columns }) => columns),
   ...scoreboard,
   ...views.flatMap((view) => view.scoreboard ?? []),
@@ -125,7 +128,7 @@ export const allScoreboardColumns = ({
  * All tables are searched, because an invariant applies to the whole run even if only one table
  * states it.
  */
-export const invariantColumnsOf = (system: SystemRecord): ScoreboardRow[] => [
+export const invariantColumnsOf = (system: SystemRecord): ScoreboardColumn[] => [
   ...new Map(
     allScoreboardColumns(system)
       .filter(({ must }) => must)

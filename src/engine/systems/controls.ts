@@ -20,7 +20,7 @@ export interface Slider {
  * One reading (a named number measured from a run) in a results table, with the conditions that it
  * should meet.
  */
-export interface ScoreboardRow {
+export interface ScoreboardColumn {
   readonly reading: string;
   /**
    * An invariant on the reading. While it is false, the value is highlighted, and no verdict is
@@ -45,7 +45,7 @@ interface ViewControls {
   readonly choices?: readonly string[];
   readonly sliders?: readonly Slider[];
   /** The columns of the results table, if no chapter defines them. There are at most four. */
-  readonly scoreboard?: readonly ScoreboardRow[];
+  readonly scoreboard?: readonly ScoreboardColumn[];
 }
 
 /** A service and key that the user can choose to display, with the controls that go with it. */
@@ -75,7 +75,7 @@ export interface SystemControls extends ViewControls {
 }
 
 /** Creates a scoreboard entry for a reading that must stay 0. */
-export const mustBeZero = (reading: string, ...related: string[]): ScoreboardRow => ({
+export const mustBeZeroColumn = (reading: string, ...related: string[]): ScoreboardColumn => ({
   reading,
   must: [reading, 'is', 0],
   ...(related.length > 0 && { related }),
@@ -85,7 +85,7 @@ export const mustBeZero = (reading: string, ...related: string[]): ScoreboardRow
  * Creates a scoreboard entry for a reading that should ideally be 0, but violates no invariant if
  * it is not.
  */
-export const ideallyZero = (reading: string): ScoreboardRow => ({
+export const ideallyZeroColumn = (reading: string): ScoreboardColumn => ({
   reading,
   goal: [reading, 'is', 0],
 });

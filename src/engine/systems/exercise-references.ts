@@ -10,7 +10,7 @@ import type { SystemRecord } from './system.ts';
  * Checks that each option of a system's exercise produces a valid run. `variants` lists the
  * variants that the page can play.
  */
-export function* exerciseProblems(
+export function* checkExercise(
   system: SystemRecord,
   resolver: SetupResolver,
   variants: readonly string[],

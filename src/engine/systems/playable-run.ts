@@ -1,4 +1,4 @@
-import { MODES } from '../protocol/modes.ts';
+import { SWITCHABLE_MODES } from '../protocol/modes.ts';
 import { STRATEGY_SETTING_PATH } from '../scenario/strategy-path.ts';
 import type { Run, Scenario, Setting } from '../scenario/types.ts';
 import { runOfSystem } from './runs.ts';
@@ -34,7 +34,7 @@ export function playableRun(
   const [id = '', ...others] = Object.keys(services);
   const isSwitchable = others.length === 0 && services[id]!.switchable === true;
   const ofMode = own.find(({ path }) => isSwitchable && path === `services.${id}.mode`);
-  const mode = MODES.find((candidate) => candidate === ofMode?.value);
+  const mode = SWITCHABLE_MODES.find((candidate) => candidate === ofMode?.value);
   return {
     ...whole,
     scenario: base.scenario,

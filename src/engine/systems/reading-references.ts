@@ -4,12 +4,12 @@
  */
 import { fieldConflictFailure } from '../validation/checks.ts';
 import { validationFailure } from '../validation/problem.ts';
-import { OUTCOMES } from '../reading/conditions.ts';
+import { OUTCOME_LITERALS } from '../reading/conditions.ts';
 import type { ReadingCondition } from '../reading/conditions.ts';
 import { needsRerun, measurementsIn } from '../reading/definitions.ts';
 import { MAX_MEASUREMENTS_PER_READING, checkFilterNames } from '../reading/schema.ts';
 import type { Scenario } from '../scenario/types.ts';
-import type { ScoreboardRow } from './controls.ts';
+import type { ScoreboardColumn } from './controls.ts';
 import { knownIdsByKind } from './known-ids.ts';
 import { checkIdIsKnown } from './reference-checks.ts';
 import type { CheckResults } from './reference-checks.ts';
@@ -25,7 +25,7 @@ export function checkCondition(system: SystemRecord, [name, , to]: ReadingCondit
   if (problem || typeof to !== 'string') return problem;
   // If a condition compares with a string, that string must name a reading. Reject outcome names
   // such as `ok`, which would be ambiguous here.
-  if (OUTCOMES.includes(to))
+  if (OUTCOME_LITERALS.includes(to))
     return validationFailure('out-of-range', `${path}.2`, {
       expected: 'operand',
       received: `"${to}"`,
@@ -35,7 +35,7 @@ export function checkCondition(system: SystemRecord, [name, , to]: ReadingCondit
 
 export function* checkColumns(
   system: SystemRecord,
-  columns: readonly ScoreboardRow[],
+  columns: readonly ScoreboardColumn[],
   path: string,
 ): CheckResults {
   for (const [i, { reading, must, goal, related = [] }] of columns.entries()) {

@@ -4,7 +4,7 @@ import type { ValidationFailure } from '../validation/checks.ts';
 import { validationFailure } from '../validation/problem.ts';
 import type { Parsed, Problem } from '../validation/problem.ts';
 import { mechanismProblems } from '../mechanism/schema.ts';
-import { MODES } from '../protocol/modes.ts';
+import { SWITCHABLE_MODES } from '../protocol/modes.ts';
 import { measurementsIn } from '../reading/definitions.ts';
 import { checkFilterNames, validIdsByFilterField } from '../reading/schema.ts';
 import { assignAtPath } from '../scenario/assign.ts';
@@ -14,7 +14,7 @@ import { STRATEGY_SETTING_PATH } from '../scenario/strategy-path.ts';
 import type { ScenarioFocus, Run, Scenario, Setting } from '../scenario/types.ts';
 import { DEFAULT_CHOICE } from './controls.ts';
 import type { SystemControls } from './controls.ts';
-import { exerciseProblems } from './exercise-references.ts';
+import { checkExercise } from './exercise-references.ts';
 import { builtInSystems } from '../run/built-in.ts';
 import { knownIdsByKind } from './known-ids.ts';
 import {
@@ -32,7 +32,7 @@ import type { SetupResolver } from './setup-resolver.ts';
 import type { DemoAction, EndingSentence, Demo } from './story.ts';
 import type { SystemSetup, SystemRecord, SystemVariant } from './system.ts';
 import { readingsInTemplate } from './text.ts';
-import { trackProblems } from './track-references.ts';
+import { checkTrackSettings } from './track-references.ts';
 import {
   checkColumns,
   checkCondition,
@@ -86,13 +86,13 @@ class ReferenceChecker {
     yield* this.checkFurther();
     yield exercise && checkCondition(this.system, exercise.goal, 'exercise.goal');
     if (this.unsound.size === 0)
-      yield* exerciseProblems(this.system, this.resolver, this.playableVariants);
+      yield* checkExercise(this.system, this.resolver, this.playableVariants);
     yield checkIdIsKnown('system', this.system.nextSystem, builtInNames(), 'nextSystem');
     yield* checkReadings(this.system, this.scenarios);
     yield* this.checkGrid();
     yield* this.checkMap(this.system, '');
     yield* mechanismProblems(this.system, validIdsByFilterField(this.scenarios), exercise);
-    if (this.system.track) yield* trackProblems(this.system.track, plain.value);
+    if (this.system.track) yield* checkTrackSettings(this.system.track, plain.value);
     if (preview) yield this.checkSetup(preview, 'preview');
     yield* this.checkClaims();
     for (const [language, sentences] of Object.entries(text)) {
@@ -148,7 +148,7 @@ class ReferenceChecker {
 
   private *checkControls(controls: SystemControls, path = ''): CheckResults {
     const { choices = [], scoreboard = [], views = [], sliders = [] } = controls;
-    const offered = [...this.strategies, ...MODES, DEFAULT_CHOICE];
+    const offered = [...this.strategies, ...SWITCHABLE_MODES, DEFAULT_CHOICE];
     yield* checkUniqueIds(choices, (i) => `${path}choices.${i}`);
     for (const [i, choice] of choices.entries())
       yield checkIdIsKnown('strategy', choice, offered, `${path}choices.${i}`);
@@ -368,7 +368,7 @@ class ReferenceChecker {
  * Finds the problems that the schema cannot, such as references to things that do not exist. If the system's scenario
  * is invalid, returns only that scenario's problems.
  */
-export function referenceProblems(
+export function systemReferenceProblems(
   system: SystemRecord,
   resolver: SetupResolver,
 ): readonly Problem[] {

@@ -30,9 +30,9 @@ import {
   timelineEntrySchema,
 } from '../scenario/schema.ts';
 import type { ScenarioFocus } from '../scenario/types.ts';
-import type { SystemControls, ScoreboardRow, Slider, SystemView } from './controls.ts';
+import type { SystemControls, ScoreboardColumn, Slider, SystemView } from './controls.ts';
 import { withSystemDefaults } from './defaults.ts';
-import { referenceProblems } from './references.ts';
+import { systemReferenceProblems } from './references.ts';
 import { SetupResolver } from './setup-resolver.ts';
 import type {
   DemoAction,
@@ -235,7 +235,7 @@ const exercise = strictObjectOf<Exercise>({
   mechanism: mechanismSchema,
 });
 
-const row = strictObjectOf<ScoreboardRow>({
+const row = strictObjectOf<ScoreboardColumn>({
   reading: identifierSchema,
   must: optional(condition),
   goal: optional(condition),
@@ -390,7 +390,7 @@ export function validateSystem(
   const misshapen = [...shape.problems, ...reservedNameProblems(data)];
   if (misshapen.length > 0) return { system: null, problems: misshapen };
   const { version: _, ...system } = shape.value as v.InferOutput<typeof systemSchema>;
-  const problems = referenceProblems(system, resolver).filter(
+  const problems = systemReferenceProblems(system, resolver).filter(
     ({ parameters }) => hasText || parameters['what'] !== 'text',
   );
   return { system: problems.length === 0 ? system : null, problems };

@@ -10,7 +10,7 @@ import type { Mechanism } from '../mechanism/types.ts';
 import type { Micros } from '../model.ts';
 import type { Intervention, Mode, Scenario, Setting } from '../scenario/types.ts';
 import type { WithoutTime } from '../simulation/repair-all.ts';
-import type { ScoreboardRow } from './controls.ts';
+import type { ScoreboardColumn } from './controls.ts';
 import { readingsInTemplate } from './text.ts';
 import type { SystemText } from './text.ts';
 
@@ -95,7 +95,7 @@ export interface Demo {
  */
 export interface Chapter {
   readonly id: string;
-  readonly columns: readonly ScoreboardRow[];
+  readonly columns: readonly ScoreboardColumn[];
   /** If true, the page shows its two dashboard meters during this chapter's demos. */
   readonly dashboard?: true;
 }
@@ -186,7 +186,7 @@ export interface SystemStory {
 }
 
 /** Creates a demo step that shows a caption once all the conditions hold. */
-export const captionWhen = (caption: string, ...when: ReadingCondition[]): DemoStep => ({
+export const captionStepWhen = (caption: string, ...when: ReadingCondition[]): DemoStep => ({
   when,
   caption,
 });

@@ -5,7 +5,10 @@ import { checkIdIsKnown, idsOf, checkUniqueIds } from './reference-checks.ts';
 import type { CheckResults } from './reference-checks.ts';
 import type { TrackSettings } from './track.ts';
 
-export function* trackProblems(track: TrackSettings, { sites, clients }: Scenario): CheckResults {
+export function* checkTrackSettings(
+  track: TrackSettings,
+  { sites, clients }: Scenario,
+): CheckResults {
   const writers = clients.filter(({ workload }) => workload?.writesTime);
   const rider = writers.find(({ id }) => id === track.client);
   const readers = clients.filter(

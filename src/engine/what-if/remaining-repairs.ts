@@ -1,6 +1,6 @@
 import { faultSpansOf } from '../analysis/fault-timeline.ts';
 import { interventionAsPlayed } from '../scenario/meaning.ts';
-import { formatSetPath } from '../scenario/set-path.ts';
+import { formatSetInterventionPath } from '../scenario/set-path.ts';
 import type { Intervention } from '../scenario/types.ts';
 import { REPAIR_KIND_BY_FAULT } from '../simulation/record-meaning.ts';
 import type { WithoutTime } from '../simulation/repair-all.ts';
@@ -34,7 +34,7 @@ export function remainingRepairs({
         return { kind: kind === 'block' ? 'unblock' : 'release', pairs: [[id, to]] };
       if (kind === 'skew') return { kind, host: id, offset: 0 };
       if (kind === 'loss' || kind === 'extra' || kind === 'disk')
-        return { kind: 'set', path: formatSetPath({ what: kind, id }), value: 0 };
+        return { kind: 'set', path: formatSetInterventionPath({ what: kind, id }), value: 0 };
       return { kind: 'heal', fibres: [id] };
     },
   );

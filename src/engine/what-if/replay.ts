@@ -25,7 +25,7 @@ export interface ReplayUpdate<Row> {
  * Defines what a task records while a replay runs. The `simulation` argument of `create` returns
  * the simulation that is being watched.
  */
-export interface ReplayWatch<Seen> {
+export interface ReplayWatcher<Seen> {
   /** True if the measurements need the observers that feed the event log. */
   readonly needsChronicle?: true;
   create(simulation: () => Simulation): Seen & {
@@ -38,8 +38,8 @@ export interface ReplayWatch<Seen> {
 
 export interface WatchedReplay<Seen> {
   readonly simulation: Simulation;
-  readonly watch: ReplayWatch<Seen>;
-  readonly seen: ReturnType<ReplayWatch<Seen>['create']>;
+  readonly watch: ReplayWatcher<Seen>;
+  readonly seen: ReturnType<ReplayWatcher<Seen>['create']>;
 }
 
 /**
@@ -79,7 +79,7 @@ export function interventionsToAdd(simulation: Simulation, run: Run): Interventi
   return canAdd ? run.interventions.slice(length) : null;
 }
 
-function startReplay<Seen>(run: Run, watch: ReplayWatch<Seen>): WatchedReplay<Seen> {
+function startReplay<Seen>(run: Run, watch: ReplayWatcher<Seen>): WatchedReplay<Seen> {
   const seen = watch.create(() => simulation);
   const simulation: Simulation = createSimulation(run, {
     chronicle: watch.needsChronicle ?? false,
@@ -104,7 +104,7 @@ export class Replayer {
   *replay<Seen>(
     run: Run,
     until: Micros,
-    watch: ReplayWatch<Seen>,
+    watch: ReplayWatcher<Seen>,
     isRetained = true,
   ): Generator<number, WatchedReplay<Seen>, undefined> {
     const replay = isRetained ? this.resumed(run, until, watch) : startReplay(run, watch);
@@ -123,7 +123,7 @@ export class Replayer {
     return replay;
   }
 
-  private resumed<Seen>(run: Run, until: Micros, watch: ReplayWatch<Seen>): WatchedReplay<Seen> {
+  private resumed<Seen>(run: Run, until: Micros, watch: ReplayWatcher<Seen>): WatchedReplay<Seen> {
     const replay =
       this.retained.find(
         (candidate): candidate is WatchedReplay<Seen> =>

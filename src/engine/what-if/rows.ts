@@ -3,12 +3,12 @@ import type { Micros } from '../model.ts';
 import type { Run } from '../scenario/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { runWithProgress } from './replay.ts';
-import type { WatchedReplay, ReplayUpdate, ReplayWatch, Replayer } from './replay.ts';
+import type { WatchedReplay, ReplayUpdate, ReplayWatcher, Replayer } from './replay.ts';
 
 export function* replayRunsIntoRows<Seen, Row>(
   replayer: Replayer,
   { runs, until }: { readonly runs: readonly Run[]; readonly until: Micros },
-  watch: ReplayWatch<Seen>,
+  watch: ReplayWatcher<Seen>,
   rowOf: (replay: WatchedReplay<Seen>) => Row,
 ): Generator<ReplayUpdate<Row>> {
   for (const [index, run] of runs.entries()) {
@@ -23,10 +23,10 @@ export function* replayRunsIntoRows<Seen, Row>(
  * Creates a replay watcher that calls `observe` just before each fault and repair. The results are
  * keyed by the time of the fault or repair.
  */
-export const createPreFaultWatch = <Seen>(
+export const createPreFaultWatcher = <Seen>(
   observe: (simulation: Simulation) => Seen,
   countSoFar: (simulation: Simulation) => unknown,
-): ReplayWatch<{ readonly before: ReadonlyMap<Micros, Seen> }> => ({
+): ReplayWatcher<{ readonly before: ReadonlyMap<Micros, Seen> }> => ({
   countSoFar,
   create(simulation) {
     const before = new Map<Micros, Seen>();

@@ -10,9 +10,9 @@ import {
   CALL_IDS_PER_OPERATION,
   clientOf,
   contentInReply,
-  operationId,
+  packOperationId,
   ordinalOf,
-  parentOperation,
+  parentOperationId,
 } from '../model.ts';
 import type {
   Change,
@@ -93,7 +93,7 @@ const CALL_OFF = CALL_IDS_PER_OPERATION - 1;
 const MAX_POLLED_WRITES = 4;
 
 const idOf = (parent: OperationId, step: number): OperationId =>
-  operationId(CHECKERS + clientOf(parent), CALL_IDS_PER_OPERATION * ordinalOf(parent) + step);
+  packOperationId(CHECKERS + clientOf(parent), CALL_IDS_PER_OPERATION * ordinalOf(parent) + step);
 
 const recent = (times: readonly Micros[], now: Micros): Micros[] =>
   times.filter((at) => now - at < 1_000_000);
@@ -142,7 +142,7 @@ export class PollingClients extends SimulatedClients {
    * timers go to the base class.
    */
   override alarm(now: Micros, client: ClientId, token: number, out: ClientActions): void {
-    if (token < 0) return this.pollStatus(now, operationId(client, -token - 1), out);
+    if (token < 0) return this.pollStatus(now, packOperationId(client, -token - 1), out);
     const open = this.openOperation(client);
     super.alarm(now, client, token, out);
     this.followUpReply(now, open, out);
@@ -155,7 +155,7 @@ export class PollingClients extends SimulatedClients {
     reply: Reply,
     out: ClientActions,
   ): void {
-    if (clientOf(id) >= CHECKERS) return this.onStatusReply(now, parentOperation(id), reply, out);
+    if (clientOf(id) >= CHECKERS) return this.onStatusReply(now, parentOperationId(id), reply, out);
     const open = this.openOperation(client);
     super.reply(now, client, id, reply, out);
     this.followUpReply(now, open, out);

@@ -3,7 +3,7 @@
  * of one operation: opening it in the history, sending it and completing it.
  */
 import type { ClientActions } from '../kernel/ports.ts';
-import { operationId, asSmallInteger } from '../model.ts';
+import { packOperationId, asSmallInteger } from '../model.ts';
 import type { ClientId, Micros, Operation, Reply } from '../model.ts';
 import type { History } from '../history/recorder.ts';
 import { RequestLog } from '../history/request-log.ts';
@@ -63,7 +63,7 @@ export abstract class ClientOperations {
     const state = this.state(client);
     const config = this.config(client);
     const op = toSentOperation(asked, config.mergedWrites);
-    const id = operationId(client, state.nextOrdinal++);
+    const id = packOperationId(client, state.nextOrdinal++);
     const deadline = asSmallInteger(now + config.deadline);
     this.history.invoke({
       id,

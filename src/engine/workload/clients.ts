@@ -7,7 +7,7 @@
  * steps.
  */
 import type { ClientActions, ClientPort, RoutingChange, Slot } from '../kernel/ports.ts';
-import { clientOf, operationId, ordinalOf } from '../model.ts';
+import { clientOf, packOperationId, ordinalOf } from '../model.ts';
 import type { ClientId, Micros, Operation, OperationId, Reply } from '../model.ts';
 import { OperationMap } from '../history/by-operation.ts';
 import { History } from '../history/recorder.ts';
@@ -22,7 +22,7 @@ import type { OpenOperation, QueuedRequest } from './client-state.ts';
 import { operationOfManualRequest } from './operations.ts';
 import type { ManualRequest } from './operations.ts';
 import { resendDelay, withJitter } from './retry.ts';
-import { drawOperation, firstArrival, nextArrival } from './schedule.ts';
+import { generateOperation, firstArrivalTime, nextArrivalTime } from './schedule.ts';
 import type { OpenLoopWorkload } from './schedule.ts';
 import { WaitingRoom } from './waiting-room.ts';
 import { ClientOperations } from './client-operations.ts';
@@ -76,7 +76,7 @@ export class SimulatedClients extends ClientOperations implements ClientPort {
   start(_now: Micros, out: ClientActions): void {
     this.configs.forEach(({ workload }, client) => {
       if (!workload) return;
-      this.state(client).nextArrivalAt = firstArrival(workload, client, (p, c, i) =>
+      this.state(client).nextArrivalAt = firstArrivalTime(workload, client, (p, c, i) =>
         out.draw(p, c, i),
       );
       this.scheduleArrival(client, workload, out);
@@ -90,7 +90,8 @@ export class SimulatedClients extends ClientOperations implements ClientPort {
     const alarm = CLIENT_ALARM_KINDS[token % 3];
     if (alarm === 'arrival') {
       const { follows } = this.config(client);
-      if (follows) this.scheduleReadBack(now, client, operationId(follows.client, ordinal), out);
+      if (follows)
+        this.scheduleReadBack(now, client, packOperationId(follows.client, ordinal), out);
       else this.onArrival(now, client, out);
     } else if (state.pendingOperation?.ordinal === ordinal) {
       const { pendingOperation } = state;
@@ -350,8 +351,13 @@ export class SimulatedClients extends ClientOperations implements ClientPort {
     const { workload } = this.config(client);
     if (!workload) throw new Error(`client ${client} has no workload`);
     const draw = (purpose: string, c: ClientId, i: number): number => out.draw(purpose, c, i);
-    this.request(now, client, drawOperation(workload, client, state.arrivalCount, now, draw), out);
-    state.nextArrivalAt = nextArrival(workload, client, state.arrivalCount, now, draw);
+    this.request(
+      now,
+      client,
+      generateOperation(workload, client, state.arrivalCount, now, draw),
+      out,
+    );
+    state.nextArrivalAt = nextArrivalTime(workload, client, state.arrivalCount, now, draw);
     state.arrivalCount++;
     this.scheduleArrival(client, workload, out);
   }

@@ -40,7 +40,7 @@ export type WorkloadRandomDraw = (purpose: string, client: ClientId, ordinal: nu
  * Returns the time of a client's first operation. Without a `phase`, it is a random time within
  * `gapMax` of the start, to stagger the clients.
  */
-export function firstArrival(
+export function firstArrivalTime(
   workload: OpenLoopWorkload,
   client: ClientId,
   draw: WorkloadRandomDraw,
@@ -56,7 +56,7 @@ export function firstArrival(
  * Returns the time of operation `i + 1`, given the time `at` of operation `i`. The random gap
  * depends only on the client and on `i`.
  */
-export function nextArrival(
+export function nextArrivalTime(
   workload: OpenLoopWorkload,
   client: ClientId,
   i: number,
@@ -124,7 +124,7 @@ function plainOperation(key: Key, amount: number | null): Operation {
   return op;
 }
 
-export function drawOperation(
+export function generateOperation(
   workload: OpenLoopWorkload,
   client: ClientId,
   i: number,

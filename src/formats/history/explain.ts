@@ -1,5 +1,5 @@
 /**
- * Turns a checker's proof of a consistency violation into an `Explanation`, the data from which the
+ * Turns a checker's proof of a consistency violation into an `HistoryExplanation`, the data from which the
  * explanatory sentences are written. As in Elle (VLDB 2020), the usual argument is that one
  * operation would have to come both after and before another. If no order of the operations could
  * make a read valid, the explanation names a `flaw` instead.
@@ -14,7 +14,7 @@ import type {
   ModelProof,
   RecordedOperation,
   WeakModelTransaction,
-  Witness,
+  ViolationWitness,
 } from '../../engine/internal.ts';
 
 export interface ExplainedOperation {
@@ -39,7 +39,7 @@ export interface ExplainedOperation {
 }
 
 /** The operations and the argument that show why a history violates consistency. */
-export interface Explanation {
+export interface HistoryExplanation {
   /**
    * The operations involved. If `contradiction` is set, the first would have to come both before and after the second.
    */
@@ -80,7 +80,7 @@ export interface Explanation {
   readonly elements?: readonly unknown[];
 }
 
-const FLAWS: Readonly<Record<ReadAnomaly, NonNullable<Explanation['flaw']>>> = {
+const FLAWS: Readonly<Record<ReadAnomaly, NonNullable<HistoryExplanation['flaw']>>> = {
   G1a: 'refused',
   'dirty-update': 'refused',
   G1b: 'intermediate',
@@ -95,17 +95,17 @@ const FLAWS: Readonly<Record<ReadAnomaly, NonNullable<Explanation['flaw']>>> = {
  * Returns the `flaw` (the kind of invalid read) for an anomaly such as G1a, or null if the anomaly
  * is a dependency cycle.
  */
-export const flawOfAnomaly = (name?: AnomalyName): Explanation['flaw'] =>
+export const flawOfAnomaly = (name?: AnomalyName): HistoryExplanation['flaw'] =>
   name !== undefined && Object.hasOwn(FLAWS, name) ? FLAWS[name as ReadAnomaly] : null;
 
 /**
- * Explains a violation from its `Witness`, the set of operations that proves it. `operations` must
+ * Explains a violation from its `ViolationWitness`, the set of operations that proves it. `operations` must
  * be the whole history, since the witness indexes into it.
  */
-export function explainHistory(
-  { operations: members, edges, blame, fine }: Witness,
+export function explainViolationFromWitness(
+  { operations: members, edges, blame, fine }: ViolationWitness,
   operations: readonly RecordedOperation[],
-): Explanation {
+): HistoryExplanation {
   const first = operations[blame];
   const second = operations[members.find((at) => at !== blame)!];
   const isRefused =
@@ -126,7 +126,7 @@ function isFailedWriteOf({ type, f, asked }: RecordedOperation, value: unknown):
 export function explainUnprovenViolation(
   firstBad: number,
   operations: readonly RecordedOperation[],
-): Explanation {
+): HistoryExplanation {
   const last = operations.findIndex(({ end }) => end === firstBad);
   return buildExplanation([last], [], last, [], 'unproven', createOperationDescriber(operations));
 }
@@ -135,7 +135,7 @@ export function explainUnprovenViolation(
 export function explainDivergence(
   { kind, read, source, value }: ConvergenceBreach,
   operations: readonly RecordedOperation[],
-): Explanation {
+): HistoryExplanation {
   const ofCounter = value === null ? 'no-subset-sum' : (`${kind}-sum` as const);
   const flaw = Array.isArray(operations[read]!.answered) ? (`${kind}-element` as const) : ofCounter;
   const members = source === null ? [read] : [read, source];
@@ -178,7 +178,7 @@ export function divergenceKindOf(
 export const explainCausalViolation = (
   proof: ModelProof,
   operations: readonly RecordedOperation[],
-): Explanation => explainProof(proof, createOperationDescriber(operations));
+): HistoryExplanation => explainProof(proof, createOperationDescriber(operations));
 
 function explainProof(
   { operations, cycle, support, blame, kind }: ModelProof,
@@ -207,10 +207,10 @@ export const createOperationDescriber =
     return { process, f, key, invokedValue, returnedValue, type, at: { call, end } };
   };
 
-export function explainTransactions(
+export function explainTransactionViolation(
   proof: ModelProof,
   transactions: readonly WeakModelTransaction[],
-): Explanation {
+): HistoryExplanation {
   const writers = new Map<string, number>();
   for (const at of proof.operations) {
     const keys = transactions[at]!.accesses.filter(({ f }) => f === 'write').map(({ key }) => key);
@@ -251,9 +251,9 @@ function buildExplanation(
   edges: readonly OrderingEdge[],
   blame: number,
   validResults: readonly unknown[],
-  flaw: Explanation['flaw'],
+  flaw: HistoryExplanation['flaw'],
   describe: Describer,
-): Explanation {
+): HistoryExplanation {
   const contradiction = findContradictionInEdges(edges, blame);
   const closing = contradiction?.after[0];
   const first = closing ? [closing.to, closing.from] : [blame];

@@ -24,7 +24,7 @@ export const LESSON_START_TIME = ms(1000);
 export const ISLAND_FIBRES = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
 
 /** Schedules an intervention `millis` milliseconds after the start of its lesson step. */
-export const afterMs = (
+export const interventionAfterMs = (
   millis: number,
   intervention: LessonIntervention,
 ): TimedLessonIntervention => ({
@@ -62,7 +62,7 @@ export const lastWriteSucceeded = (client: string): ReadingCondition => [
  * Returns the condition that the client's last write failed or has an unknown outcome. For a read,
  * use `lastRead`.
  */
-export const lastWriteUnanswered = (client: string): ReadingCondition => [
+export const lastWriteFailedOrUnknown = (client: string): ReadingCondition => [
   `${client}.outcome`,
   'in',
   ['failed', 'unknown'],

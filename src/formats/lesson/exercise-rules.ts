@@ -43,7 +43,7 @@ export const isEqualIgnoringKeyOrder = (a: unknown, b: unknown): boolean =>
  * Returns the name that an exercise's `allowed` list must contain to permit this intervention: the
  * client's id for a request, and otherwise the intervention's kind.
  */
-export const permissionFor = (intervention: LessonIntervention): string =>
+export const permissionRequiredFor = (intervention: LessonIntervention): string =>
   intervention.kind === 'invoke' ? intervention.client : intervention.kind;
 
 const valuesOf = (settings: readonly Setting[]) =>
@@ -70,7 +70,7 @@ export function checkExerciseRules(
     set.seed === run.seed &&
     (set.mode === run.mode || isFree('changeMode')) &&
     isEqualIgnoringKeyOrder(scripted.toSorted(), set.interventions.map(canonicalJson).toSorted()) &&
-    own.every((intervention) => isFree(permissionFor(intervention))) &&
+    own.every((intervention) => isFree(permissionRequiredFor(intervention))) &&
     [...was.keys(), ...is.keys()].every(
       (path) =>
         isSameRunPart(was.get(path), is.get(path)) ||

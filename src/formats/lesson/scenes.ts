@@ -5,7 +5,7 @@
 
 import type { Micros } from '../../engine/model.ts';
 import { ENGINE_REVISION } from '../../engine/scenario/types.ts';
-import type { Intervention, ShownData, Run } from '../../engine/scenario/types.ts';
+import type { Intervention, DisplayedScope, Run } from '../../engine/scenario/types.ts';
 import { withSettings } from './exercise-rules.ts';
 import type { Exercise, Lesson, LessonRun, LessonStep, TimedLessonIntervention } from './types.ts';
 
@@ -13,7 +13,7 @@ import type { Exercise, Lesson, LessonRun, LessonStep, TimedLessonIntervention }
 export interface RunMoment {
   readonly run: Run;
   readonly until: Micros;
-  readonly shown: ShownData | null;
+  readonly shown: DisplayedScope | null;
 }
 
 /**

@@ -12,7 +12,7 @@ import type {
   ReadingValue,
   ReadingValues,
 } from '../../engine/reading/conditions.ts';
-import type { Intervention, ShownData, Run } from '../../engine/scenario/types.ts';
+import type { Intervention, DisplayedScope, Run } from '../../engine/scenario/types.ts';
 
 export type { ReadingCondition, ReadingValue };
 
@@ -197,7 +197,7 @@ export interface LessonStep {
   /** This step's simulated start time. Default: the previous step's end, or the lesson's start if `restart` is set. */
   readonly startsAt?: Micros;
   /** The service and key to display and measure from this lesson step on. */
-  readonly shown?: ShownData;
+  readonly shown?: DisplayedScope;
   /** If set, the simulation pauses until the learner triggers the step's first intervention. */
   readonly gate?: 'press';
   readonly interventions?: readonly TimedLessonIntervention[];

@@ -20,7 +20,7 @@ const FRAGMENT = /^\d+\.[\w-]*|^[\w-]+/;
 const ESCAPED_HASH = /%(?:25)?23(?=\d+\.[\w-]{4}|[a-z-]+-\d)/i;
 
 /** A URL, split into its parts. */
-export interface Address {
+export interface UrlParts {
   /** The part of the URL before the query. */
   readonly page: string;
   /** The query string, without the leading `?`. */
@@ -30,7 +30,7 @@ export interface Address {
 }
 
 /** Splits a URL into its parts, undoing damage such as trailing punctuation or an escaped `#`. */
-export function readAddress(text: string): Address {
+export function parseUrlParts(text: string): UrlParts {
   const unescaped = text.includes('#') ? text : text.replace(ESCAPED_HASH, '#');
   const [before = '', fragment] = unescaped.trim().split(/#+/);
   const [page = '', ...queries] = before.split('?');
@@ -46,7 +46,7 @@ export function readAddress(text: string): Address {
  * Returns the fragment of a URL. If the text has no `#`, the whole text is treated as a fragment.
  */
 export const fragmentIn = (text: string): string =>
-  readAddress(text).fragment ?? readAddress(`#${text.trim()}`).fragment!;
+  parseUrlParts(text).fragment ?? parseUrlParts(`#${text.trim()}`).fragment!;
 
 export const queryIn = (text: string): URLSearchParams =>
-  new URLSearchParams(readAddress(text).query);
+  new URLSearchParams(parseUrlParts(text).query);

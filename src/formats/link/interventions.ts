@@ -34,8 +34,8 @@
  */
 import {
   actionSpecsOfKey,
-  parseSetPath,
-  formatSetPath,
+  parseSetInterventionPath,
+  formatSetInterventionPath,
   LOSS_PROBABILITY_SCALE,
 } from '../../engine/internal.ts';
 import type {
@@ -142,7 +142,7 @@ function packSet(
   fibreAt: (id: string) => number,
   hostAt: (id: string) => number,
 ): number[] {
-  const target = parseSetPath(path);
+  const target = parseSetInterventionPath(path);
   if (!target) throw new Error(`${path} cannot be set`);
   const { what, id } = target;
   if (what === 'rate') return [15, LINK_SETTABLE_PROPERTIES.indexOf(what), value];
@@ -269,7 +269,7 @@ function unpack(
       if (what === undefined) return null;
       const id = what === 'rate' ? '' : reader.idOf(what === 'disk' ? hosts : fibres);
       const value = what === 'loss' ? reader.next() / LOSS_PROBABILITY_SCALE : reader.next();
-      return { kind: 'set', at, path: formatSetPath({ what, id }), value };
+      return { kind: 'set', at, path: formatSetInterventionPath({ what, id }), value };
     }
     case 16:
       return { kind: 'storm', at, fibres: reader.idsOf(fibres), duration: reader.next() };

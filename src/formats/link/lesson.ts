@@ -18,7 +18,7 @@ const isCount = (value: unknown): value is number =>
 export const packLessonPosition = (place: LessonPosition | null): unknown =>
   place === null ? 0 : [place.source, place.step, place.talkMinutes];
 
-export function readLessonPosition(packed: unknown): LinkResult<LessonPosition | null> {
+export function unpackLessonPosition(packed: unknown): LinkResult<LessonPosition | null> {
   if (packed === 0) return { ok: true, value: null };
   const [source, step, talkMinutes]: readonly unknown[] = Array.isArray(packed) ? packed : [];
   const isLesson = typeof source === 'string' || (typeof source === 'object' && source !== null);

@@ -5,7 +5,7 @@ import { encodeLink } from './link.ts';
  * Returns the URL fragment of a share link that opens the run at time `until`, or null if the run
  * cannot be encoded, for example because it is too large.
  */
-export function linkTo({ run, until }: TimedRun): string | null {
+export function linkFragmentForRun({ run, until }: TimedRun): string | null {
   const link = encodeLink({ run, playhead: until });
   return link.ok ? link.value : null;
 }

@@ -14,22 +14,22 @@ import type { Micros, Run, Scenario, Language } from '../../engine/internal.ts';
 import { fragmentIn } from './address.ts';
 import { compress, decompress, fromBase64Url, toBase64Url } from './bytes.ts';
 import { DICTIONARY_1 } from './dictionary.ts';
-import { packLessonPosition, readLessonPosition } from './lesson.ts';
+import { packLessonPosition, unpackLessonPosition } from './lesson.ts';
 import type { LessonPosition } from './lesson.ts';
 import {
   MAX_LINK_BRANCHES,
   packBranches,
   packComparedRuns,
-  readBranches,
-  readComparedRuns,
+  unpackBranches,
+  unpackComparedRuns,
 } from './others.ts';
 import type { LinkBranch } from './others.ts';
 import { linkFailure } from './problem.ts';
 import type { LinkResult } from './problem.ts';
-import { focusableKeys, packRun, packSettings, readRun, readSavedSettings } from './runs.ts';
+import { focusableKeys, packRun, packSettings, unpackRun, unpackSavedSettings } from './runs.ts';
 import type { RunDecodeContext } from './runs.ts';
 import { LINK_LANGUAGES } from './tables.ts';
-import { readNumber, readText } from './values.ts';
+import { unpackWholeNumber, unpackOptionalText } from './values.ts';
 
 export type { LessonPosition } from './lesson.ts';
 export type { LinkBranch } from './others.ts';
@@ -175,9 +175,9 @@ export function encodeLink(
   if (!branches.ok) return branches;
   const compare = packComparedRuns(link.comparedRuns, first);
   if (!compare.ok) return compare;
-  const title = readText('title', link.title ?? 0);
+  const title = unpackOptionalText('title', link.title ?? 0);
   if (!title.ok) return title;
-  const lesson = readLessonPosition(packLessonPosition(link.lesson));
+  const lesson = unpackLessonPosition(packLessonPosition(link.lesson));
   if (!lesson.ok) return lesson;
 
   const fields: Record<keyof typeof AT, unknown> = {
@@ -257,22 +257,22 @@ function fromTuple(
   };
   const numbers = readNumbers(field);
   if (!numbers.ok) return numbers;
-  const title = readText('title', field('title'));
+  const title = unpackOptionalText('title', field('title'));
   if (!title.ok) return title;
   const report: RunDecodeContext = { cutsShort, found: {} };
-  const run = readRun(packed, report);
+  const run = unpackRun(packed, report);
   if (!run.ok) return run;
   const first = { run: run.value, packed, report };
-  const branches = readBranches(field('branches'), first, limits.branches);
+  const branches = unpackBranches(field('branches'), first, limits.branches);
   if (!branches.ok) return branches;
-  const compare = readComparedRuns(field('compare'), first);
+  const compare = unpackComparedRuns(field('compare'), first);
   if (!compare.ok) return compare;
   const keys = focusableKeys(run.value);
-  const shown = readNumber('shown', field('shown'), keys.length);
+  const shown = unpackWholeNumber('shown', field('shown'), keys.length);
   if (!shown.ok) return shown;
-  const lesson = readLessonPosition(field('lesson'));
+  const lesson = unpackLessonPosition(field('lesson'));
   if (!lesson.ok) return lesson;
-  const savedTunableSettings = readSavedSettings(field('savedTunableSettings'), run.value);
+  const savedTunableSettings = unpackSavedSettings(field('savedTunableSettings'), run.value);
   if (!savedTunableSettings.ok) return savedTunableSettings;
   const { playhead, playedUntil, prefixHash, firstContradiction, language, lock, playing } =
     numbers.value;
@@ -315,7 +315,7 @@ type Numbers = Record<keyof typeof BOUNDS, number>;
 function readNumbers(field: (name: keyof Numbers) => unknown): LinkResult<Numbers> {
   const values: Partial<Numbers> = {};
   for (const name of Object.keys(BOUNDS) as (keyof Numbers)[]) {
-    const number = readNumber(name, field(name), BOUNDS[name]);
+    const number = unpackWholeNumber(name, field(name), BOUNDS[name]);
     if (!number.ok) return number;
     values[name] = number.value;
   }

@@ -11,9 +11,9 @@ import { isSameRunPart } from '../../engine/internal.ts';
 import type { Micros, Run } from '../../engine/internal.ts';
 import { linkFailure, withFieldPrefix } from './problem.ts';
 import type { LinkResult } from './problem.ts';
-import { packRun, readRun } from './runs.ts';
+import { packRun, unpackRun } from './runs.ts';
 import type { PackedRun, RunDecodeContext } from './runs.ts';
-import { readNumber, readText } from './values.ts';
+import { unpackWholeNumber, unpackOptionalText } from './values.ts';
 
 /** A saved alternative continuation of a share link's main run. */
 export interface LinkBranch {
@@ -72,7 +72,7 @@ function packOther(run: Run, first: BaseRun): LinkResult<readonly unknown[]> {
 function readOther(fields: readonly unknown[], first: DecodedBaseRun): LinkResult<Run> {
   const [shared = 0, interventions = 0, mode = 0, settings = 0, seed = 0, scenario = 0] = fields;
   const known = first.run.interventions;
-  const prefixLength = readNumber(
+  const prefixLength = unpackWholeNumber(
     'interventions',
     shared,
     first.report.found.isCutShort ? Infinity : known.length,
@@ -89,7 +89,7 @@ function readOther(fields: readonly unknown[], first: DecodedBaseRun): LinkResul
     ...(scenario !== 0 && { scenario: typeof scenario === 'number' ? scenario - 1 : scenario }),
   };
   const validated = scenario === 0 ? first.run.scenario : undefined;
-  return readRun(packed, first.report, known.slice(0, prefixLength.value), validated);
+  return unpackRun(packed, first.report, known.slice(0, prefixLength.value), validated);
 }
 
 /** Encodes the side-by-side runs by how they differ from the main run. An empty list is encoded as 0. */
@@ -97,7 +97,7 @@ export function packComparedRuns(runs: readonly Run[], first: BaseRun): LinkResu
   return packAll('compare', runs, MAX_COMPARED_RUNS, (run) => packOther(run, first));
 }
 
-export function readComparedRuns(
+export function unpackComparedRuns(
   field: unknown,
   first: DecodedBaseRun,
 ): LinkResult<readonly Run[]> {
@@ -111,7 +111,7 @@ export function packBranches(
   limit: number,
 ): LinkResult<unknown> {
   return packAll('branches', branches, limit, ({ run, name, leftAt, shownUntil, number = 0 }) => {
-    const text = readText('name', name ?? 0);
+    const text = unpackOptionalText('name', name ?? 0);
     if (!text.ok) return text;
     const packed = packOther(run, first);
     if (!packed.ok) return packed;
@@ -119,21 +119,21 @@ export function packBranches(
   });
 }
 
-export function readBranches(
+export function unpackBranches(
   field: unknown,
   first: DecodedBaseRun,
   limit: number,
 ): LinkResult<readonly LinkBranch[]> {
   return readAll('branches', field, limit, ([left = 0, shown = 0, text = 0, ...fields]) => {
-    const leftAt = readNumber('leftAt', left);
+    const leftAt = unpackWholeNumber('leftAt', left);
     if (!leftAt.ok) return leftAt;
-    const shownUntil = readNumber('shownUntil', shown);
+    const shownUntil = unpackWholeNumber('shownUntil', shown);
     if (!shownUntil.ok) return shownUntil;
-    const name = readText('name', text);
+    const name = unpackOptionalText('name', text);
     if (!name.ok) return name;
     const run = readOther(fields, first);
     if (!run.ok) return run;
-    const number = readNumber('number', fields[7] ?? 0);
+    const number = unpackWholeNumber('number', fields[7] ?? 0);
     if (!number.ok) return number;
     const value = {
       name: name.value,

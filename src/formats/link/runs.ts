@@ -132,7 +132,7 @@ export const packSettings = (settings: Run['settings']): unknown =>
  * Decodes and validates settings that the link stores but that `run` does not use now, such as the
  * quorum sizes of another mode.
  */
-export function readSavedSettings(field: unknown, run: Run): LinkResult<Run['settings']> {
+export function unpackSavedSettings(field: unknown, run: Run): LinkResult<Run['settings']> {
   if (field === 0) return { ok: true, value: [] };
   const { scenario, ...rest } = run;
   const { settings } = migrateRun({ settings: readSettings(field) });
@@ -150,7 +150,7 @@ function scenarioField(scenario: Run['scenario']): number | Scenario {
  * Decodes a run, and puts the interventions in `prefix` before its own. If the run's scenario has
  * already been validated, pass it as `validated`.
  */
-export function readRun(
+export function unpackRun(
   packed: PackedRun,
   report: RunDecodeContext,
   prefix: readonly Intervention[] = [],

@@ -9,7 +9,7 @@ import type {
   MessageAction,
   MessageClass,
   Mode,
-  PaymentStop,
+  PaymentTriggerPoint,
   SettableProperty,
   SwitchableMode,
 } from '../../engine/internal.ts';
@@ -44,10 +44,10 @@ export const MESSAGE_CLASSES = table<MessageClass>({
 });
 
 /**
- * The points in a payment's progress (`PaymentStop`), in the order of their numbers in a share
+ * The points in a payment's progress (`PaymentTriggerPoint`), in the order of their numbers in a share
  * link.
  */
-export const LINK_PAYMENT_STOPS = table<PaymentStop>({
+export const LINK_PAYMENT_STOPS = table<PaymentTriggerPoint>({
   first: 0,
   second: 1,
   committed: 2,

@@ -3,7 +3,7 @@ import type { LinkResult } from './problem.ts';
 
 export const MAX_LINK_TEXT_LENGTH = 80;
 
-export function readNumber(
+export function unpackWholeNumber(
   field: string,
   value: unknown,
   limit: number = Number.MAX_SAFE_INTEGER,
@@ -16,7 +16,7 @@ export function readNumber(
 }
 
 /** Reads an optional string. Both 0 and '' decode to null. */
-export function readText(field: string, value: unknown): LinkResult<string | null> {
+export function unpackOptionalText(field: string, value: unknown): LinkResult<string | null> {
   if (value === 0) return { ok: true, value: null };
   if (typeof value !== 'string') return linkFailure('wrong-type', field, { expected: 'string' });
   if (value.length > MAX_LINK_TEXT_LENGTH)

@@ -3,7 +3,7 @@
  * placeholders that are never filled in.
  */
 import {
-  MODES,
+  SWITCHABLE_MODES,
   DATA_KINDS,
   expandCrowd,
   looksLikeSystemFile,
@@ -56,7 +56,7 @@ function keysOfScenario({ scenario, variants }: SystemRecord): string[] {
     ...keysOf('view', data, 'gloss'),
     ...flows.flatMap(({ stages }) => keysOf('stage', Object.keys(stages), 'phone', 'reply')),
     ...flows.flatMap(({ calls }) => keysOf('call', Object.keys(calls))),
-    ...keysOf('choice', [...Object.keys(strategies), ...MODES, 'default'], 'gloss'),
+    ...keysOf('choice', [...Object.keys(strategies), ...SWITCHABLE_MODES, 'default'], 'gloss'),
     ...keysOf('policy', idsOf(rules)),
     ...keysOf('decision', idsOf(entries), 'seen'),
     ...entries.flatMap(({ by }) => (by === undefined ? [] : `by.${by}`)),
@@ -130,7 +130,13 @@ function missingParts(record: SystemRecord): ReadonlyMap<string, string> {
   const claimed = [...record.claims, ...(record.demos ?? [])].flatMap(
     ({ strategy }) => strategy ?? [],
   );
-  const named = new Set([...offered, ...demonstrated, ...claimed, ...(grid?.rows ?? []), ...MODES]);
+  const named = new Set([
+    ...offered,
+    ...demonstrated,
+    ...claimed,
+    ...(grid?.rows ?? []),
+    ...SWITCHABLE_MODES,
+  ]);
   return new Map([
     ...Object.keys(scenario.strategies ?? {})
       .filter((id) => !named.has(id))

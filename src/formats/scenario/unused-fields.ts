@@ -3,8 +3,8 @@
  * settings.
  */
 import {
-  AS_SHIPPED_SETTING_PATH,
-  MODES,
+  UPSTREAM_DEFAULTS_SETTING_PATH,
+  SWITCHABLE_MODES,
   modePreset,
   scenarioAsSaved,
   HEDGED_REQUESTS_SETTING_PATH,
@@ -49,7 +49,7 @@ function protocolRules(id: string, service: Service, interventions: Run['interve
   const switches = interventions.flatMap((intervention) =>
     intervention.kind === 'switch' && intervention.service === id ? intervention.mode : [],
   );
-  const reachable = [service.mode, ...(service.switchable ? MODES : []), ...switches];
+  const reachable = [service.mode, ...(service.switchable ? SWITCHABLE_MODES : []), ...switches];
   return [...new Set(ALL_MODES.map((mode) => modePreset(mode).protocol))].map((protocol) => {
     const modes = ALL_MODES.filter((mode) => modePreset(mode).protocol === protocol);
     const hasLevels = modes.some((mode) => modePreset(mode).numbers !== 'none');
@@ -238,7 +238,8 @@ export function unusedFieldWarnings(run: Run): readonly ScenarioWarning[] {
   const written = scenarioAsSaved({
     ...run,
     settings: run.settings.filter(
-      ({ path }) => path !== AS_SHIPPED_SETTING_PATH && path !== HEDGED_REQUESTS_SETTING_PATH,
+      ({ path }) =>
+        path !== UPSTREAM_DEFAULTS_SETTING_PATH && path !== HEDGED_REQUESTS_SETTING_PATH,
     ),
   });
   if (!written.ok) return [];

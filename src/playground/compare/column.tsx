@@ -30,7 +30,7 @@ import { FatalErrorMessage } from '../../ui/shell/trouble.tsx';
 import { Tabs } from '../../ui/kit/tabs.tsx';
 import { useIsWritesGridInTab } from '../../ui/writes/shows-writes.ts';
 import { ReplicaWritesView } from '../../ui/writes/writes.tsx';
-import { ComparisonResult } from './result.tsx';
+import { ComparedRunMetrics } from './result.tsx';
 import { ComparisonModeSelect } from './mode-select.tsx';
 import { ComparedModeName, modeDetail } from './mode-name.tsx';
 import { isQuorumGridAvailable, settingsTabFor } from '../../ui/mode/mode.tsx';
@@ -84,7 +84,7 @@ export function ComparisonColumn(
       </Head>
       {!isCompact &&
         (showsResult || blank ? (
-          <ComparisonResult text={text} index={index} />
+          <ComparedRunMetrics text={text} index={index} />
         ) : (
           <div className="lane-result" />
         ))}

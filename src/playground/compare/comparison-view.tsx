@@ -8,15 +8,15 @@ import type { App } from '../../app/state/app.ts';
 import { isModeless } from '../../app/state/panels.ts';
 import type { CompareMessages } from '../../ui/compare/text/en.ts';
 import { PanelHost } from '../../ui/panel-host.tsx';
-import { Shell, useApp, useShell } from '../../ui/kit/context.ts';
+import { ShellProvider, useApp, useShell } from '../../ui/kit/context.ts';
 import { useBreakpoint } from '../../ui/kit/use-breakpoint.ts';
 import { useAcrossRuns } from '../../ui/compare/compared-apps.ts';
-import { useControlShortcuts, useComparedChoices } from '../../ui/choices/controls.ts';
-import { ComparisonResult } from './result.tsx';
+import { useControlShortcuts, useComparisonChoiceControl } from '../../ui/choices/controls.ts';
+import { ComparedRunMetrics } from './result.tsx';
 import { ComparisonHeader } from './head.tsx';
 import { BranchName, differingAspectsOf } from './branches.tsx';
 import { ComparisonColumn } from './column.tsx';
-import { SystemTabs } from './system-tabs.tsx';
+import { ComparedRunTabs } from './system-tabs.tsx';
 import { useBackClosesComparison } from './use-comparison-back.ts';
 import { useStaggeredMount } from './use-arrival.ts';
 import { isFocusLost } from '../../ui/kit/focus.ts';
@@ -26,11 +26,11 @@ import './comparison-view-narrow.css';
 import './comparison-view-landscape.css';
 import './comparison-view-presenter.css';
 
-export { SharedRequests } from './shared-controls.tsx';
+export { SharedRequestButtons } from './shared-controls.tsx';
 
 export function ComparisonView({ text }: { readonly text: CompareMessages }) {
   useBackClosesComparison();
-  useControlShortcuts(useComparedChoices());
+  useControlShortcuts(useComparisonChoiceControl());
   const outer = useShell();
   const { app } = outer;
   const shell = { ...outer, mainApp: app };
@@ -70,7 +70,7 @@ export function ComparisonView({ text }: { readonly text: CompareMessages }) {
       data-arriving={hasArrived ? undefined : ''}
     >
       <ComparisonHeader text={text} differences={differ}>
-        <SystemTabs text={text} apps={apps} visibleIndex={visibleIndex} onSelect={onSelect} />
+        <ComparedRunTabs text={text} apps={apps} visibleIndex={visibleIndex} onSelect={onSelect} />
       </ComparisonHeader>
       <div
         className="lanes-track"
@@ -80,7 +80,7 @@ export function ComparisonView({ text }: { readonly text: CompareMessages }) {
         }
       >
         {apps.map((runApp, i) => (
-          <Shell key={i} value={{ ...shell, app: runApp }}>
+          <ShellProvider key={i} value={{ ...shell, app: runApp }}>
             <ComparisonColumn
               text={text}
               index={i}
@@ -95,24 +95,24 @@ export function ComparisonView({ text }: { readonly text: CompareMessages }) {
                 ) : null
               }
             />
-          </Shell>
+          </ShellProvider>
         ))}
       </div>
       {isCompact && (
         <ul className="lanes-ends" aria-label={text.ends}>
           {apps.map((runApp, i) => (
-            <Shell key={i} value={{ ...shell, app: runApp }}>
+            <ShellProvider key={i} value={{ ...shell, app: runApp }}>
               <li>
-                <ComparisonResult text={text} index={i} showsRunName />
+                <ComparedRunMetrics text={text} index={i} showsRunName />
               </li>
-            </Shell>
+            </ShellProvider>
           ))}
         </ul>
       )}
       {apps.slice(1).map((runApp, i) => (
-        <Shell key={i} value={{ ...shell, app: runApp, runIndex: i + 2 }}>
+        <ShellProvider key={i} value={{ ...shell, app: runApp, runIndex: i + 2 }}>
           <PanelHost />
-        </Shell>
+        </ShellProvider>
       ))}
     </section>
   );

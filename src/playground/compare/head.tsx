@@ -6,7 +6,7 @@ import type { App } from '../../app/state/app.ts';
 import type { DifferingAspects, CompareMessages } from '../../ui/compare/text/en.ts';
 import { useActions, useApp, useScreen, useShell } from '../../ui/kit/context.ts';
 import { runWithOption } from '../../ui/compare/compare-modes.ts';
-import { comparedRunNames, useComparedChoices } from '../../ui/choices/controls.ts';
+import { comparedRunNames, useComparisonChoiceControl } from '../../ui/choices/controls.ts';
 import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
 import { useAcrossRuns } from '../../ui/compare/compared-apps.ts';
 import { comparisonHeadline, headlineInputs } from './headline.ts';
@@ -27,7 +27,7 @@ export function ComparisonHeader(props: {
   const actions = useActions();
   const shell = useShell();
   const { app } = shell;
-  const choices = useComparedChoices();
+  const choices = useComparisonChoiceControl();
   const comparedRuns = useApp((state) => state.comparedRuns);
   const stepCaption = useScreen((state) => state.captionOverride);
   // `stepCaption` describes only the first run, so it is shown with that run's name in front.

@@ -1,5 +1,5 @@
 import type { CompareMessages } from '../../ui/compare/text/en.ts';
-import { useComparedChoices } from '../../ui/choices/controls.ts';
+import { useComparisonChoiceControl } from '../../ui/choices/controls.ts';
 import { OptionSelect } from '../../ui/choices/option-select.tsx';
 
 export function ComparisonModeSelect({
@@ -10,6 +10,9 @@ export function ComparisonModeSelect({
   readonly runNumber: number;
 }) {
   return (
-    <OptionSelect control={useComparedChoices()} label={text.mode({ systemNumber: runNumber })} />
+    <OptionSelect
+      control={useComparisonChoiceControl()}
+      label={text.mode({ systemNumber: runNumber })}
+    />
   );
 }

@@ -4,7 +4,7 @@ import { loadControlMessages } from '../../ui/text/controls/load.ts';
 import { useShell } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { useScoreboard } from '../../ui/systems/scoreboard.ts';
-import { useReadings } from '../../ui/systems/system.ts';
+import { useReadingValues } from '../../ui/systems/system.ts';
 import { ColumnValue, useSystemColumns } from '../../ui/systems/columns.tsx';
 import './readings.css';
 
@@ -19,7 +19,7 @@ export function RunReadings({ runName }: { readonly runName: string }) {
   const { rows: usual, readings, labelOf } = useScoreboard(words?.cases);
   const columns = useSystemColumns().filter(({ reading }) => Object.hasOwn(readings, reading));
   const rows = columns.length > 0 ? columns : usual;
-  const measured = useReadings(readingsOfColumns(rows), readings);
+  const measured = useReadingValues(readingsOfColumns(rows), readings);
   // During a seek, keep showing the last measured values, dimmed.
   const [last, setLast] = useState(measured);
   if (measured && JSON.stringify(measured) !== JSON.stringify(last)) setLast(measured);

@@ -1,8 +1,8 @@
 import type { CompareMessages } from '../../ui/compare/text/en.ts';
 import { useApp, useMessages } from '../../ui/kit/context.ts';
 import { LatencyLine } from '../../ui/meters/latency-line.tsx';
-import { LoadedMeters } from '../../ui/meters/meters.tsx';
-import { useDashboardView } from '../../ui/meters/view.ts';
+import { MetersWithText } from '../../ui/meters/meters.tsx';
+import { useDashboardData } from '../../ui/meters/view.ts';
 import { useRunName } from '../../ui/choices/controls.ts';
 import { selectedOutcomes } from '../../worker/shared/metrics.ts';
 import { RunReadings } from './readings.tsx';
@@ -17,11 +17,11 @@ interface ComparisonResultProps {
 }
 
 /** Shows the live metrics of one of the compared runs. */
-export function ComparisonResult({ text, index, showsRunName = false }: ComparisonResultProps) {
+export function ComparedRunMetrics({ text, index, showsRunName = false }: ComparisonResultProps) {
   const words = useMessages();
   const { name } = useRunName();
   const runName = `${index + 1}, ${name}`;
-  const view = useDashboardView(text.rows);
+  const view = useDashboardData(text.rows);
   const isLoading = useApp(({ seekStatus }) => seekStatus === 'blank');
   const overwritten = useApp(
     (state) => selectedOutcomes(state.summary, state.showWholeRun).overwritten,
@@ -34,7 +34,7 @@ export function ComparisonResult({ text, index, showsRunName = false }: Comparis
         <>
           {showsRunName && <b className="lane-line">{name}</b>}
           <div className="lane-rows">
-            <LoadedMeters text={text.rows} runName={runName} isBrief />
+            <MetersWithText text={text.rows} runName={runName} isBrief />
             <LatencyLine view={view} runName={runName} />
             {!showsRunName && <TimeLine variant="run" />}
           </div>

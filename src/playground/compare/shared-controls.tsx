@@ -25,7 +25,7 @@ function useShownClients(): readonly string[] {
  * only the payment buttons, and the menu has all requests and the amounts. For any other run, the
  * bar has all requests.
  */
-export function SharedRequests(props: {
+export function SharedRequestButtons(props: {
   readonly text: CompareMessages;
   readonly isInMenu: boolean;
 }) {

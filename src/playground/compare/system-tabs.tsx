@@ -1,8 +1,8 @@
 import type { App } from '../../app/state/app.ts';
 import type { CompareMessages } from '../../ui/compare/text/en.ts';
-import { Shell, useShell } from '../../ui/kit/context.ts';
+import { ShellProvider, useShell } from '../../ui/kit/context.ts';
 import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
-import { SettingsButton } from '../../ui/mode/mode.tsx';
+import { WhatIfButton } from '../../ui/mode/mode.tsx';
 import { ComparisonModeSelect } from './mode-select.tsx';
 import { ComparedModeName } from './mode-name.tsx';
 
@@ -13,14 +13,17 @@ interface TabProps {
 }
 
 /** Shows one tab per compared run on small screens, where only one run is visible at a time. */
-export function SystemTabs({ apps, ...tabProps }: TabProps & { readonly apps: readonly App[] }) {
+export function ComparedRunTabs({
+  apps,
+  ...tabProps
+}: TabProps & { readonly apps: readonly App[] }) {
   const shell = useShell();
   return (
     <div className="lanes-turns only-phone">
       {apps.map((app, index) => (
-        <Shell key={index} value={{ ...shell, app, mainApp: shell.app }}>
+        <ShellProvider key={index} value={{ ...shell, app, mainApp: shell.app }}>
           <SystemTab {...tabProps} index={index} columnCount={apps.length} />
-        </Shell>
+        </ShellProvider>
       ))}
     </div>
   );
@@ -42,7 +45,7 @@ function SystemTab(props: TabProps & { readonly index: number; readonly columnCo
           <ComparisonModeSelect text={text} runNumber={systemNumber} />
         </span>
       )}
-      {isVisible && <SettingsButton iconOnly />}
+      {isVisible && <WhatIfButton iconOnly />}
     </div>
   );
 }

@@ -57,7 +57,7 @@ export function NamedCutsSection() {
  * Form field for choosing the cables (network connections, `fibres` in the draft) that a named
  * partition or an intervention affects.
  */
-export function CablesField(props: {
+export function FibresField(props: {
   readonly path: string;
   readonly cut: Pick<NamedCut, 'fibres' | 'where'>;
 }) {
@@ -88,7 +88,7 @@ function Cut({ index, cut }: { readonly index: number; readonly cut: NamedCut })
   return (
     <>
       <NameField entity={{ kind: 'cut', id: cut.id }} />
-      <CablesField path={`cuts.${index}`} cut={cut} />
+      <FibresField path={`cuts.${index}`} cut={cut} />
       {sides.length < 2 ? (
         <p className="second">{text.partsNobody}</p>
       ) : (

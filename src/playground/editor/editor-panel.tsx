@@ -21,7 +21,7 @@ import { Panel } from '../../ui/kit/panel/panel.tsx';
 import { useActions, useShell, useMessages } from '../../ui/kit/context.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { AddSiteControl } from './add-place.tsx';
-import { SiteMap } from './site-map.tsx';
+import { EditorSitesMap } from './site-map.tsx';
 import { DraftTemplatePicker, ReplaceDraftButtons } from './template-picker.tsx';
 import { NamedCutsSection } from './cuts-part.tsx';
 import { EditorContext, useEditor, useEditorState } from './context.ts';
@@ -81,7 +81,7 @@ function LoadedEditor({
     <EditorContext value={contextValue}>
       <Panel title={text.title}>
         <div className="edit-body">
-          <SiteMap />
+          <EditorSitesMap />
           <div className="edit-form">
             <ReplaceDraftButtons />
             <AddSiteControl />

@@ -54,7 +54,7 @@ const longitudeScale = (lat: number): number => Math.max(0.05, Math.cos((lat * M
  * Returns the approximate distance between two places, in degrees of latitude. It treats the earth
  * as flat, which is accurate enough to find the nearer of two places.
  */
-export const distance = (a: Coordinates, b: Coordinates): number =>
+export const distanceInDegrees = (a: Coordinates, b: Coordinates): number =>
   Math.hypot((a.lon - b.lon) * longitudeScale((a.lat + b.lat) / 2), a.lat - b.lat);
 
 export const isWithinBounds = (

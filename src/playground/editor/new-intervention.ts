@@ -1,4 +1,8 @@
-import { needsReplicatedLog, formatSetPath, modePreset } from '../../engine/internal.ts';
+import {
+  needsReplicatedLog,
+  formatSetInterventionPath,
+  modePreset,
+} from '../../engine/internal.ts';
 import type { Intervention, Scenario } from '../../engine/internal.ts';
 import { datatypeActions } from './state/services.ts';
 import { WRITE_KIND_BY_VALUE_KIND, valueKindOfKey } from '../../app/run/focus.ts';
@@ -109,7 +113,12 @@ export function defaultIntervention(
       return { kind, at, pairs: [[host, other]] };
     case 'set':
       if (fibre === undefined) return null;
-      return { kind, at, path: formatSetPath({ what: 'loss', id: fibre }), value: 0.05 };
+      return {
+        kind,
+        at,
+        path: formatSetInterventionPath({ what: 'loss', id: fibre }),
+        value: 0.05,
+      };
     case 'members': {
       const [service] = Object.keys(draft.services);
       if (service === undefined) return null;

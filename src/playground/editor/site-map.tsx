@@ -107,7 +107,7 @@ function nonOverlappingLabels(
   return new Set(shown.map(([id]) => id));
 }
 
-export function SiteMap() {
+export function EditorSitesMap() {
   const words = useMessages();
   const { editor, draft, text } = useEditor();
   const [frame, showAll] = useFrame();

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { withTraffic } from './draft/defaults.ts';
 import { builtInDraft, threeCityDraft, emptyDraft, twoSiteDraft } from './draft/draft.ts';
-import { BUILT_IN_NAMES } from '../../app/run/systems.ts';
+import { BUILT_IN_SCENARIO_NAMES } from '../../app/run/systems.ts';
 import { useShell } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { loadAllSystemTexts } from '../../ui/systems/load-system.ts';
@@ -9,7 +9,7 @@ import { QuietButton } from '../../ui/kit/buttons.tsx';
 import { Select } from '../../ui/kit/inputs.tsx';
 import type { SelectOption } from '../../ui/kit/inputs.tsx';
 import { useEditor } from './context.ts';
-import { draftOfRun } from './draft/of-run.ts';
+import { draftWithResolvedFaultTargets } from './draft/of-run.ts';
 
 /**
  * Shows the buttons that replace the draft with the scenario on screen, or with an empty scenario.
@@ -18,7 +18,7 @@ export function ReplaceDraftButtons() {
   const { store } = useShell().app;
   const { editor, text } = useEditor();
   const beginWithRun = () => {
-    const draft = draftOfRun(store.getState().run);
+    const draft = draftWithResolvedFaultTargets(store.getState().run);
     if (draft) editor.replace(draft);
   };
   return (
@@ -35,7 +35,7 @@ export function DraftTemplatePicker() {
   const [chosen, setChosen] = useState('small');
   const templates = [
     ...(['small', 'cities'] as const).map((id): SelectOption => [id, text.begin[id]]),
-    ...BUILT_IN_NAMES.map((name): SelectOption => [name, texts?.[name]?.['name'] ?? name]),
+    ...BUILT_IN_SCENARIO_NAMES.map((name): SelectOption => [name, texts?.[name]?.['name'] ?? name]),
   ];
   const begin = () => {
     const made = { small: twoSiteDraft, cities: threeCityDraft }[chosen];

@@ -1,4 +1,9 @@
-import { parseSetPath, formatSetPath, MODES, SECOND } from '../../engine/internal.ts';
+import {
+  parseSetInterventionPath,
+  formatSetInterventionPath,
+  SWITCHABLE_MODES,
+  SECOND,
+} from '../../engine/internal.ts';
 import type { Intervention, SettableProperty } from '../../engine/internal.ts';
 import { withValue } from './draft/edits.ts';
 import type { Messages } from '../../ui/text/en.ts';
@@ -10,7 +15,7 @@ import { editorMessagesAt } from '../../ui/wording/words-at.ts';
 import { LinkButton } from '../../ui/kit/buttons.tsx';
 import type { SelectOption } from '../../ui/kit/inputs.tsx';
 import { useEditor } from './context.ts';
-import { CablesField } from './cuts-part.tsx';
+import { FibresField } from './cuts-part.tsx';
 import {
   ChoiceField,
   EditorNumberField,
@@ -126,11 +131,11 @@ function KindFields({
   switch (intervention.kind) {
     case 'cut':
     case 'heal':
-      return <CablesField path={path} cut={intervention} />;
+      return <FibresField path={path} cut={intervention} />;
     case 'storm':
       return (
         <>
-          <CablesField path={path} cut={intervention} />
+          <FibresField path={path} cut={intervention} />
           <EditorNumberField path={`${path}.duration`} label={text.fields.stormFor} unit="s" />
         </>
       );
@@ -289,12 +294,12 @@ function FibreSettingFields({
   const set = useSetDraftValue();
   const of = (what: SettableProperty, ids: readonly { readonly id: string }[]): SelectOption[] =>
     ids.map(({ id }) => [
-      formatSetPath({ what, id }),
+      formatSetInterventionPath({ what, id }),
       text.sets[what]({ targetName: (what === 'disk' ? placeName : fibreName)(words, id) }),
     ]);
-  const target = parseSetPath(intervention.path);
+  const target = parseSetInterventionPath(intervention.path);
   const choose = (chosen: string) => {
-    const next = parseSetPath(chosen);
+    const next = parseSetInterventionPath(chosen);
     // If the user picks another kind of setting, reset the value to that kind's default. For
     // example, a delay would make no sense as a loss rate.
     const value =
@@ -397,7 +402,7 @@ function ModeSwitchFields({ path }: { readonly path: string }) {
       <ChoiceField
         path={`${path}.mode`}
         label={text.fields.mode}
-        options={MODES.map((value) => [value, words.rules[value].choiceLabel])}
+        options={SWITCHABLE_MODES.map((value) => [value, words.rules[value].choiceLabel])}
       />
     </>
   );

@@ -1,4 +1,4 @@
-import { messageText } from '../../ui/wording/message-intervention-text.ts';
+import { networkMessageName } from '../../ui/wording/message-intervention-text.ts';
 import { buildSetIntervention } from '../../app/run/fault-settings.ts';
 import type { UntimedIntervention } from '../../app/state/state.ts';
 import { fibreName, personName } from '../../ui/text/names.ts';
@@ -144,7 +144,7 @@ function heldMessages({ textContext, summary }: FaultPanelContext): ActiveFault[
   const { message: text } = textContext.text;
   return Object.entries(summary.faults.messages?.held ?? {}).map(([id, message]) => ({
     key: `message ${id}`,
-    description: text.held({ messageName: messageText(textContext, message) }),
+    description: text.held({ messageName: networkMessageName(textContext, message) }),
     repairButtonLabel: text.release,
     endIntervention: { kind: 'message', action: 'release', message },
   }));

@@ -2,8 +2,8 @@
 import { useRef, useState } from 'react';
 import type { ComponentProps, KeyboardEvent } from 'react';
 import { shortPlaceName } from '../../ui/text/names.ts';
-import { linkStateBetween } from '../../ui/faults/connectivity.ts';
-import { LinkStateIcon } from './link-state-icon.tsx';
+import { reachabilityBetween } from '../../ui/faults/connectivity.ts';
+import { ReachabilityIcon } from './link-state-icon.tsx';
 import type { PairFaultKind } from './pair-section.tsx';
 import type { FaultTextContext } from '../../ui/wording/fault-text-context.ts';
 import type { FaultPanelContext } from '../../ui/faults/use-fault-panel-context.ts';
@@ -134,7 +134,7 @@ function Cell({
 }) {
   const { text, hostName } = textContext;
   if (from === to) return <td aria-hidden="true" className="hearing-self" />;
-  const linkState = linkStateBetween(summary, hosts, from, to);
+  const linkState = reachabilityBetween(summary, hosts, from, to);
   return (
     <td>
       <button
@@ -142,7 +142,7 @@ function Cell({
         data-shown={linkState}
         aria-label={text.pair.cell({ from: hostName(from), to: hostName(to), linkState })}
       >
-        <LinkStateIcon state={linkState} />
+        <ReachabilityIcon state={linkState} />
       </button>
     </td>
   );

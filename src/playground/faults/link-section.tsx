@@ -23,7 +23,7 @@ const LOSSES = [0, 0.01, 0.05, 0.2, 0.5] as const;
 const DELAYS = [0, 20 * MILLI, 100 * MILLI, 500 * MILLI] as const;
 const PERCENT = 100;
 
-export function LinkFaultsSection({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
+export function FibreFaultsSection({ faultPanel }: { readonly faultPanel: FaultPanelContext }) {
   const { textContext, summary, intervene } = faultPanel;
   const { text, words, scenario } = textContext;
   const { screen } = useShell();

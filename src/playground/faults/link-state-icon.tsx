@@ -2,9 +2,9 @@
  * Icons for one direction of traffic between two hosts: open (disc), blocked (cross), held (bars), cut (gap), down or
  * paused (ring).
  */
-import type { LinkState } from '../../ui/faults/text/shapes.ts';
+import type { HostReachability } from '../../ui/faults/text/shapes.ts';
 
-const PATHS: Readonly<Record<LinkState, string>> = {
+const PATHS: Readonly<Record<HostReachability, string>> = {
   hears: '',
   blocked: 'M5 5L15 15M15 5L5 15',
   held: 'M7.5 4.5V15.5M12.5 4.5V15.5',
@@ -13,7 +13,7 @@ const PATHS: Readonly<Record<LinkState, string>> = {
   still: '',
 };
 
-export function LinkStateIcon({ state }: { readonly state: LinkState }) {
+export function ReachabilityIcon({ state }: { readonly state: HostReachability }) {
   return (
     <svg viewBox="0 0 20 20" className="icon hearing" aria-hidden="true" focusable="false">
       {state === 'hears' && <circle cx="10" cy="10" r="5.5" fill="currentColor" />}

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { RadioTiles } from './radio-tiles.tsx';
 import { FaultButton } from './replica-section.tsx';
 import { ConnectivityGrid } from './connectivity-grid.tsx';
-import { LinkStateIcon } from './link-state-icon.tsx';
+import { ReachabilityIcon } from './link-state-icon.tsx';
 import type { FaultPanelContext } from '../../ui/faults/use-fault-panel-context.ts';
 import { pairsBothWays, matchesHostPair } from '../../ui/wording/host-pairs.ts';
 import type { DirectedHostPair } from '../../ui/wording/host-pairs.ts';
@@ -35,7 +35,7 @@ export function PairFaultsSection({ faultPanel }: { readonly faultPanel: FaultPa
       <ul className="hearing-legend">
         {(['hears', 'blocked', 'held', 'cut', 'still'] as const).map((shown) => (
           <li key={shown}>
-            <LinkStateIcon state={shown} /> {text.pair.legend[shown]}
+            <ReachabilityIcon state={shown} /> {text.pair.legend[shown]}
           </li>
         ))}
       </ul>

@@ -6,7 +6,7 @@ import type { FaultMessages } from '../../ui/faults/text/en.ts';
 import { Button, ToggleButton } from '../../ui/kit/buttons.tsx';
 import { WithPinnedMeters } from '../../ui/meters/pinned-figures.tsx';
 import { ActiveFaults } from './active-faults.tsx';
-import { LinkFaultsSection } from './link-section.tsx';
+import { FibreFaultsSection } from './link-section.tsx';
 import { ReplicaFaultsSection } from './replica-section.tsx';
 import { PairFaultsSection } from './pair-section.tsx';
 import { PhoneFaultsSection } from './phone-section.tsx';
@@ -23,7 +23,7 @@ import './faults-panel.css';
 
 const SECTIONS = {
   copy: ReplicaFaultsSection,
-  cable: LinkFaultsSection,
+  cable: FibreFaultsSection,
   pair: PairFaultsSection,
   weather: StormFaultsSection,
   phone: PhoneFaultsSection,

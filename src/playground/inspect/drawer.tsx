@@ -19,7 +19,7 @@ import '../../ui/kit/panel/inside.css';
 import './drawer.css';
 
 /** What the drawer needs before it can render, if it opens on its default view. */
-export const FIRST_PARTS = [loadInspectText, whyTab.views[0].load];
+export const DEFAULT_VIEW_LOADERS = [loadInspectText, whyTab.views[0].load];
 
 export function InspectDrawer() {
   const text = usePanelChunk(loadInspectText);

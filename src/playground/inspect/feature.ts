@@ -12,7 +12,7 @@ export const feature: Feature = {
       ofOneRun: true,
       modeless: true,
       preload: 'unmetered',
-      firstParts: async () => (await import('./drawer.tsx')).FIRST_PARTS,
+      firstParts: async () => (await import('./drawer.tsx')).DEFAULT_VIEW_LOADERS,
       load: async () => (await import('./drawer.tsx')).InspectDrawer,
     },
   ],

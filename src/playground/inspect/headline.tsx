@@ -6,8 +6,8 @@ import { useApp, useMessages } from '../../ui/kit/context.ts';
 import { Slot } from '../../ui/kit/slot.tsx';
 import { SeekProgress } from '../../ui/kit/replaying.tsx';
 import { ModeRow } from '../../ui/mode/mode.tsx';
-import { useMeteredColumns } from '../../ui/systems/columns.tsx';
-import { windowLabel } from '../../ui/wording/outcomes.ts';
+import { useColumnsShownAsMeters } from '../../ui/systems/columns.tsx';
+import { windowLabelNamingCrash } from '../../ui/wording/outcomes.ts';
 import { selectedOutcomes } from '../../worker/shared/metrics.ts';
 import { CompactMeters } from '../../ui/meters/headline-figures.tsx';
 import { inOpening, inLesson } from '../../app/player/guided.ts';
@@ -17,11 +17,11 @@ export function InspectHeader() {
   // The title names the period that the metrics cover. That is normally the time window of the
   // latest fault. But a modelled system can define its own meters (`hasOwnMeters`), which cover the
   // whole run so far.
-  const hasOwnMeters = useMeteredColumns().length > 0;
+  const hasOwnMeters = useColumnsShownAsMeters().length > 0;
   const title = useApp(({ summary, showWholeRun }) =>
     hasOwnMeters
       ? words.outcomes.window.soFar
-      : windowLabel(words, selectedOutcomes(summary, showWholeRun).window, showWholeRun),
+      : windowLabelNamingCrash(words, selectedOutcomes(summary, showWholeRun).window, showWholeRun),
   );
   // Omit the figures (the metrics) in two cases. The opening (the guided first-visit introduction)
   // has none yet, and in the side-by-side view each run already shows its own.

@@ -20,7 +20,7 @@ function describeWrite(words: Messages, scenario: Scenario, write: OperationReco
  * Returns two texts that are short enough for a table row: the answer that a request got, and what
  * was wrong with the answer.
  */
-export function briefRequestText(
+export function briefAnswerAndAnomaly(
   words: Messages,
   { requests: text }: ProofMessages,
   scenario: Scenario,

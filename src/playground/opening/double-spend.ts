@@ -5,7 +5,7 @@
 import {
   ISLAND_FIBRES,
   lessonPayment,
-  lastWriteUnanswered,
+  lastWriteFailedOrUnknown,
 } from '../../formats/lesson/builders.ts';
 
 const AMOUNTS = { asha: 400, ravi: 300 };
@@ -15,7 +15,7 @@ export const DOUBLE_SPEND = {
   amounts: AMOUNTS,
   cutFibres: ISLAND_FIBRES,
   minorityPays: lessonPayment('asha', AMOUNTS.asha),
-  minorityRefused: lastWriteUnanswered('asha'),
+  minorityRefused: lastWriteFailedOrUnknown('asha'),
   majorityPays: lessonPayment('ravi', AMOUNTS.ravi),
   secondMode: 'ap',
 } as const;

@@ -18,7 +18,7 @@ const loadHops: ChunkLoader<ComponentType> = async () =>
 
 /** Lazy-loads the opening's bets, which are questions that ask the user to predict an outcome. */
 const loadBet: ChunkLoader<ComponentType> = async () =>
-  (await import('./opening-bet.tsx')).OpeningPrediction;
+  (await import('./opening-bet.tsx')).OpeningBet;
 
 function promptLabel(words: Messages, prompt: Prompt | null): string | null {
   switch (prompt) {

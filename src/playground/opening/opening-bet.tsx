@@ -47,7 +47,7 @@ function betAt({ step, phase, readings }: GuidedState): Bet | null {
 const optionText = ({ bets }: Messages, option: Option): string =>
   typeof option === 'number' ? rupees(option) : option ? bets.yes : bets.no;
 
-export function OpeningPrediction() {
+export function OpeningBet() {
   const words = useMessages();
   const { player } = useShell().app;
   const guided = useApp((state) => state.guided);

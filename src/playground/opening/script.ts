@@ -5,7 +5,7 @@
  */
 
 import type { Script, ScriptStep } from '../../app/player/script.ts';
-import { PLAYBACK_START_TIME, OPENING_SCENARIO } from '../../app/run/first-run.ts';
+import { DEFAULT_PLAYBACK_START_TIME, OPENING_SCENARIO } from '../../app/run/first-run.ts';
 import { blankRun } from '../../app/run/initial.ts';
 import { lessonPayment, lessonRead } from '../../formats/lesson/builders.ts';
 import { DOUBLE_SPEND } from './double-spend.ts';
@@ -50,7 +50,7 @@ const REPAIRED: Partial<ScriptStep> = {
 
 const firstStep = (seed: number): ScriptStep => ({
   id: 'hello',
-  start: { run: blankRun(OPENING_SCENARIO, seed), at: PLAYBACK_START_TIME },
+  start: { run: blankRun(OPENING_SCENARIO, seed), at: DEFAULT_PLAYBACK_START_TIME },
   until: { after: 0 },
   // The pause is short, because this caption was already on screen before the script loaded.
   pauseMs: 400,

@@ -3,7 +3,9 @@ import type { Feature } from '../../ui/kit/feature.ts';
 const id = 'payment';
 
 export const feature: Feature = {
-  sheets: [{ id, modeless: true, load: async () => (await import('./panel.tsx')).PaymentPanel }],
+  sheets: [
+    { id, modeless: true, load: async () => (await import('./panel.tsx')).PaymentStepsPanel },
+  ],
   /**
    * Keeps the payment panel open while the user steps through a payment. If another panel such as
    * Faults replaces the payment panel, the payment panel reopens when the other one closes. Closing

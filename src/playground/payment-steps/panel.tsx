@@ -13,13 +13,13 @@ import { hostOfOperation } from '../../ui/wording/client-location.ts';
 import type { PaymentProgress } from '../../worker/shared/payment.ts';
 import { ReplicaGrid } from './replica-grid.tsx';
 import { describePaymentSteps } from './sentences.ts';
-import type { StepsText } from './text/en.ts';
-import { loadStepsText } from './text/load.ts';
+import type { PaymentStepsText } from './text/en.ts';
+import { loadPaymentStepsText } from './text/load.ts';
 import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 import './payment-steps.css';
 
-export function PaymentPanel() {
-  const text = usePanelChunk(loadStepsText);
+export function PaymentStepsPanel() {
+  const text = usePanelChunk(loadPaymentStepsText);
   const { words, app } = useShell();
   const payment = useApp(({ summary: { payment }, steppedPaymentAt }) =>
     payment?.operation.invokedAt === steppedPaymentAt ? payment : undefined,
@@ -40,7 +40,13 @@ export function PaymentPanel() {
   );
 }
 
-function Steps({ text, payment }: { readonly text: StepsText; readonly payment: PaymentProgress }) {
+function Steps({
+  text,
+  payment,
+}: {
+  readonly text: PaymentStepsText;
+  readonly payment: PaymentProgress;
+}) {
   const { words, app } = useShell();
   const { actions } = app;
   const state = useApp(

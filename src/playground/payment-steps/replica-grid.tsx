@@ -12,10 +12,10 @@ import type { LogGridRow } from '../../ui/log-grid/log-grid.tsx';
 import { hostOfOperation } from '../../ui/wording/client-location.ts';
 import { requestedAmountOf } from '../../ui/wording/phone-text.ts';
 import type { PaymentProgress } from '../../worker/shared/payment.ts';
-import type { StepsText } from './text/en.ts';
+import type { PaymentStepsText } from './text/en.ts';
 
 export function ReplicaGrid(props: {
-  readonly text: StepsText;
+  readonly text: PaymentStepsText;
   readonly payment: PaymentProgress;
 }) {
   const { text } = props;

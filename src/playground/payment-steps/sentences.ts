@@ -4,14 +4,14 @@
  */
 import { currentMode, isConsensusMode } from '../../app/run/main-service.ts';
 import type { State } from '../../app/state/state.ts';
-import { PAYMENT_STOPS } from '../../engine/internal.ts';
-import type { PaymentStop } from '../../engine/internal.ts';
+import { PAYMENT_TRIGGER_POINTS } from '../../engine/internal.ts';
+import type { PaymentTriggerPoint } from '../../engine/internal.ts';
 import type { Messages } from '../../ui/text/en.ts';
 import { personName } from '../../ui/text/names.ts';
 import { requestedAmountOf } from '../../ui/wording/phone-text.ts';
 import { hasVoterMajority } from '../../worker/shared/groups.ts';
 import type { PaymentProgress } from '../../worker/shared/payment.ts';
-import type { StepsText } from './text/en.ts';
+import type { PaymentStepsText } from './text/en.ts';
 
 export type PaymentStepsState = Pick<State, 'scenario' | 'summary' | 'mode' | 'run' | 'playhead'>;
 
@@ -27,7 +27,7 @@ export interface PaymentStepsView {
 
 export function describePaymentSteps(
   words: Messages,
-  text: StepsText,
+  text: PaymentStepsText,
   state: PaymentStepsState,
   { operation, stops, replicas, isDeclined }: PaymentProgress,
 ): PaymentStepsView {
@@ -59,13 +59,13 @@ export function describePaymentSteps(
     return [text.headline.held(facts), text.line[hasLog ? inLog : 'waiting']];
   }
 
-  const labelOf = (name: PaymentStop): string => {
+  const labelOf = (name: PaymentTriggerPoint): string => {
     if (name === 'told')
       return outcome === 'unknown' ? text.stops.toldUnknown : text.stops.told(facts);
     if (name === 'first') return text.stops[hasLog ? 'leader' : 'first'];
     return text.stops[name === 'committed' ? committed : name];
   };
-  const mayCome = (name: PaymentStop): boolean =>
+  const mayCome = (name: PaymentTriggerPoint): boolean =>
     !reached.includes(name) &&
     (name !== 'second' || replicas.length > 1) &&
     (!outcome || outcome === 'ok');
@@ -76,7 +76,10 @@ export function describePaymentSteps(
     stops: [
       ...stops.map(({ names }) => ({ label: names.map(labelOf).join(' · '), isReached: true })),
       ...(operation.why === 'timed-out' ? [{ label: text.stops.timedOut, isReached: true }] : []),
-      ...PAYMENT_STOPS.filter(mayCome).map((name) => ({ label: labelOf(name), isReached: false })),
+      ...PAYMENT_TRIGGER_POINTS.filter(mayCome).map((name) => ({
+        label: labelOf(name),
+        isReached: false,
+      })),
     ],
   };
 }

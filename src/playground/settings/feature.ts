@@ -14,7 +14,7 @@ export const feature: Feature = {
       title: { en: 'Keys', 'hi-Latn': 'Keys', hi: 'कीबोर्ड' },
       overPage: true,
       preload: true,
-      load: async () => (await import('./sheets.ts')).KeysSheet,
+      load: async () => (await import('./sheets.ts')).ShortcutsSheet,
     },
     {
       id: 'manual',

@@ -7,7 +7,7 @@ import { Panel } from '../../ui/kit/panel/panel.tsx';
 import { Checkbox } from '../../ui/kit/inputs.tsx';
 import { featureShortcuts } from '../../ui/kit/registry.ts';
 
-export function KeysPanel() {
+export function ShortcutsPanel() {
   const words = useMessages();
   const messages = usePanelWords();
   const actions = useActions();

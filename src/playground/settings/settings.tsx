@@ -7,7 +7,7 @@ import { Checkbox, Radio } from '../../ui/kit/inputs.tsx';
 import { usePanelWords } from '../../ui/panel-words.tsx';
 import { Panel } from '../../ui/kit/panel/panel.tsx';
 import { DestinationMenu } from '../../ui/navigation/destination-links.tsx';
-import { ManualLink } from '../../ui/navigation/manual-link.tsx';
+import { UserManualLink } from '../../ui/navigation/manual-link.tsx';
 import { panelTitle } from '../../ui/kit/registry.ts';
 import { OfflineRow } from './offline-row.tsx';
 import './settings.css';
@@ -68,7 +68,7 @@ export function SettingsPanel() {
           </RowButton>
         ))}
         <OfflineRow />
-        {hasHeader && <ManualLink className="panel-row" />}
+        {hasHeader && <UserManualLink className="panel-row" />}
       </div>
     </Panel>
   );

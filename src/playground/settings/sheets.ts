@@ -1,10 +1,10 @@
 import { withPanelWords } from '../../ui/panel-words.tsx';
 import { AboutPanel } from './about.tsx';
-import { KeysPanel } from './keys.tsx';
+import { ShortcutsPanel } from './keys.tsx';
 import { ManualPanel } from './manual.tsx';
 import { SettingsPanel } from './settings.tsx';
 
 export const AboutSheet = withPanelWords(AboutPanel);
-export const KeysSheet = withPanelWords(KeysPanel);
+export const ShortcutsSheet = withPanelWords(ShortcutsPanel);
 export const ManualSheet = withPanelWords(ManualPanel);
 export const SettingsSheet = withPanelWords(SettingsPanel);

@@ -6,8 +6,8 @@ import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import { Panel } from '../../ui/kit/panel/panel.tsx';
 import { saveFile } from '../../ui/kit/save-file.ts';
 import { Slot } from '../../ui/kit/slot.tsx';
-import { ShareEmbed } from '../../ui/share/share-embed.tsx';
-import { ShareLink } from '../../ui/share/share-link.tsx';
+import { ShareEmbedControls } from '../../ui/share/share-embed.tsx';
+import { ShareLinkControls } from '../../ui/share/share-link.tsx';
 import { findPage, panelTitle } from '../../ui/kit/registry.ts';
 import { pageQueryParameter } from '../../app/state/destinations.ts';
 import type { App } from '../../app/state/app.ts';
@@ -26,7 +26,7 @@ function addressContent(app: App): ShareablePageContent {
 const loadAddressContent = async () => addressContent;
 
 /** Shows the Share panel for a page other than the map, such as the whiteboard or the editor. */
-export function PageShare({
+export function PageSharePanel({
   text,
   page,
 }: {
@@ -41,10 +41,12 @@ export function PageShare({
   return (
     <Panel title={text.page.title}>
       <p>{link || kind === 'invalid' ? text.page[kind] : text.tooLarge}</p>
-      {link && <ShareLink text={text} title={title ?? panelTitle(page, language)} {...link} />}
+      {link && (
+        <ShareLinkControls text={text} title={title ?? panelTitle(page, language)} {...link} />
+      )}
       {(kind === 'board' || kind === 'history') && <Slot name="shareSlides" />}
       {kind === 'board' && link && (
-        <ShareEmbed
+        <ShareEmbedControls
           text={text}
           title={title ?? ''}
           fragment={link.fragment}

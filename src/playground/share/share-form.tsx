@@ -1,4 +1,4 @@
-import { isPlayingAnswer } from '../../app/player/guided.ts';
+import { isPlayingScriptedAnswer } from '../../app/player/guided.ts';
 import { branchesToShare } from '../../app/run/branch-tree.ts';
 import type { ShareLinkOptions } from '../../app/state/state.ts';
 import { EARLIER_START_OFFSET, TITLE_MAX } from '../../app/persistence/sharing.ts';
@@ -25,7 +25,7 @@ export function ShareForm({ text, options, onChoose }: Form) {
   );
   // `isAnswer` is true for a scripted run that answers one of the app's questions. Its link always
   // opens at the first step, so do not let the user choose where the link starts.
-  const isAnswer = useApp(isPlayingAnswer);
+  const isAnswer = useApp(isPlayingScriptedAnswer);
   const change = (changed: Partial<ShareOptions>) => onChoose({ ...options, ...changed });
   const starts = {
     here: text.start.here({ time }),

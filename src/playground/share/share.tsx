@@ -5,7 +5,7 @@ import { currentLessonPosition } from '../../app/player/guided.ts';
 import { loadShareMessages } from '../../ui/share/text/load.ts';
 import type { ShareMessages } from '../../ui/share/text/en.ts';
 import { ExportOptions } from './export/export-options.tsx';
-import { PageShare } from './page-share.tsx';
+import { PageSharePanel } from './page-share.tsx';
 import { useActions, useApp } from '../../ui/kit/context.ts';
 import { useLazy, usePanelChunk } from '../../ui/kit/lazy.ts';
 import { Panel } from '../../ui/kit/panel/panel.tsx';
@@ -13,8 +13,8 @@ import { ReproduceSection } from './share-engineers.tsx';
 import { ShareForm } from './share-form.tsx';
 import type { ShareOptions } from './share-form.tsx';
 import { hasStory, loadStoryOffer } from './has-story.ts';
-import { ShareEmbed } from '../../ui/share/share-embed.tsx';
-import { ShareLink } from '../../ui/share/share-link.tsx';
+import { ShareEmbedControls } from '../../ui/share/share-embed.tsx';
+import { ShareLinkControls } from '../../ui/share/share-link.tsx';
 import { questionIdInUrl, questionQuery } from '../../app/routes/question-address.ts';
 import { withPanelWords } from '../../ui/panel-words.tsx';
 import '../../ui/share/share.css';
@@ -30,7 +30,7 @@ function ShareWithText() {
     return () => suspendPlayback(false);
   }, [suspendPlayback]);
   const page = useApp((state) => state.page);
-  return text && (page ? <PageShare text={text} page={page} /> : <Share text={text} />);
+  return text && (page ? <PageSharePanel text={text} page={page} /> : <Share text={text} />);
 }
 
 function Share({ text }: { readonly text: ShareMessages }) {
@@ -79,7 +79,7 @@ function Share({ text }: { readonly text: ShareMessages }) {
         <p>{text.tooLarge}</p>
       ) : (
         <>
-          <ShareLink
+          <ShareLinkControls
             text={text}
             title={title}
             {...(question ? { query: `?${questionQuery(question)}`, fragment: '' } : { fragment })}
@@ -89,7 +89,7 @@ function Share({ text }: { readonly text: ShareMessages }) {
           {omittedBranchCount > 0 && (
             <p className="second">{text.leftOut({ branchCount: omittedBranchCount })}</p>
           )}
-          <ShareEmbed
+          <ShareEmbedControls
             text={text}
             fragment={fragment}
             title={title}

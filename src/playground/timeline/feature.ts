@@ -2,7 +2,11 @@ import type { Feature } from '../../ui/kit/feature.ts';
 
 export const feature: Feature = {
   sheets: [
-    { id: 'time', modeless: true, load: async () => (await import('./time-panel.tsx')).TimePanel },
+    {
+      id: 'time',
+      modeless: true,
+      load: async () => (await import('./time-panel.tsx')).TimelinePanel,
+    },
   ],
   shortcuts: [
     {

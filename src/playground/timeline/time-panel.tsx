@@ -28,11 +28,11 @@ import {
 import type { TimelineScale } from '../../ui/time-line/axis/scale.ts';
 import { TimeSlider } from '../../ui/time-line/axis/slider.tsx';
 import { EventStepRows } from './step-rows.tsx';
-import { useStepText } from '../../ui/time-line/axis/use-step-text.ts';
+import { useSteppedToEventText } from '../../ui/time-line/axis/use-step-text.ts';
 import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 import '../../ui/time-line/axis/timeline.css';
 
-export function TimePanel() {
+export function TimelinePanel() {
   const catalogues = usePanelChunk(loadTimelineCatalogues);
   return catalogues && <TimelineWithMessages catalogues={catalogues} />;
 }
@@ -125,7 +125,7 @@ function Now() {
   const { text } = context;
   const { seekAndPause } = useActions();
   const words = useMessages();
-  const stepText = useStepText(context);
+  const stepText = useSteppedToEventText(context);
   const [playhead, playedUntil, cameFrom, first] = useApp(
     useShallow((state) => [
       state.playhead,

@@ -1,6 +1,6 @@
 import { Fragment, useId, useMemo } from 'react';
 import type { ReactNode } from 'react';
-import { isScriptedBug } from '../../engine/internal.ts';
+import { isTaughtBug } from '../../engine/internal.ts';
 import { changesToEnableBug, injectedBugGroups, paxosSetupFor } from '../../app/run/bugs.ts';
 import type { InjectedBugGroup, InjectedBugName } from '../../app/run/bugs.ts';
 import { list } from '../../ui/text/format.ts';
@@ -84,7 +84,7 @@ function BugOptions({
         <small>{text}</small>
       </label>
       {name !== null && isOn(name) && <MaskingSafeguardsNote bug={name} />}
-      {name !== null && isOn(name) && isScriptedBug(name) && openAnswer && (
+      {name !== null && isOn(name) && isTaughtBug(name) && openAnswer && (
         <div className="mistake-show">
           <QuietButton onClick={() => openAnswer(shell, { bug: name })}>
             {messages.show}

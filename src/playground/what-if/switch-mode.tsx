@@ -3,7 +3,7 @@
  * which replays the whole run in the new mode.
  */
 import {
-  MODES,
+  SWITCHABLE_MODES,
   canSwitchMidRun,
   isModeCompatibleWithPolicy,
   serialLevelIn,
@@ -38,7 +38,7 @@ export function MidRunModeSwitch() {
   return linkGlossaryTerms(
     <>
       <p>{text.lead}</p>
-      {MODES.filter((mode) => mode !== now && canSwitchMidRun(now, mode)).map((mode) => (
+      {SWITCHABLE_MODES.filter((mode) => mode !== now && canSwitchMidRun(now, mode)).map((mode) => (
         <RowButton
           key={mode}
           className="switch-to"

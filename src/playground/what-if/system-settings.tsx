@@ -8,7 +8,7 @@ import { useApp, useShell } from '../../ui/kit/context.ts';
 import {
   applyControlOption,
   optionLabel,
-  systemMessage,
+  lookUpSystemText,
   useSelectedOption,
 } from '../../ui/choices/controls.ts';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
@@ -44,7 +44,7 @@ function Slider(props: {
   const { app, mainApp = app } = shell;
   const group = useId();
   const chosen = useSelectedOption(control);
-  const title = systemMessage(shell, `slider.${control.sliderId}`) ?? control.sliderId;
+  const title = lookUpSystemText(shell, `slider.${control.sliderId}`) ?? control.sliderId;
   return (
     <fieldset className="slider-steps">
       <legend>{title}</legend>

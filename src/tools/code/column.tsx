@@ -22,7 +22,7 @@ import { FailureButtons, ChallengeTestResult } from './test-result.tsx';
 import { loadCodePageText } from './text/load.ts';
 import type { TextProps } from './text/load.ts';
 import { useWorkbench } from './use-workbench.ts';
-import { isTestProblem, isTesting, currentCodeProblem } from './workbench.ts';
+import { isErrorFromLastTest, isTesting, currentCodeProblem } from './workbench.ts';
 import { isFocusLost } from '../../ui/kit/focus.ts';
 import '../../ui/story/story.css';
 import './code.css';
@@ -136,7 +136,7 @@ function OpenDraft({ text }: TextProps) {
                 {text.editor.goToLine}
               </LinkButton>
             )}
-            {severity === 'error' && isTestProblem(state) && (
+            {severity === 'error' && isErrorFromLastTest(state) && (
               <FailureButtons text={text} onShow={uncover} />
             )}
           </p>

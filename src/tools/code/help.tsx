@@ -6,7 +6,7 @@ import { LinkButton, QuietButton, ToolButton } from '../../ui/kit/buttons.tsx';
 import { useApp, useMessages, useShell } from '../../ui/kit/context.ts';
 import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
 import { findChallenge } from './protocol-draft.ts';
-import { PROTOCOL_API, requiresExport, protocolApiMembers } from './interface.ts';
+import { PROTOCOL_API, isCalledOnlyIfExported, protocolApiMembers } from './interface.ts';
 import type { ProtocolApiObject } from './interface.ts';
 import { localizedStarterCode } from './starter.ts';
 import type { TextProps } from './text/load.ts';
@@ -75,7 +75,7 @@ function Reference({ text }: TextProps) {
               <div key={name}>
                 <dt>
                   <code>
-                    {requiresExport(name) && 'export function '}
+                    {isCalledOnlyIfExported(name) && 'export function '}
                     {prefixes[owner] ?? `${owner}.`}
                     <b>{name}</b>
                     {parameters}

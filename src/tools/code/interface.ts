@@ -58,7 +58,7 @@ type Descriptions = {
 };
 
 /** Returns true for a handler that is called only if the user's code exports it. */
-export const requiresExport = (name: string): boolean => name === 'raftState';
+export const isCalledOnlyIfExported = (name: string): boolean => name === 'raftState';
 
 export const protocolApiMembers = (owner: ProtocolApiObject, descriptions: Descriptions) =>
   Object.entries<string | null>(PROTOCOL_API[owner]).map(([name, parameters]) => ({

@@ -9,14 +9,18 @@
 import { createStore } from 'zustand/vanilla';
 import { tryOrNull } from '../../app/my-work/library.ts';
 import { lastOpenedItem, setLastOpenedItem } from '../../app/my-work/resume.ts';
-import { PLAYBACK_START_TIME, OPENING_SCENARIO, OPENING_SEED } from '../../app/run/first-run.ts';
+import {
+  DEFAULT_PLAYBACK_START_TIME,
+  OPENING_SCENARIO,
+  OPENING_SEED,
+} from '../../app/run/first-run.ts';
 import { blankRun } from '../../app/run/initial.ts';
 import { withoutModeSwitches } from '../../app/run/main-service.ts';
 import { withLightTraffic } from '../../app/run/traffic.ts';
 import type { App } from '../../app/state/app.ts';
 import { perApp } from '../../app/state/per-app.ts';
 import type { Notice } from '../../app/state/state.ts';
-import type { WorkDocument, WorkItem } from '../../app/state/work.ts';
+import type { WorkItemHandle, WorkItem } from '../../app/state/work.ts';
 import {
   ENGINE_REVISION,
   isSameRun,
@@ -110,7 +114,7 @@ const LEAD_IN: Micros = 500_000;
 const BEFORE_ERROR: Micros = 2;
 
 const startOf = ({ interventions }: Run): Micros =>
-  Math.max(PLAYBACK_START_TIME, (interventions[0]?.at ?? 0) - LEAD_IN);
+  Math.max(DEFAULT_PLAYBACK_START_TIME, (interventions[0]?.at ?? 0) - LEAD_IN);
 
 class Workbench {
   readonly store = createStore<WorkbenchState>(() => ({
@@ -122,7 +126,7 @@ class Workbench {
   private readonly app: App;
   private readonly runner = createTaskRunner();
   private readonly sourcesRun = new Set<string>();
-  private document: WorkDocument;
+  private document: WorkItemHandle;
   /**
    * The code that was last run on the map. The line numbers in runtime errors refer to this code.
    */
@@ -487,7 +491,7 @@ export const currentCodeProblem = (state: WorkbenchState) => state.problem ?? te
  * Returns true if the error shown in the editor is the one that the last test found. The test's
  * failing run can then be used to explain the error.
  */
-export function isTestProblem(state: WorkbenchState): boolean {
+export function isErrorFromLastTest(state: WorkbenchState): boolean {
   const shown = currentCodeProblem(state);
   const tested = testProblemOf(state);
   return !!tested && shown?.cause === tested.cause && shown.line === tested.line;

@@ -9,7 +9,7 @@ import {
 } from '../../ui/text/history-io/explanation-text.ts';
 import type { ExplanationLike } from '../../ui/text/history-io/explanation-text.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
-import { proofRoleNote, proofRoles, buildProofDiagram } from '../../ui/proof/picture.ts';
+import { proofRoleNote, proofRolesAndArrows, buildProofDiagram } from '../../ui/proof/picture.ts';
 import type { ProofDiagramModel } from '../../ui/proof/picture.ts';
 import { ProofPicture } from '../../ui/proof/proof-picture.tsx';
 
@@ -34,7 +34,7 @@ export function buildViolationDiagram(
   { operations, contradiction, offendingIndex, elements }: ExplanationLike,
   firstBad: number | null,
 ): ProofDiagramModel {
-  const { roleOf, arrows } = proofRoles(contradiction, offendingIndex);
+  const { roleOf, arrows } = proofRolesAndArrows(contradiction, offendingIndex);
   const last = operations.find(({ at }) => at?.end === firstBad);
   return buildProofDiagram(
     operations.map((operation, place) => {

@@ -5,7 +5,7 @@
 import {
   DEFAULT_SURVIVAL_GOAL,
   familiesOfGoal,
-  extraSurvivedFamilies,
+  familiesSurvivedOnlyBy,
   goalStatusOf,
   losesWrites,
   stopsWrites,
@@ -62,8 +62,8 @@ export function changeEffectText(
   isOptional: boolean,
 ) {
   const { optional, smallest, measured, stillLoses } = w.text.change;
-  const good = survivesClause(w, after, extraSurvivedFamilies(after, before));
-  const spoilt = after.find(({ family }) => extraSurvivedFamilies(before, after).includes(family));
+  const good = survivesClause(w, after, familiesSurvivedOnlyBy(after, before));
+  const spoilt = after.find(({ family }) => familiesSurvivedOnlyBy(before, after).includes(family));
   const bad = spoilt && survivalStatusOf(spoilt) === 'missed' && worstHarmText(w, spoilt);
   const result =
     (good && bad ? w.text.but({ good, bad }) : good) || survivalSummaryTexts(w, after).whole;

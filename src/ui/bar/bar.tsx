@@ -123,7 +123,8 @@ export function PlaygroundBarContent() {
   const isComparing = useApp((state) => state.comparedRuns.length > 0);
   const compared = useLazy(isComparing ? findFeatureService('loadComparisonStage') : null);
   const requests = (isInMenu: boolean) =>
-    isComparing && compared && <compared.SharedRequests text={compared.text} isInMenu={isInMenu} />;
+    isComparing &&
+    compared && <compared.SharedRequestButtons text={compared.text} isInMenu={isInMenu} />;
   const isFolded = isCompact || isPresenterView || (isComparing && Boolean(compared));
   const views = (
     <>

@@ -9,7 +9,7 @@ import { useLazy } from '../kit/lazy.ts';
 import { useNewBranchNotice } from '../time-line/axis/use-forks.ts';
 import { loadTimelineCatalogues, useTimelineTextFromCatalogues } from '../wording/time-kit.ts';
 import type { TimelineCatalogues } from '../wording/time-kit.ts';
-import { useMeteredColumns } from '../systems/columns.tsx';
+import { useColumnsShownAsMeters } from '../systems/columns.tsx';
 import { TimeLine } from '../time-line/time-line.tsx';
 
 /**
@@ -28,7 +28,7 @@ export function BarTimeLine() {
   // The `full` variant of the time line has lanes that count request outcomes, as the standard
   // meters do. A system (a model of a real service) may have its own meters, which could disagree
   // with those lanes. The `shared` variant leaves the lanes out.
-  const hasOwnMeters = useMeteredColumns().length > 0;
+  const hasOwnMeters = useColumnsShownAsMeters().length > 0;
   return (
     <>
       <TimeLine variant={isCompared || hasOwnMeters ? 'shared' : 'full'} />

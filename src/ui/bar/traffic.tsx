@@ -3,7 +3,7 @@ import { useShallow } from 'zustand/shallow';
 import {
   TRAFFIC_LEVELS,
   backgroundClientCount,
-  hasScriptedClients,
+  hasClientsWithOwnWorkload,
   trafficLevelOfSize,
 } from '../../app/run/traffic.ts';
 import type { TrafficLevel } from '../../app/state/state.ts';
@@ -21,7 +21,7 @@ export function TrafficLevelSelect() {
       // Prefer the number of background clients in `run`, if any. After the user changes that
       // number, `scenario.crowd.size` is out of date until the run has been replayed.
       scenario.crowd && (backgroundClientCount(run) ?? scenario.crowd.size),
-      hasScriptedClients(scenario),
+      hasClientsWithOwnWorkload(scenario),
     ]),
   );
   if (size === undefined) return null;

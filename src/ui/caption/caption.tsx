@@ -48,7 +48,7 @@ export function Caption({ namesOnlyFaults = false }: { readonly namesOnlyFaults?
     useShallow((state) => {
       const customText = override ?? flowCaption;
       if (customText) return plainCaption(customText);
-      if (loaded) return loaded.captionText(words, state, namesOnlyFaults);
+      if (loaded) return loaded.currentCaption(words, state, namesOnlyFaults);
       const { guided } = state;
       return (
         guided?.script.captionText?.(words, guided, state) ??

@@ -1,5 +1,5 @@
 import { useApp } from '../kit/context.ts';
-import { useFlowWords, useTracedPayment } from '../wording/use-flows.ts';
+import { useFlowWords, useFollowedPayment } from '../wording/use-flows.ts';
 
 /**
  * Returns a caption about flows (payments that are handled in stages), such as how far the selected
@@ -7,7 +7,7 @@ import { useFlowWords, useTracedPayment } from '../wording/use-flows.ts';
  */
 export function useFlowCaption(): string | null {
   const flowContext = useFlowWords();
-  const trail = useTracedPayment();
+  const trail = useFollowedPayment();
   return useApp(({ summary, seekStatus, rewinding }) =>
     flowContext && seekStatus === null && !rewinding
       ? flowContext.format.flowCaption(flowContext, summary, trail)

@@ -31,7 +31,7 @@ import { memoizedSelector } from '../kit/recomputed-on.ts';
 import { modeWithLevelsText } from '../wording/caption-text.ts';
 import { useComparedApps } from '../compare/compared-apps.ts';
 import { enabledBugs } from '../../app/run/fault-status.ts';
-import { mainService } from '../../worker/shared/groups.ts';
+import { mainServiceSettings } from '../../worker/shared/groups.ts';
 import { safeguardsSwitchedOff, modeWithoutSafeguardsText } from '../wording/safeguards.ts';
 
 type Naming = Pick<ShellContext, 'system' | 'words'>;
@@ -40,7 +40,7 @@ type Naming = Pick<ShellContext, 'system' | 'words'>;
  * Looks up `key` in the texts of the loaded system (a model of a real service). Returns undefined
  * if there is no such text.
  */
-export const systemMessage = (
+export const lookUpSystemText = (
   { system }: Pick<Naming, 'system'>,
   key: string,
 ): string | undefined => (system && Object.hasOwn(system.text, key) ? system.text[key] : undefined);
@@ -58,8 +58,8 @@ export function optionLabel(
   const key = sliderId === null ? `choice.${id}` : `slider.${sliderId}.${id}`;
   const usual = mode && shell.words.rules[mode];
   return {
-    name: systemMessage(shell, key) ?? usual?.technicalName ?? id,
-    gloss: systemMessage(shell, `${key}.gloss`) ?? usual?.plainName,
+    name: lookUpSystemText(shell, key) ?? usual?.technicalName ?? id,
+    gloss: lookUpSystemText(shell, `${key}.gloss`) ?? usual?.plainName,
   };
 }
 
@@ -101,7 +101,7 @@ export function useControlShortcuts(control: ChoiceControl): void {
  * Returns the control whose options the side-by-side view compares: the system's own choices, or
  * the replication modes.
  */
-export function useComparedChoices(): ChoiceControl {
+export function useComparisonChoiceControl(): ChoiceControl {
   const record = useShell().system?.record;
   const scenario = useApp((state) => state.scenario);
   return useMemo(() => comparisonChoiceControl(record, scenario), [record, scenario]);
@@ -113,7 +113,7 @@ export function useComparedChoices(): ChoiceControl {
  */
 export function useModeName(mode: Mode | undefined): string | undefined {
   const shell = useShell();
-  const choices = useComparedChoices();
+  const choices = useComparisonChoiceControl();
   const scenario = useApp((state) => state.scenario);
   if (!mode) return undefined;
   const option = optionForMode(choices, scenario, mode) ?? { id: mode, mode, settings: [] };
@@ -140,7 +140,7 @@ function layoutOf(state: ChoiceState): string {
   const layout = replicaLayoutOf(state.run);
   if (!layout.ok) return '';
   const { n, perRegion = Infinity } =
-    (hasConsistencyLevels(currentMode(state)) && mainService(state.scenario).dynamo) || {};
+    (hasConsistencyLevels(currentMode(state)) && mainServiceSettings(state.scenario).dynamo) || {};
   const { map, counts } = layout.value;
   return String(
     n !== undefined && n < totalReplicaCount(counts)

@@ -1,5 +1,5 @@
 import { isPlayground } from '../../app/state/destinations.ts';
-import type { Playground } from '../../app/state/state.ts';
+import type { PlaygroundMap } from '../../app/state/state.ts';
 import { useApp, useShell } from '../kit/context.ts';
 import { useRunName } from './controls.ts';
 
@@ -9,7 +9,7 @@ import { useRunName } from './controls.ts';
  */
 export function useRunTitle(): string {
   const { words, system } = useShell();
-  const map = useApp(({ run }) => isPlayground(run) && (run.scenario as Playground));
+  const map = useApp(({ run }) => isPlayground(run) && (run.scenario as PlaygroundMap));
   const scenario = useApp((state) => state.scenario.name);
   const { name: mode } = useRunName();
   return `${map ? words.navigation[map] : (system?.text['name'] ?? scenario)} · ${mode}`;

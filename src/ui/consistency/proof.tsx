@@ -1,8 +1,8 @@
-import type { Explanation } from '../../worker/check/messages.ts';
+import type { HistoryExplanation } from '../../worker/check/messages.ts';
 import { operationSentences, reasonSentences } from '../text/history-io/explanation-text.ts';
 import { useCheckerText } from './checker-text.tsx';
 
-export function ViolationProof({ explanation }: { readonly explanation: Explanation }) {
+export function ViolationProof({ explanation }: { readonly explanation: HistoryExplanation }) {
   return (
     <>
       <OperationSentences {...explanation} />
@@ -14,7 +14,7 @@ export function ViolationProof({ explanation }: { readonly explanation: Explanat
 export function OperationSentences({
   operations,
   elements,
-}: Pick<Explanation, 'operations' | 'elements'>) {
+}: Pick<HistoryExplanation, 'operations' | 'elements'>) {
   const { historyText } = useCheckerText();
   return (
     <ul className="plain-list judge-told">
@@ -29,7 +29,7 @@ export function OperationSentences({
  * Renders only the reasoning of a proof. The operations that the proof refers to are left to a
  * table or diagram next to it.
  */
-export function ProofReasoning({ explanation }: { readonly explanation: Explanation }) {
+export function ProofReasoning({ explanation }: { readonly explanation: HistoryExplanation }) {
   const { historyText } = useCheckerText();
   return reasonSentences(historyText, explanation).map((sentence) => (
     <p key={sentence}>{sentence}</p>

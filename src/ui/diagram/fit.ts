@@ -12,7 +12,7 @@ import { diagramLabels, laneName, constantRaftRole } from './labels.ts';
 import type { DiagramLabelContext } from './labels.ts';
 import { layOutDiagram } from './layout.ts';
 import type { DiagramLayout, LayoutSpace } from './layout.ts';
-import { CHIP_HEIGHT, LINE_HEIGHT_EM, estimateTextWidth, wrappedTextSize } from './measure.ts';
+import { CHIP_HEIGHT_EM, LINE_HEIGHT_EM, estimateTextWidth, wrappedTextSize } from './measure.ts';
 import type { Size } from './measure.ts';
 
 export interface DiagramFitOptions {
@@ -65,7 +65,7 @@ const HEADING_HEIGHT = 1.6;
  */
 const LABEL_OVERHANG = 0.8;
 /** The minimum distance between two lanes, for each direction of time. */
-const MIN_PITCH = { right: CHIP_HEIGHT + 0.15, down: 3.3 };
+const MIN_PITCH = { right: CHIP_HEIGHT_EM + 0.15, down: 3.3 };
 /**
  * The minimum length of an axis that is drawn to scale, so that labels do not take up most of it.
  */

@@ -8,7 +8,7 @@ import type { DiagramRequest, ValueMark, Micros, ShownValue } from '../../engine
 import type { Messages } from '../text/en.ts';
 import { duration, list, formatSimTime } from '../text/format.ts';
 import { nameOrId, personName, placeName, shortPlaceName } from '../text/names.ts';
-import { replicaLabelValueText } from '../kit/value-text.ts';
+import { signValueText } from '../kit/value-text.ts';
 import {
   requestedAmountOf,
   operationResultText,
@@ -109,7 +109,7 @@ function valueText(
 ): string {
   if (data === null) return '–';
   if (isPlain(context, key)) return plainText(context, key, data);
-  return replicaLabelValueText(
+  return signValueText(
     messagesForRequest(context.words, { service, op: { f: 'read', key } }),
     display,
     data,

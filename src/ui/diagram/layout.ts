@@ -13,7 +13,7 @@ import type { Diagram, DiagramMessage, Micros } from '../../engine/internal.ts';
 import { evenlySpacedAxis, proportionalTimeAxis } from './axis.ts';
 import type { TimeAxis, MinAxisDistance } from './axis.ts';
 import type { DiagramLabel } from './labels.ts';
-import { CHIP_HEIGHT, estimateLabelSize } from './measure.ts';
+import { CHIP_HEIGHT_EM, estimateLabelSize } from './measure.ts';
 
 /** The space that is available to a diagram, and how its time axis is drawn. */
 export interface LayoutSpace {
@@ -76,7 +76,7 @@ const MIN_PROGRESS = 0.06;
 /** The minimum length of an arrow along the time axis, so that no message seems to take no time. */
 const SLANT = 0.55;
 /** Half the thickness of a request's bar, for each direction of time. */
-export const REQUEST_BAR_HALF_WIDTH = { right: CHIP_HEIGHT / 2, down: 0.3 };
+export const REQUEST_BAR_HALF_WIDTH = { right: CHIP_HEIGHT_EM / 2, down: 0.3 };
 
 interface SizedLabel extends Omit<PlacedLabel, 'start'> {
   /** The distance from the start of the label to the point on the axis that the label refers to. */

@@ -14,7 +14,7 @@ const WIDTHS: readonly (readonly [letters: RegExp, width: number])[] = [
 const DEFAULT_LETTER_WIDTH = 0.54;
 export const LINE_HEIGHT_EM = 1.15;
 const PADDING = 0.7;
-export const CHIP_HEIGHT = 1.35;
+export const CHIP_HEIGHT_EM = 1.35;
 
 const widthCache = new Map<string, number>();
 const widthOfLetter = (letter: string): number => {
@@ -58,7 +58,10 @@ export function estimateLabelSize(chips: readonly LabelChip[], limit = Infinity)
   for (const { text, kind } of chips) {
     const icon = kind === 'leader' ? '✕ ' : '';
     const own = wrappedTextSize(icon + text, limit - PADDING);
-    const size = { width: own.width + PADDING, height: own.height + CHIP_HEIGHT - LINE_HEIGHT_EM };
+    const size = {
+      width: own.width + PADDING,
+      height: own.height + CHIP_HEIGHT_EM - LINE_HEIGHT_EM,
+    };
     const last = rows.at(-1);
     if (!last || last.width + size.width > limit) rows.push(size);
     else

@@ -1,6 +1,6 @@
 /** Hooks that provide the space-time diagram of the run on screen, and the text for its labels. */
 import { useMemo, useState } from 'react';
-import type { DiagramSnapshot, DiagramView } from '../../engine/internal.ts';
+import type { DiagramSnapshot, DiagramViewConfig } from '../../engine/internal.ts';
 import { useApp, useMessages } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
 import { displayedDataOf } from '../../worker/shared/focus.ts';
@@ -19,7 +19,7 @@ export function useDiagramLabelContext(showsTimes = false): DiagramLabelContext 
  * returned until the new one arrives, so that the picture does not flicker during playback or when
  * the selection changes.
  */
-export function useDiagram(view: Omit<DiagramView, 'view'>): DiagramSnapshot | null {
+export function useDiagram(view: Omit<DiagramViewConfig, 'view'>): DiagramSnapshot | null {
   const { service, key } = displayedDataOf(useApp((state) => state.scenario));
   const request = JSON.stringify({ mechanism: { view: 'diagram', ...view }, service, key });
   useMeasurementSubscription([request]);

@@ -1,5 +1,5 @@
 import type { RunSummary } from '../../app/state/state.ts';
-import type { LinkState } from './text/shapes.ts';
+import type { HostReachability } from './text/shapes.ts';
 import type { HostStatus } from './use-fault-panel-context.ts';
 import { matchesHostPair } from '../wording/host-pairs.ts';
 
@@ -12,12 +12,12 @@ type Network = Pick<RunSummary, 'faults' | 'groups'>;
  * fibre or a crash. Repairing the fibre or restarting the host would not help while that fault
  * remains.
  */
-export function linkStateBetween(
+export function reachabilityBetween(
   { faults, groups }: Network,
   hosts: readonly HostStatus[],
   from: string,
   to: string,
-): LinkState {
+): HostReachability {
   const blocked = faults.blocked.some(matchesHostPair(from, to));
   const held = faults.held.some(matchesHostPair(from, to));
   if (blocked && held) return 'both';

@@ -1,6 +1,6 @@
 import type { Notice } from '../../app/state/state.ts';
 import { interventionNoticeText } from '../wording/intervention-text.ts';
-import { messageText } from '../wording/message-intervention-text.ts';
+import { networkMessageName } from '../wording/message-intervention-text.ts';
 import type { FaultTextContext } from '../wording/fault-text-context.ts';
 
 /**
@@ -17,6 +17,8 @@ export const noSuchMessageNotice = (intervention: NonNullable<Notice['interventi
 export function faultNoticeText(context: FaultTextContext, notice: Notice): string | null {
   const { intervention, parameters } = notice;
   return intervention?.kind === 'message' && parameters['inVain'] === 1
-    ? context.text.message.inVain({ messageName: messageText(context, intervention.message) })
+    ? context.text.message.inVain({
+        messageName: networkMessageName(context, intervention.message),
+      })
     : interventionNoticeText(context, notice);
 }

@@ -11,8 +11,8 @@ import type { FaultSelection } from '../kit/screen.ts';
 import {
   CableFaultMarks,
   faultTags,
-  linkFaultTexts,
-  linkFaultTokens,
+  fibreFaultTexts,
+  fibreFaultCssTokens,
   hostFaultTexts,
 } from './map-marks.tsx';
 import { MessageFaultTool } from './message-tool.tsx';
@@ -101,9 +101,9 @@ export function faultMapLayers(props: {
       summary.faults.blocked.filter(([from]) => from === host).map(([, to]) => to),
     hostFaultsText: (host) => hostFaultTexts(context, summary, host, 'label').join(', '),
     cableFaultsText: (fibre) =>
-      linkFaultTexts(context, summary, fibre).join(', ') || (cableDelays?.[fibre]?.tag ?? ''),
+      fibreFaultTexts(context, summary, fibre).join(', ') || (cableDelays?.[fibre]?.tag ?? ''),
     faultKeywordsOf: (fibre) =>
-      `${cableDelays?.[fibre.id]?.isSlow ? 'slow' : ''} ${linkFaultTokens(summary, fibre)}`.trim(),
+      `${cableDelays?.[fibre.id]?.isSlow ? 'slow' : ''} ${fibreFaultCssTokens(summary, fibre)}`.trim(),
     hostActions: (host) => replicaMenuActions(menuContext, host),
     cableActions: (fibre) => cableMenuActions(menuContext, fibre),
     clientActions: (client) => clientMoveActions(menuContext, client),

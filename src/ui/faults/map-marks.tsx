@@ -224,7 +224,7 @@ function pathBetween(
 /**
  * Returns a fibre's faults as space-separated tokens for the stylesheet, or '' if there are none.
  */
-export function linkFaultTokens(
+export function fibreFaultCssTokens(
   { faults, cutPositions }: RunSummary,
   { id, a, b }: { id: string; a: string; b: string },
 ): string {
@@ -242,7 +242,7 @@ export function linkFaultTokens(
 }
 
 /** Returns a short text for each fault of a fibre. */
-export function linkFaultTexts(
+export function fibreFaultTexts(
   { text, scenario }: FaultTextContext,
   { faults }: RunSummary,
   fibre: string,
@@ -320,13 +320,13 @@ export function faultTags(
     // On a phone, leave the word "storm" out of the tag, because the waves drawn on the cable
     // already show it.
     const text =
-      linkFaultTexts(textContext, summary, subject)
+      fibreFaultTexts(textContext, summary, subject)
         .filter((part) => layout.kind !== 'phone' || part !== textContext.text.tag.storm)
         .join(' · ') ||
       usual ||
       '';
     // A one-way cable has arrows drawn in its middle, so move the tag away from there.
-    const position = linkFaultTokens(summary, { id: subject, a, b }).includes('one-way')
+    const position = fibreFaultCssTokens(summary, { id: subject, a, b }).includes('one-way')
       ? 320
       : 500;
     return { id: `fault ${subject}`, on: 'link', subject, position, text } as const;

@@ -2,7 +2,7 @@ import type { Micros, OperationRecord } from '../../engine/internal.ts';
 import { messageNameOf, messageIntervention } from '../../app/run/in-flight.ts';
 import type { App, FlightFrame, Frame } from '../../app/state/app.ts';
 import type { MapAction } from '../map/components/picked-button.tsx';
-import { messageText } from '../wording/message-intervention-text.ts';
+import { networkMessageName } from '../wording/message-intervention-text.ts';
 import { requestLabel } from '../wording/phone-text.ts';
 import { capitalize } from '../wording/fault-text-context.ts';
 import type { FaultTextContext } from '../wording/fault-text-context.ts';
@@ -16,7 +16,7 @@ export function inFlightMessageText(
   flight: FlightFrame,
   operations: readonly OperationRecord[],
 ): string {
-  const text = capitalize(messageText(context, messageNameOf(context.scenario, flight)));
+  const text = capitalize(networkMessageName(context, messageNameOf(context.scenario, flight)));
   const asked = operations.find(({ id }) => id === flight.serves);
   if (!asked) return text;
   return `${text} · ${requestLabel(context.words, asked)}`;

@@ -12,7 +12,7 @@ import { useApp } from '../kit/context.ts';
 import { ActionMenu } from '../map/components/picked-button.tsx';
 import type { MapAction } from '../map/components/picked-button.tsx';
 import type { FaultTextContext } from '../wording/fault-text-context.ts';
-import { messageText } from '../wording/message-intervention-text.ts';
+import { networkMessageName } from '../wording/message-intervention-text.ts';
 import { noSuchMessageNotice } from './intervention-notice.ts';
 import { inFlightMessageText, messageActions } from './message-actions.ts';
 import { useMapTap } from './use-map-tap.ts';
@@ -221,7 +221,7 @@ function NoSuchMessageNote({ textContext }: ToolProps) {
     ({ at, kind }) => kind === 'message' && inVain?.includes(at),
   );
   if (intervention?.kind !== 'message') return null;
-  const messageName = messageText(textContext, intervention.message);
+  const messageName = networkMessageName(textContext, intervention.message);
   return <p className="map-in-vain">{textContext.text.message.notHere({ messageName })}</p>;
 }
 

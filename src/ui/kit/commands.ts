@@ -2,7 +2,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { App } from '../../app/state/app.ts';
 import type { PanelId } from '../../app/state/state.ts';
-import { oneWayBlockIntervention, MODES } from '../../engine/internal.ts';
+import { oneWayBlockIntervention, SWITCHABLE_MODES } from '../../engine/internal.ts';
 import type { Scenario } from '../../engine/internal.ts';
 import { currentMode } from '../../app/run/main-service.ts';
 import {
@@ -100,7 +100,12 @@ const stepHandler =
 function nextMode({ app: { store, actions } }: KeyContext): void {
   const state = store.getState();
   if (currentPrompt(state) === 'mode') actions.proceed();
-  else actions.setMode(MODES[(MODES.indexOf(currentMode(state)) + 1) % MODES.length] ?? 'cp');
+  else
+    actions.setMode(
+      SWITCHABLE_MODES[
+        (SWITCHABLE_MODES.indexOf(currentMode(state)) + 1) % SWITCHABLE_MODES.length
+      ] ?? 'cp',
+    );
 }
 
 /**
@@ -209,7 +214,7 @@ export const isPanelKey = (key: string): boolean =>
   featureShortcuts().some((shortcut) => 'panel' in shortcut && shortcut.key === key.toLowerCase());
 
 /** Runs the key's command and returns whether it was handled. Ignores auto-repeat unless the command allows it. */
-export function runShortcut(
+export function handleShortcutKey(
   { key, shiftKey, repeat }: KeyboardEvent,
   context: KeyContext,
 ): boolean {

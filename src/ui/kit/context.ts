@@ -61,11 +61,11 @@ export interface ShellContext {
 }
 
 /** The React context that provides the `ShellContext`. Read it with `useShell`. */
-export const Shell = createContext<ShellContext | null>(null);
+export const ShellProvider = createContext<ShellContext | null>(null);
 
 /** Returns the app, the translated text and the view state that all components share. */
 export function useShell(): ShellContext {
-  const shell = use(Shell);
+  const shell = use(ShellProvider);
   if (!shell) throw new Error('outside the shell');
   return shell;
 }

@@ -16,7 +16,7 @@ import type {
   Run,
   SafeguardId,
   Scenario,
-  ScriptedBug,
+  TaughtBug,
 } from '../../engine/internal.ts';
 import type { Lesson } from '../../formats/lesson/types.ts';
 import type { LessonPosition } from '../../formats/link/lesson.ts';
@@ -126,7 +126,7 @@ export interface FeatureServices {
    */
   readonly loadComparisonStage: ChunkLoader<{
     readonly ComparisonView: ComponentType<{ readonly text: CompareMessages }>;
-    readonly SharedRequests: ComponentType<{
+    readonly SharedRequestButtons: ComponentType<{
       readonly text: CompareMessages;
       readonly isInMenu: boolean;
     }>;
@@ -155,18 +155,18 @@ export interface FeatureServices {
    * Loads the whiteboard's guided stories (sequences of captioned steps), which are listed beside
    * its puzzles.
    */
-  readonly loadBoardStories: ChunkLoader<readonly ListedItem[]>;
+  readonly loadBoardStories: ChunkLoader<readonly ChecklistItem[]>;
   /** Plays a scripted run that shows what a safeguard prevents, or what a bug breaks. */
   readonly openSafeguardAnswer: (
     shell: ShellContext,
-    subject: { readonly safeguard: SafeguardId } | { readonly bug: ScriptedBug },
+    subject: { readonly safeguard: SafeguardId } | { readonly bug: TaughtBug },
   ) => void;
   /** Loads a function that looks up the lesson being played. */
   readonly loadLessonFinder: ChunkLoader<(place: LessonPosition) => Parsed<Lesson>>;
 }
 
 /** An item that the user can open from a list. The list shows a tick beside it once it is done. */
-export interface ListedItem {
+export interface ChecklistItem {
   readonly title: string;
   readonly isDone: (app: App) => boolean;
   readonly open: (app: App) => void;

@@ -39,7 +39,7 @@ async function trackPending<Part>(loading: Promise<Part>): Promise<Part> {
 }
 
 /** Loads and caches a chunk. A failed load is retried on the next call. */
-export async function preload<Part>(
+export async function preloadChunk<Part>(
   load: ChunkLoader<Part>,
   language: Language,
   subject: ValueSubject = 'rupees',
@@ -71,7 +71,7 @@ export function useLazy<Part>(
     let wanted = true;
     const stop = retryWithBackoff(async () => {
       try {
-        const loaded = await preload(load, language, subject);
+        const loaded = await preloadChunk(load, language, subject);
         if (wanted) setPart(() => loaded);
       } catch (error) {
         if (!onMissing) throw error;

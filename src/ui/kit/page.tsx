@@ -6,7 +6,7 @@ import { ToolIcon } from './icons/icons.tsx';
 import { PanelFrameContext } from './panel/panel.tsx';
 import { linkGlossaryTerms } from './terms.tsx';
 import { useReportPageDrawn } from './use-page-drawn.ts';
-import { useRestorePageView } from './use-page-view.ts';
+import { useRestorePageViewState } from './use-page-view.ts';
 import './page.css';
 
 /**
@@ -30,7 +30,7 @@ export function Page(props: {
     if (!main.current?.contains(document.activeElement)) main.current?.focus();
   }, []);
   useReportPageDrawn();
-  useRestorePageView(main);
+  useRestorePageViewState(main);
   useEscapeToRun();
   return (
     <main

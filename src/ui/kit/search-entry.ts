@@ -57,10 +57,10 @@ export interface SearchableContent {
 }
 
 /** The lists on the Learn page, in display order. An empty list is not shown. */
-export const LEARN_KINDS = ['question', 'database', 'story', 'puzzle'] as const;
+export const LEARN_ENTRY_KINDS = ['question', 'database', 'story', 'puzzle'] as const;
 
 export interface LearnEntry extends Pick<SearchEntry, 'id' | 'title' | 'open'> {
-  readonly kind: (typeof LEARN_KINDS)[number];
+  readonly kind: (typeof LEARN_ENTRY_KINDS)[number];
   readonly hint?: string;
   /** The heading of the collapsible group in which the entry is listed. */
   readonly topic?: string;

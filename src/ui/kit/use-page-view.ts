@@ -7,7 +7,7 @@
 import { useEffect } from 'react';
 import type { RefObject } from 'react';
 import { historyEntryPageView, updateHistoryEntry } from '../../app/routes/browser-history.ts';
-import type { ControlKey, PageViewState } from '../../app/state/page.ts';
+import type { PageControlId, PageViewState } from '../../app/state/page.ts';
 
 const CONTROLS = 'summary, button, a';
 const EXPANDED = 'details[open] > summary, [aria-expanded=true]:not([aria-haspopup])';
@@ -17,7 +17,7 @@ const controlsWithLabel = (main: HTMLElement, label: string): HTMLElement[] =>
     (control) => control.textContent === label,
   );
 
-function keyOf(main: HTMLElement, control: HTMLElement): ControlKey {
+function keyOf(main: HTMLElement, control: HTMLElement): PageControlId {
   const label = control.textContent;
   return [label, controlsWithLabel(main, label).indexOf(control)];
 }
@@ -39,7 +39,7 @@ function viewOf(main: HTMLElement, pressed: HTMLElement): PageViewState {
  * does nothing, if that control has not been rendered yet.
  */
 function restoreView(main: HTMLElement, { scrollTop, expanded, pressed }: PageViewState): boolean {
-  const find = ([label, index]: ControlKey) => controlsWithLabel(main, label)[index];
+  const find = ([label, index]: PageControlId) => controlsWithLabel(main, label)[index];
   const control = pressed && find(pressed);
   if (pressed && !control) return false;
   for (const toggle of expanded.map(find)) {
@@ -54,7 +54,7 @@ function restoreView(main: HTMLElement, { scrollTop, expanded, pressed }: PageVi
 }
 
 /** Restores the page's expanded sections, scroll position and focus when the user returns to it. */
-export function useRestorePageView(page: RefObject<HTMLElement | null>): void {
+export function useRestorePageViewState(page: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const main = page.current!;
     const view = historyEntryPageView();

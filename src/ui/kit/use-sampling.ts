@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { createSamplingJob } from '../../app/jobs/sampling.ts';
 import type { SampleRequest, SamplingJob } from '../../app/jobs/sampling.ts';
 
-/** Caches the latest measurements for each `name` given to `useSampling`, so a reopened panel shows them at once. */
+/** Caches the latest measurements for each `name` given to `useBackgroundSampling`, so a reopened panel shows them at once. */
 const latest = new Map<string, { readonly key: string; readonly sampling: SamplingJob }>();
 
 function samplingOf(name: string, samples: readonly SampleRequest[]): SamplingJob {
@@ -14,7 +14,7 @@ function samplingOf(name: string, samples: readonly SampleRequest[]): SamplingJo
 }
 
 /** Simulates and measures `samples` in the background while the component is mounted. */
-export function useSampling(name: string, samples: readonly SampleRequest[]) {
+export function useBackgroundSampling(name: string, samples: readonly SampleRequest[]) {
   const sampling = samplingOf(name, samples);
   const { store, start, stop } = sampling;
   useEffect(() => {

@@ -18,7 +18,7 @@ export function displayValueText(
  * Returns the short text for a replica's label on the map. Uses `shown` if it is non-empty, and
  * otherwise the number `valueSeen`.
  */
-export const replicaLabelValueText = (
+export const signValueText = (
   words: Messages,
   shown: DisplayValue | null,
   valueSeen: number,

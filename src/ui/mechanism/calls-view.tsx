@@ -5,7 +5,7 @@
 import { rupees } from '../text/format.ts';
 import { useApp } from '../kit/context.ts';
 import { paymentStatusText } from '../wording/flow-text.ts';
-import { useFlowWords, useTracedPayment } from '../wording/use-flows.ts';
+import { useFlowWords, useFollowedPayment } from '../wording/use-flows.ts';
 import { useDiagram } from '../diagram/use-diagram.ts';
 import { DiagramView } from './diagram-view.tsx';
 import type { MechanismTextContext } from './labels.ts';
@@ -30,7 +30,7 @@ function Money({
 
 export function ServiceCallsView({ labels }: { readonly labels: MechanismTextContext }) {
   const flowText = useFlowWords();
-  const trail = useTracedPayment();
+  const trail = useFollowedPayment();
   const inFlight = useApp(({ summary }) => summary.flows?.inFlight ?? null);
   const snapshot = useDiagram({ about: trail ? [trail.operation.id] : [] });
   // The diagram shows only the client's first answer. A client that was told "outcome unknown" asks

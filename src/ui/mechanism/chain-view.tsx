@@ -7,7 +7,7 @@ import { layOutBlockLanes } from './block-lanes.ts';
 import type { ChainLane } from './block-lanes.ts';
 import { hostLatitude } from './labels.ts';
 import type { MechanismTextContext } from './labels.ts';
-import { MechanismFigure, RequestNote } from './parts.tsx';
+import { MechanismFigure, RequestActionAndResult } from './parts.tsx';
 import './chain.css';
 
 interface Props {
@@ -90,7 +90,7 @@ function Fork({
       </div>
       <p>
         {writes.map((request) => (
-          <RequestNote key={request.id} labels={labels} request={request} />
+          <RequestActionAndResult key={request.id} labels={labels} request={request} />
         ))}
         {isDiscarded && undone > writes.length && <b data-tone="bad">{log.undone(undone)}</b>}
       </p>

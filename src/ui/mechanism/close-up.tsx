@@ -10,7 +10,7 @@ import { personName } from '../text/names.ts';
 import { useMessages } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
 import { RIDER_ICON } from './rider.tsx';
-import { STALE_POSITION_AGE, useJourney } from './use-journey.ts';
+import { STALE_POSITION_AGE, useRiderJourney } from './use-journey.ts';
 import './close-up.css';
 
 /** The length of route in the close-up view, in seconds of travel. Older positions are drawn at its edge. */
@@ -19,7 +19,7 @@ const SECONDS_SHOWN = 60;
 export function RiderCloseUp({ track }: { readonly track: TrackSettings }) {
   const words = useMessages();
   const text = useLazy(loadTrackMessages);
-  const { position: at, lastRead: dot, isRefused } = useJourney(track);
+  const { position: at, lastRead: dot, isRefused } = useRiderJourney(track);
   if (!text) return null;
   const shown = (track.speed / 3.6) * SECONDS_SHOWN;
   const share = (metres: number): number => Math.max(0, 1 - (at - metres) / shown);

@@ -2,7 +2,7 @@
  * Charts the load over time against one machine's capacity. Bars below the chart show the results
  * of the requests.
  */
-import type { MachineLoad, LoadResult, LoadSnapshot } from '../../engine/internal.ts';
+import type { MachineLoad, LoadRequestResult, LoadSnapshot } from '../../engine/internal.ts';
 import { count, shortDuration } from '../text/format.ts';
 import { placeName } from '../text/names.ts';
 import { resultCountTexts } from '../text/scoreboard.ts';
@@ -18,7 +18,7 @@ interface Props {
 
 /** The kinds of work, in the order in which the chart stacks them from the bottom up. */
 const KINDS = ['requests', 'replication', 'checks'] as const;
-const RESULTS: readonly (readonly [LoadResult, StatusTone])[] = [
+const RESULTS: readonly (readonly [LoadRequestResult, StatusTone])[] = [
   ['ok', 'ok'],
   ['waiting', 'plain'],
   ['late', 'wait'],

@@ -9,10 +9,10 @@ import { mechanismTextPrefix, readingsInTemplate } from '../../engine/internal.t
 import type { Mechanism, MechanismSnapshot, ExerciseTrial } from '../../engine/internal.ts';
 import { useApp, useShell } from '../kit/context.ts';
 import { useMeasured, widthAndFontSize } from '../kit/use-measured.ts';
-import { fillMetricTemplate } from '../text/readings.ts';
+import { fillReadingTemplate } from '../text/readings.ts';
 import { useDiagram } from '../diagram/use-diagram.ts';
 import { useValueHeldDuringSeek } from '../story/use-on-screen.ts';
-import { useReadings, useMeasurementSubscription } from '../systems/system.ts';
+import { useReadingValues, useMeasurementSubscription } from '../systems/system.ts';
 import { displayedDataOf } from '../../worker/shared/focus.ts';
 import './mechanism.css';
 import { ServiceCallsView } from './calls-view.tsx';
@@ -61,7 +61,7 @@ function useCustomText(
   );
   if (isFree && mechanism.id !== undefined)
     for (const name of DEMO_TEXT_NAMES) templates.delete(prefix + name);
-  const live = useReadings(trial ? [] : [...templates.values()].flatMap(readingsInTemplate));
+  const live = useReadingValues(trial ? [] : [...templates.values()].flatMap(readingsInTemplate));
   const values = trial?.values ?? live;
   return (name) => {
     const template = templates.get(prefix + name);
@@ -74,7 +74,7 @@ function useCustomText(
       template.startsWith('{') &&
       values?.[readingsInTemplate(template)[0]!] === 0;
     return values && !isEmpty
-      ? fillMetricTemplate(words, template, system!.record.readings, values)
+      ? fillReadingTemplate(words, template, system!.record.readings, values)
       : '\u00a0';
   };
 }

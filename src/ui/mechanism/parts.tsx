@@ -67,7 +67,7 @@ export function RowName(props: {
   );
 }
 
-export function RequestNote({
+export function RequestActionAndResult({
   labels,
   request,
 }: {

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { Micros, OperationRecord, TrackSettings } from '../../engine/internal.ts';
 import { useApp, useShell } from '../kit/context.ts';
-import { trackLength, trackPosition } from '../systems/track-position.ts';
+import { trackLengthMetres, trackPositionMetres } from '../systems/track-position.ts';
 
 /** A position that is older than this is marked as stale. */
 export const STALE_POSITION_AGE: Micros = 10_000_000;
@@ -10,7 +10,7 @@ export const STALE_POSITION_AGE: Micros = 10_000_000;
  * The state of a moving client, such as a delivery rider, at the current simulated time. Positions
  * are in metres from the start of its route.
  */
-export interface Journey {
+export interface RiderJourney {
   readonly length: number;
   readonly key: string;
   readonly position: number;
@@ -31,7 +31,7 @@ export interface Journey {
   readonly sinceLastWrite: Micros | null;
 }
 
-export function useJourney(track: TrackSettings): Journey {
+export function useRiderJourney(track: TrackSettings): RiderJourney {
   const { scenario } = useShell().system!.record;
   const clients = useApp((state) => state.scenario.clients);
   const summary = useApp((state) => state.summary);
@@ -46,7 +46,7 @@ export function useJourney(track: TrackSettings): Journey {
           (operation.op.f === 'read') === isRead &&
           operation.outcome !== null,
       );
-    const at = (ms: number): number => trackPosition(track, scenario, ms);
+    const at = (ms: number): number => trackPositionMetres(track, scenario, ms);
     const values = finished(track.watcher, true).map(({ outcome, seen }) =>
       outcome === 'ok' ? (seen?.data ?? null) : null,
     );
@@ -54,7 +54,7 @@ export function useJourney(track: TrackSettings): Journey {
     const furthest = values.reduce<number>((most, value) => Math.max(most, value ?? 0), 0);
     const write = finished(track.client, false).at(-1);
     return {
-      length: trackLength(track, scenario),
+      length: trackLengthMetres(track, scenario),
       key,
       position: at(time / 1000),
       lastRead:

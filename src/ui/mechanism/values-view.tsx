@@ -15,7 +15,7 @@ import { displayedDataOf } from '../../worker/shared/focus.ts';
 import { useValueHeldDuringSeek } from '../story/use-on-screen.ts';
 import { hostLatitude, worstResultTone, valueText } from './labels.ts';
 import type { MechanismTextContext } from './labels.ts';
-import { MechanismFigure, RequestNote, RowName } from './parts.tsx';
+import { MechanismFigure, RequestActionAndResult, RowName } from './parts.tsx';
 import './values.css';
 
 const MAX_SIDES = 3;
@@ -143,7 +143,7 @@ function Side(props: {
         {!isNamed && writes > 0 && <span>{isSum ? signed(labels, change) : written} </span>}
       </p>
       <small className="values-note">
-        {request && <RequestNote labels={labels} request={request} />}
+        {request && <RequestActionAndResult labels={labels} request={request} />}
         {side.isDeclinedLater && <b data-tone="bad">{text.values.declinedLater} </b>}
         {unapplied > 0 && !side.isDeclinedLater && (
           <span className="values-unapplied">

@@ -5,7 +5,7 @@
 import type { Scenario, SessionStatus } from '../../engine/internal.ts';
 import { displayedDataOf, focusOptions } from '../../app/run/focus.ts';
 
-export const DISPLAYED_GUARANTEES = [
+export const DISPLAYED_SESSION_GUARANTEES = [
   'read-your-writes',
   'monotonic-reads',
   'monotonic-writes',

@@ -1,20 +1,20 @@
 import { useLazy } from '../kit/lazy.ts';
-import { useMeteredColumns } from '../systems/columns.tsx';
+import { useColumnsShownAsMeters } from '../systems/columns.tsx';
 import { SystemMeters } from '../systems/system-meters.tsx';
-import { LoadedMeters } from './meters.tsx';
+import { MetersWithText } from './meters.tsx';
 import { loadDashboardMessages } from './text/load.ts';
 
 /** Renders a compact copy of the run's meters, for use inside a panel that covers the dashboard. */
 export function CompactMeters() {
   const text = useLazy(loadDashboardMessages);
-  const columns = useMeteredColumns();
+  const columns = useColumnsShownAsMeters();
   if (!text) return null;
   return (
     <section className="headline-figures" aria-label={text.headline}>
       {columns.length > 0 ? (
         <SystemMeters columns={columns} />
       ) : (
-        <LoadedMeters text={text} runName={text.headline} isBrief hasControls={false} />
+        <MetersWithText text={text} runName={text.headline} isBrief hasControls={false} />
       )}
     </section>
   );

@@ -8,7 +8,7 @@ import { linkGlossaryTerms } from '../kit/terms.tsx';
 import { Meter } from './meter.tsx';
 import { useMeterReadings } from './use-readings.ts';
 import { useSeeWhyHandler } from './use-see-why.ts';
-import { useDashboardView } from './view.ts';
+import { useDashboardData } from './view.ts';
 import './meters.css';
 
 interface MetersProps {
@@ -36,17 +36,17 @@ interface MetersProps {
  */
 export function Meters(props: MetersProps) {
   const text = useLazy(loadDashboardMessages);
-  return text && <LoadedMeters text={text} {...props} />;
+  return text && <MetersWithText text={text} {...props} />;
 }
 
 /** Renders the two meters for a caller that has already loaded their text. */
-export function LoadedMeters({
+export function MetersWithText({
   text,
   isBrief = false,
   runName,
   hasControls = true,
 }: MetersProps & { readonly text: DashboardMessages }) {
-  const view = useDashboardView(text);
+  const view = useDashboardData(text);
   const { availability, consistency } = useMeterReadings(view);
   const { openPanel } = useActions();
   const seeWhy = useSeeWhyHandler(view.metrics);

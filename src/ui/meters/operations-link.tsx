@@ -4,7 +4,7 @@ import { useActions } from '../kit/context.ts';
 import { NumberButton } from '../kit/buttons.tsx';
 import './operations-link.css';
 
-export function OperationsLink({
+export function OperationCountButton({
   count,
   ids,
   children,

@@ -2,8 +2,8 @@ import { isTunableMode } from '../../app/run/main-service.ts';
 import { useActions, useApp, useShell } from '../kit/context.ts';
 import { toggleSideBySide } from '../compare/side-by-side.ts';
 import { otherModeText } from '../wording/other-mode-text.ts';
-import { windowLabel } from '../wording/outcomes.ts';
-import { QuorumSteppers, firstWhatIfTab } from '../mode/mode.tsx';
+import { windowLabelNamingCrash } from '../wording/outcomes.ts';
+import { LazyQuorumControls, firstWhatIfTab } from '../mode/mode.tsx';
 import { useOtherModeResults } from './use-other-mode.ts';
 import type { DashboardViewProps } from './view.ts';
 
@@ -21,7 +21,7 @@ export function OtherModeRow({ view }: DashboardViewProps) {
   const hasSteppers = !system && isTunableMode(view.mode);
   return (
     <div className="other-mode" data-steppers={hasSteppers || undefined}>
-      {hasSteppers ? <QuorumSteppers /> : <Sentence view={view} />}
+      {hasSteppers ? <LazyQuorumControls /> : <Sentence view={view} />}
       <div className="other-mode-tools">
         {!system && (
           <button type="button" onClick={() => openPanel(firstTab)}>
@@ -44,7 +44,7 @@ function Sentence({ view }: DashboardViewProps) {
   const isOver = window.kind === 'fault' && window.until !== null;
   return (
     <p className="other-mode-sentence">
-      {sentence && (isOver ? `${windowLabel(words, window)}, ${sentence}` : sentence)}
+      {sentence && (isOver ? `${windowLabelNamingCrash(words, window)}, ${sentence}` : sentence)}
     </p>
   );
 }

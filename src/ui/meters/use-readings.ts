@@ -2,10 +2,10 @@ import { inLesson } from '../../app/player/guided.ts';
 import { displayedDataOf, focusOptions } from '../../app/run/focus.ts';
 import type { Scenario } from '../../engine/internal.ts';
 import { useApp, useShell } from '../kit/context.ts';
-import { systemMessage } from '../choices/controls.ts';
+import { lookUpSystemText } from '../choices/controls.ts';
 import { useVerdicts } from './use-verdict.ts';
 import { showsWrongBalanceOnPhone } from '../wording/expected-balance.ts';
-import { availabilityMeter, consistencyMeter } from '../wording/meters.ts';
+import { availabilityMeterContent, consistencyMeterContent } from '../wording/meters.ts';
 import type { DashboardData } from './view.ts';
 
 /**
@@ -19,7 +19,7 @@ function useCountedService(scenario: Scenario): string | undefined {
     shell.system?.record.views?.length === 1 &&
     focusOptions(scenario).some((option) => option.service !== service);
   return isOneOfMany && !isFlow && !hasFrontServices
-    ? systemMessage(shell, `service.${service}`)
+    ? lookUpSystemText(shell, `service.${service}`)
     : undefined;
 }
 
@@ -31,10 +31,15 @@ export function useMeterReadings(view: DashboardData) {
   const isPhoneWrong = useApp(({ summary }) => showsWrongBalanceOnPhone(summary));
   const isScripted = useApp(inLesson);
   const service = useCountedService(scenario);
-  const availability = availabilityMeter(view);
+  const availability = availabilityMeterContent(view);
   const scope = service ? [text.availability.only({ service })] : [];
   return {
     availability: { ...availability, notes: [...availability.notes, ...scope] },
-    consistency: consistencyMeter(view, { verdicts, expectedBalance, isPhoneWrong, isScripted }),
+    consistency: consistencyMeterContent(view, {
+      verdicts,
+      expectedBalance,
+      isPhoneWrong,
+      isScripted,
+    }),
   };
 }

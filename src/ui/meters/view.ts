@@ -16,7 +16,7 @@ export interface DashboardViewProps {
  * Returns the scenario, metrics and text that the dashboard displays. During a replay, the metrics
  * are those of the part that has been replayed so far.
  */
-export function useDashboardView(text: DashboardMessages): DashboardData {
+export function useDashboardData(text: DashboardMessages): DashboardData {
   const [scenario, metrics, mode] = useApp(
     useShallow((state) => [
       (state.replayProgress ?? state).scenario,

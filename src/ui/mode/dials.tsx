@@ -12,14 +12,14 @@ import { useActions, useApp, useMessages, useShell } from '../kit/context.ts';
 import {
   applyControlOption,
   optionLabel,
-  systemMessage,
+  lookUpSystemText,
   useControlShortcuts,
   useSelectedOption,
 } from '../choices/controls.ts';
 import { useLazy } from '../kit/lazy.ts';
 import { OptionSelect } from '../choices/option-select.tsx';
 import { fillInSettings } from '../wording/setting-text.ts';
-import { ModeDetails, SettingsButton } from './mode.tsx';
+import { ModeDetails, WhatIfButton } from './mode.tsx';
 import './dials.css';
 
 export function SystemSliders({
@@ -43,12 +43,12 @@ export function SystemSliders({
       {(record.views?.length ?? 0) > 1 && <ViewSelect record={record} />}
       {(sliders.length > maxSliders ? [] : sliders).map((slider) => (
         <label key={slider.sliderId}>
-          {systemMessage(shell, `slider.${slider.sliderId}`) ?? slider.sliderId}
+          {lookUpSystemText(shell, `slider.${slider.sliderId}`) ?? slider.sliderId}
           {slider.ordered ? <Range control={slider} /> : <OptionSelect control={slider} />}
         </label>
       ))}
       {children}
-      <SettingsButton iconOnly panel={sliders.length > 0 ? 'sliders' : undefined} />
+      <WhatIfButton iconOnly panel={sliders.length > 0 ? 'sliders' : undefined} />
     </div>
   );
 }
@@ -67,7 +67,7 @@ export function SystemSlidersWithStrategy({ record }: { readonly record: SystemR
     <div className="mode">
       <SystemSliders record={record}>
         {choices.options.length > 0 && (
-          <OptionSelect control={choices} label={systemMessage(shell, 'choices') ?? ask} />
+          <OptionSelect control={choices} label={lookUpSystemText(shell, 'choices') ?? ask} />
         )}
       </SystemSliders>
       {choices.options.some(({ mode }) => mode) && <ModeDetails />}
@@ -115,7 +115,7 @@ function ViewSelect({ record }: { readonly record: SystemRecord }) {
   // no change event.
   const isOtherKey = scenario.shown !== undefined && scenario.shown.key !== view?.key;
   const gloss = fillInSettings(
-    systemMessage(shell, `view.${view?.service}.${view?.key}.gloss`),
+    lookUpSystemText(shell, `view.${view?.service}.${view?.key}.gloss`),
     scenario,
   );
   return (
@@ -135,7 +135,7 @@ function ViewSelect({ record }: { readonly record: SystemRecord }) {
         )}
         {views.map(({ service, key }, index) => (
           <option key={index} value={index}>
-            {systemMessage(shell, `view.${service}.${key}`) ?? key}
+            {lookUpSystemText(shell, `view.${service}.${key}`) ?? key}
           </option>
         ))}
       </select>

@@ -1,6 +1,6 @@
 import { createElement, useId } from 'react';
 import type { ComponentType } from 'react';
-import { MODES } from '../../engine/internal.ts';
+import { SWITCHABLE_MODES } from '../../engine/internal.ts';
 import type { Mode } from '../../engine/internal.ts';
 import { focusOptions } from '../../app/run/focus.ts';
 import {
@@ -66,8 +66,8 @@ export function ModeRow({ isAboveDashboard = false }: { readonly isAboveDashboar
     <div className="mode">
       {!opening && <ModeHeader />}
       <div className="mode-choice">
-        <ModeToggle modes={opening ? ['cp', OPENING_SECOND_MODE] : MODES} />
-        {!opening && !isAboveDashboard && <SettingsButton iconOnly={isCompact} />}
+        <ModeToggle modes={opening ? ['cp', OPENING_SECOND_MODE] : SWITCHABLE_MODES} />
+        {!opening && !isAboveDashboard && <WhatIfButton iconOnly={isCompact} />}
       </div>
       {isFixed && <p className="mode-overridden">{tunable.fixedMode}</p>}
       <ModeDetails hasSteppers={!isAboveDashboard} />
@@ -75,7 +75,7 @@ export function ModeRow({ isAboveDashboard = false }: { readonly isAboveDashboar
   );
 }
 
-export function QuorumSteppers() {
+export function LazyQuorumControls() {
   const Quorums = useLazy(loadQuorumControls);
   return <div className="quorums">{Quorums && createElement(Quorums)}</div>;
 }
@@ -93,7 +93,7 @@ export function ModeDetails({ hasSteppers = true }: { readonly hasSteppers?: boo
   const SwitchedOff = useLazy(hasSettings ? loadSwitchedOff : null);
   return (
     <>
-      {tuned ? hasSteppers && <QuorumSteppers /> : <Overridden />}
+      {tuned ? hasSteppers && <LazyQuorumControls /> : <Overridden />}
       {SwitchedOff && createElement(SwitchedOff)}
     </>
   );
@@ -125,7 +125,7 @@ function ModeHeader() {
 /**
  * Renders a button that opens the "What if?" panel at the tab `panel`, or else at its first tab.
  */
-export function SettingsButton({
+export function WhatIfButton({
   iconOnly = false,
   panel,
 }: {
@@ -168,7 +168,7 @@ export function settingsTabFor(mode: Mode): PanelId {
   return isConsensusMode(mode) ? 'elections' : 'model';
 }
 
-export function ModeToggle({ modes = MODES }: { readonly modes?: readonly Mode[] }) {
+export function ModeToggle({ modes = SWITCHABLE_MODES }: { readonly modes?: readonly Mode[] }) {
   const words = useMessages();
   const actions = useActions();
   const name = useId();

@@ -14,13 +14,13 @@ import {
 } from '../../app/run/tunable.ts';
 import type { QuorumSettings, TunableService } from '../../app/run/tunable.ts';
 import { applySettingChanges } from '../../app/run/tuning.ts';
-import type { ModeField } from '../../app/run/tuning.ts';
+import type { ModePresetField } from '../../app/run/tuning.ts';
 import { useActions, useApp } from '../kit/context.ts';
 
 /** The current quorum settings of the displayed service, with functions that change them. */
 export interface ModeSettingsEditor {
   readonly tunable: TunableService;
-  readonly set: <F extends ModeField>(field: F, value: QuorumSettings[F]) => void;
+  readonly set: <F extends ModePresetField>(field: F, value: QuorumSettings[F]) => void;
   readonly setLevel: (field: 'read' | 'write', level: QuorumSettings['read']) => void;
   /** Returns the run that `setLevel` would replay, without changing anything. */
   readonly withLevel: (field: 'read' | 'write', level: QuorumSettings['read']) => Run;

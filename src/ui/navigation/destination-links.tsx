@@ -8,7 +8,7 @@ import { useActions, useApp, useMessages } from '../kit/context.ts';
 import { Dropdown } from '../kit/popup/dropdown.tsx';
 import { ToolIcon } from '../kit/icons/icons.tsx';
 import { NavigationLink } from './link.tsx';
-import { ManualLink } from './manual-link.tsx';
+import { UserManualLink } from './manual-link.tsx';
 import { useCurrentDestination, useDestinationText } from './use-destination.ts';
 import { pagesUnder } from '../kit/registry.ts';
 import type { PanelId } from '../../app/state/panels.ts';
@@ -70,7 +70,7 @@ function PageMenu({ parent }: { readonly parent: PanelId }) {
       {pagesUnder(parent).map(({ id }) => (
         <DescribedLink key={id} to={id} />
       ))}
-      {parent === 'tools' && <ManualLink />}
+      {parent === 'tools' && <UserManualLink />}
     </Dropdown>
   );
 }

@@ -32,7 +32,7 @@ export function ChangelogLink({ className }: { readonly className: string }) {
   );
 }
 
-export function ManualLink({ className }: { readonly className?: string }) {
+export function UserManualLink({ className }: { readonly className?: string }) {
   const { title, hint } = TEXT[useShell().language];
   const url = manualUrl();
   if (url === null) return null;

@@ -4,7 +4,7 @@ import { isAwaitingReply } from '../../app/run/focus.ts';
 import { CONTENT_EDIT_LABELS } from '../text/datatypes/own-acts.ts';
 import { useActions, useApp, useShell, useMessages } from '../kit/context.ts';
 import { operationResultText } from '../wording/phone-text.ts';
-import { usePopup } from '../kit/popup/use-popup.ts';
+import { usePopupDismissal } from '../kit/popup/use-popup.ts';
 import { usePlacement } from '../kit/popup/use-placement.ts';
 import './edit-popover.css';
 
@@ -23,7 +23,7 @@ export function PhoneEditPopover({
   const messages = CONTENT_EDIT_LABELS[language];
   const popup = useRef<HTMLElement>(null);
   const [isOpen, setOpen] = useState(false);
-  usePopup(popup, {
+  usePopupDismissal(popup, {
     isOpen,
     trigger: () => opener.current,
     onClose: () => popup.current?.hidePopover(),

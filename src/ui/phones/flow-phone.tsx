@@ -8,17 +8,17 @@ import { OutcomeMark } from '../kit/icons/icons.tsx';
 import {
   statusPollText,
   keyOwnerName,
-  paymentText,
+  amountAndPayeeText,
   paymentStatusText,
 } from '../wording/flow-text.ts';
-import { useCoarseTime, useFlowWords } from '../wording/use-flows.ts';
+import { useCoarsePlayhead, useFlowWords } from '../wording/use-flows.ts';
 import { isNarrated } from '../../app/player/guided.ts';
 import { NOT_ANNOUNCED_PROPS, announcementProps } from '../kit/announced.ts';
 
 export function PaymentFlowResult({ client }: { readonly client: string }) {
   const flowContext = useFlowWords();
   const trail = useApp(({ summary }) => summary.flows?.trails[client]);
-  const now = useCoarseTime();
+  const now = useCoarsePlayhead();
   const isScripted = useApp(isNarrated);
   if (!flowContext) return null;
   if (!trail) return <span className="only-wide second">{flowContext.text.phone.idle}</span>;
@@ -28,7 +28,8 @@ export function PaymentFlowResult({ client }: { readonly client: string }) {
       <OutcomeMark kind={mark} />
       <p className="row-flow">
         <output {...(isScripted ? NOT_ANNOUNCED_PROPS : announcementProps({ order: 'action' }))}>
-          <b>{headline}</b> <span>· {paymentText(flowContext, trail)}</span> <small>{detail}</small>
+          <b>{headline}</b> <span>· {amountAndPayeeText(flowContext, trail)}</span>{' '}
+          <small>{detail}</small>
         </output>{' '}
         {/*
          * Keep the countdown outside the `output` element. That element is announced to screen

@@ -6,7 +6,7 @@ import { useEffect } from 'react';
 import { useApp, useScreen, useShell } from '../kit/context.ts';
 import { shownPhones } from '../kit/screen.ts';
 import { hasFlows } from '../wording/has-flows.ts';
-import { tracedClientOf } from '../wording/use-flows.ts';
+import { followedClientOf } from '../wording/use-flows.ts';
 import { LazyRiderTracking } from '../track/track-place.tsx';
 import { useShowsPhoneCards } from './phone-parts.tsx';
 import { PaymentFlowRow, PhoneRow } from './phone-row.tsx';
@@ -37,7 +37,7 @@ function FlowPhones() {
     useApp(({ summary }) => summary.phones),
   );
   const followed =
-    useApp(({ summary }) => tracedClientOf(summary, state.followedPayment)) ?? shown[0]?.client;
+    useApp(({ summary }) => followedClientOf(summary, state.followedPayment)) ?? shown[0]?.client;
   const first = shown[0]?.client ?? '';
   const isShown = shown.some(({ client }) => client === followed);
   // `followed` is the client whose payment the user is watching. If that client is not on screen,

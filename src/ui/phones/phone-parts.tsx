@@ -9,9 +9,9 @@ import type { PhoneState, State } from '../../app/state/state.ts';
 import { personInitial, personName } from '../text/names.ts';
 import { useApp, useShell, useMessages } from '../kit/context.ts';
 import { hasFlows } from '../wording/has-flows.ts';
-import { displayValueText, replicaLabelValueText } from '../kit/value-text.ts';
+import { displayValueText, signValueText } from '../kit/value-text.ts';
 import {
-  ageText,
+  operationAgeText,
   isUnanswered,
   operationResultText,
   type PhoneResultText,
@@ -220,7 +220,7 @@ export function ResultAge({ phone: { lastOperation: last } }: { readonly phone: 
     isUnanswered(last) &&
     state.playhead - last.finishedAt >= OLD_RESULT_AGE &&
     !state.guided
-      ? ageText(words, last, state.playhead).replaceAll(' ', '\u00a0')
+      ? operationAgeText(words, last, state.playhead).replaceAll(' ', '\u00a0')
       : null,
   );
   return age && <small className="result-age"> {age}</small>;
@@ -255,7 +255,7 @@ export function PhoneBalance({
       {displayValue ? (
         <>
           <span className="only-wide">{reply}</span>
-          <span className="only-phone">{replicaLabelValueText(words, displayValue, balance)}</span>
+          <span className="only-phone">{signValueText(words, displayValue, balance)}</span>
         </>
       ) : (
         reply

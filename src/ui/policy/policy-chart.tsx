@@ -12,7 +12,11 @@ import { displayedDataOf } from '../../app/run/focus.ts';
 import { useApp, useShell } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
 import { IMAGE_ROLE_PROPS } from '../map/components/roles.ts';
-import { activeRuleNames, policyReplicas, requestsBySecond } from './policy-view.ts';
+import {
+  activeRuleNames,
+  replicasWithPolicyChanges,
+  requestCountsBySecond,
+} from './policy-view.ts';
 import { createPolicyRuleLabeller, rulePeriods } from './policy-view.ts';
 import './policy-chart.css';
 
@@ -34,7 +38,7 @@ export function PolicyChart({
   const now = state.summary.time;
   const name = createPolicyRuleLabeller(state, system?.text);
   const names = activeRuleNames(state, name);
-  const replicas = policyReplicas(state);
+  const replicas = replicasWithPolicyChanges(state);
   const span = (start: Micros, end: Micros) => ({
     left: `${x(start)}%`,
     width: `${x(Math.min(end, now)) - x(start)}%`,
@@ -43,7 +47,7 @@ export function PolicyChart({
     <div className="policy-chart">
       {[...new Set(replicas.map(({ place }) => place))].map((id) => {
         const here = replicas.filter(({ place }) => place === id);
-        const seconds = requestsBySecond(
+        const seconds = requestCountsBySecond(
           state,
           here.map(({ replica }) => replica),
           from,

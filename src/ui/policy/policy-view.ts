@@ -1,11 +1,16 @@
 /** View model of the displayed service's adaptive policy, for the map and the timeline. */
-import { resolveServiceInMode, SECOND, activeRules, isServed } from '../../engine/internal.ts';
+import {
+  resolveServiceInMode,
+  SECOND,
+  enabledPolicyRules,
+  isAnswered,
+} from '../../engine/internal.ts';
 import type { Micros, PolicyChange, ActivePolicyRule, SystemText } from '../../engine/internal.ts';
 import { displayedDataOf } from '../../app/run/focus.ts';
 import { currentMode, isConsensusMode } from '../../app/run/main-service.ts';
 import type { State } from '../../app/state/state.ts';
 import { ruleLevelsText } from '../wording/policy-sentence.ts';
-import { replicaIndexesOf } from '../wording/slots.ts';
+import { replicaSlotsOf } from '../wording/slots.ts';
 
 type Shown = Pick<State, 'scenario' | 'summary' | 'mode'>;
 type Named = Pick<ActivePolicyRule, 'id' | 'read' | 'write'>;
@@ -34,16 +39,18 @@ export function createPolicyRuleLabeller(
 }
 
 export const activeRuleNames = (state: Shown, name: (rule: Named) => string): string[] => [
-  ...new Set(activeRules(displayedDataOf(state.scenario).settings.policy).toReversed().map(name)),
+  ...new Set(
+    enabledPolicyRules(displayedDataOf(state.scenario).settings.policy).toReversed().map(name),
+  ),
 ];
 
 /**
  * Returns each replica of the displayed service, with the changes that the adaptive policy has made
  * to it.
  */
-export function policyReplicas({ scenario, summary }: Shown) {
+export function replicasWithPolicyChanges({ scenario, summary }: Shown) {
   const { service, settings } = displayedDataOf(scenario);
-  return replicaIndexesOf(scenario, service).map((slot, replica) => {
+  return replicaSlotsOf(scenario, service).map((slot, replica) => {
     const host = settings.hosts[replica]!;
     const site = scenario.hosts.find(({ id }) => id === host)!.site;
     const place = scenario.sites.find(({ id }) => id === site)!.region ?? site;
@@ -60,7 +67,7 @@ export const rulePeriods = (changes: readonly PolicyChange[], from: Micros, to: 
   });
 
 /** For each second since `from`, counts the finished requests sent to `replicas` and how many went unanswered. */
-export function requestsBySecond(
+export function requestCountsBySecond(
   { scenario, summary: { operations } }: Shown,
   replicas: readonly number[],
   from: Micros,
@@ -79,7 +86,7 @@ export function requestsBySecond(
     const second = operation.invokedAt - (operation.invokedAt % SECOND);
     const counts = seconds.get(second) ?? { all: 0, unanswered: 0 };
     counts.all++;
-    if (!isServed(operation)) counts.unanswered++;
+    if (!isAnswered(operation)) counts.unanswered++;
     seconds.set(second, counts);
   }
   return [...seconds].map(([time, counts]) => ({ time, ...counts }));

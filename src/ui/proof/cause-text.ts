@@ -159,7 +159,7 @@ function cutText(
   }
   if (readHost === null) return text.apart(who);
   const place = placeName(words, readHost);
-  const fibres = linksCausingViolation(evidence, violation).map((id) => fibreName(words, id));
+  const fibres = fibresCausingViolation(evidence, violation).map((id) => fibreName(words, id));
   if (cause.flight !== undefined && fibres[0] !== undefined) {
     return text.died({ ...who, place, fibre: fibres[0] });
   }
@@ -171,7 +171,7 @@ function cutText(
  * Returns the cut fibres to blame for a violation. If one fibre dropped the message that carried
  * the write, that fibre is blamed. Otherwise all the fibres that formed the partition are.
  */
-export function linksCausingViolation(
+export function fibresCausingViolation(
   evidence: EvidenceContext,
   violation: FoundViolation,
 ): readonly string[] {

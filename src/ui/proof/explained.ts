@@ -18,7 +18,7 @@ import { selectedOutcomes } from '../../worker/shared/metrics.ts';
 import type { CaptionInput } from '../wording/caption-facts.ts';
 import type { EvidenceContext } from '../wording/evidence.ts';
 import { headlineAnomalyKind } from '../wording/outcome-caption.ts';
-import { linksBetween, periodOverlapsSpan, findSeparatingSides } from './separation.ts';
+import { fibreIndexesBetweenSides, periodOverlapsSpan, findSeparatingSides } from './separation.ts';
 import { traceDivergedBalances } from './split.ts';
 import type { DivergedBalances } from './split.ts';
 
@@ -91,7 +91,7 @@ function staleReadViolation(
   const cause = apart
     ? ({
         kind: 'cut',
-        cut: linksBetween(scenario, apart),
+        cut: fibreIndexesBetweenSides(scenario, apart),
         holder: missed.replica,
         at: time,
       } as const)

@@ -33,7 +33,7 @@ interface OrderStep {
  * the required order of the operations. `blame` is the index of the operation that revealed the
  * violation.
  */
-export function proofRoles(
+export function proofRolesAndArrows(
   contradiction: ContradictingOrders | null,
   blame: number,
 ): { readonly roleOf: (place: number) => ProofDiagramBar['role']; readonly arrows: ProofArrow[] } {

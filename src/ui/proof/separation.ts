@@ -40,7 +40,10 @@ export function findSeparatingSides(
  * Returns the indices of the fibres between two sides of a partition. The partition has cut all of
  * them.
  */
-export function linksBetween({ fibres, hosts }: Scenario, sides: readonly [Side, Side]): number[] {
+export function fibreIndexesBetweenSides(
+  { fibres, hosts }: Scenario,
+  sides: readonly [Side, Side],
+): number[] {
   const sideAt = (site: string): number =>
     sides.findIndex((side) =>
       hosts.some((host) => host.site === site && side.hosts.includes(host.id)),

@@ -15,7 +15,7 @@ import { requestedAmountOf } from '../wording/phone-text.ts';
 import { useActions, useApp, useMessages } from '../kit/context.ts';
 import { evidenceContext } from '../wording/evidence.ts';
 import type { EvidenceContext } from '../wording/evidence.ts';
-import { linksCausingViolation, findMissedWrite, violationMomentText } from './cause-text.ts';
+import { fibresCausingViolation, findMissedWrite, violationMomentText } from './cause-text.ts';
 import type { ShownViolationMoment } from './use-moment.ts';
 import './moment.css';
 
@@ -79,7 +79,7 @@ const useIsThere = ({ moment }: ShownViolationMoment): boolean =>
 
 function HighlightedCables({ shown, layout }: Marks) {
   const evidence = useEvidence(shown);
-  const lit = linksCausingViolation(evidence, shown.moment.violation);
+  const lit = fibresCausingViolation(evidence, shown.moment.violation);
   if (!useIsThere(shown)) return null;
   return (
     <g className="moment-cables" aria-hidden="true">

@@ -12,7 +12,7 @@ import { LinkReachabilityNote } from './reach-note.tsx';
 
 const FORMS = ['map', 'mechanism', 'whole'] as const;
 
-export function ShareEmbed(props: {
+export function ShareEmbedControls(props: {
   readonly text: ShareMessages;
   readonly title: string;
   readonly fragment: string;

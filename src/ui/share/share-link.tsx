@@ -19,7 +19,7 @@ interface SharedLink {
   readonly title: string;
 }
 
-export function ShareLink(props: SharedLink & { readonly query?: string }) {
+export function ShareLinkControls(props: SharedLink & { readonly query?: string }) {
   const { text, title } = props;
   const words = useMessages();
   const [showsQrCode, setShowsQrCode] = useState(false);

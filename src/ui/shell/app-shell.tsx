@@ -4,7 +4,7 @@ import { Header } from './header/header.tsx';
 import { PageHost } from './page-host.tsx';
 import { PanelHost } from '../panel-host.tsx';
 import { useRewordedShell } from '../systems/about.ts';
-import { Shell, type ShellContext } from '../kit/context.ts';
+import { ShellProvider, type ShellContext } from '../kit/context.ts';
 import { useShellWithSystem } from '../systems/with-system.ts';
 import { AppAlerts } from './alerts.tsx';
 import { ReturnBannerHost } from '../kit/detour.tsx';
@@ -21,7 +21,7 @@ interface AppShellProps {
 
 export function AppShell(props: AppShellProps) {
   const lastResort = (
-    <Shell value={props.shell}>
+    <ShellProvider value={props.shell}>
       <ErrorBoundary>
         <Header />
       </ErrorBoundary>
@@ -29,7 +29,7 @@ export function AppShell(props: AppShellProps) {
       <ErrorBoundary>
         <PanelHost />
       </ErrorBoundary>
-    </Shell>
+    </ShellProvider>
   );
   return (
     <ErrorBoundary fallback={lastResort}>
@@ -43,7 +43,7 @@ function Page(props: AppShellProps) {
   const shell = useRewordedShell(useShellWithSystem(props.shell));
   const showsRun = useStore(shell.app.store, ({ page }) => page === null);
   return (
-    <Shell value={shell}>
+    <ShellProvider value={shell}>
       <LazySummaryPart part="SkipLinks" />
       {showsRun && <Slot name="aboveHeader" />}
       <Header />
@@ -54,6 +54,6 @@ function Page(props: AppShellProps) {
       <PageHost />
       <PanelHost />
       <Slot name="dialog" />
-    </Shell>
+    </ShellProvider>
   );
 }

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
-import { layoutStepOf } from '../../app/player/guided.ts';
+import { screenLayoutStepId } from '../../app/player/guided.ts';
 import { isModeless } from '../../app/state/panels.ts';
 import { useActions, useApp, useScreen, useShell } from '../kit/context.ts';
 import type { ShellContext } from '../kit/context.ts';
@@ -27,7 +27,7 @@ const flag = (isSet: boolean | undefined): '' | undefined => (isSet ? '' : undef
 
 export function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hidden: boolean }) {
   const { app, isPrerendering, isTextLoading } = useShell();
-  const stepId = useApp(layoutStepOf);
+  const stepId = useApp(screenLayoutStepId);
   const rewinding = useApp((state) => state.rewinding);
   const seekStatus = useApp((state) => state.seekStatus);
   const comparing = useApp((state) => state.comparedRuns.length > 0);
@@ -75,7 +75,7 @@ export function MainArea({ map, hidden }: { readonly map: ReactNode; readonly hi
       data-blank={flag(seekStatus === 'blank' || isTextLoading)}
       data-before={flag(seekStatus !== null && seekStatus !== 'blank')}
     >
-      <LazySummaryPart part="Summary" />
+      <LazySummaryPart part="AccessibleRunSummary" />
       {comparison ? (
         <ErrorBoundary leave={() => stopComparing(app)}>
           <comparison.ComparisonView text={comparison.text} />

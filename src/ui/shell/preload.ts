@@ -1,7 +1,7 @@
 import type { Language } from '../text/load.ts';
 import { loadViolationHighlight } from '../proof/use-moment.ts';
 import { mapOverlaysModule, mapPopupsModule } from '../map/components/lazy-parts.tsx';
-import { preload } from '../kit/lazy.ts';
+import { preloadChunk } from '../kit/lazy.ts';
 import type { ChunkLoader } from '../kit/lazy.ts';
 import { loadPlacement } from '../kit/popup/use-placement.ts';
 import { runCaptionsModule } from '../caption/caption.tsx';
@@ -30,7 +30,7 @@ export async function preloadCommonPanels(language: Language): Promise<void> {
     (panel) => panel.preload === true || (panel.preload === 'unmetered' && !isMeteredConnection()),
   );
   const preloadAll = (loaders: readonly ChunkLoader<unknown>[] = []) =>
-    Promise.all(loaders.map((load) => preload(load, language)));
+    Promise.all(loaders.map((load) => preloadChunk(load, language)));
   const parts = [
     loadPanelMessages,
     loadProofMessages,

@@ -4,7 +4,7 @@ import { isFocusLost } from '../kit/focus.ts';
 import { useStageShortcuts } from './use-stage-key.ts';
 
 /** The current label and action of the main button, which advances a lesson or demo. */
-export interface MainButtonAction {
+export interface AdvanceButtonAction {
   readonly label: string;
   readonly onPress: () => void;
   /** True if pressing the button skips something that the user was asked to watch or to do. */
@@ -28,12 +28,12 @@ const HANDLES_ENTER = `button:not(.story-options > [aria-pressed=true]), a, inpu
  * Renders the button that advances a lesson or demo. It stays mounted from step to step, so that it
  * keeps the focus. The Enter key presses it.
  */
-export function MainButton({
+export function AdvanceButton({
   label,
   onPress,
   isSkip = false,
   isResting = false,
-}: MainButtonAction) {
+}: AdvanceButtonAction) {
   const button = useRef<HTMLButtonElement>(null);
   // Presenter view has a button of its own.
   const isPresenterView = useScreen((screen) => screen.isPresenterView);

@@ -12,14 +12,14 @@ import { useApp, useMessages, useScreen, useShell } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
 import { findFeatureService } from '../kit/registry.ts';
 import { useBreakpoint } from '../kit/use-breakpoint.ts';
-import { MainButton } from './main-button.tsx';
-import type { MainButtonAction } from './main-button.tsx';
+import { AdvanceButton } from './main-button.tsx';
+import type { AdvanceButtonAction } from './main-button.tsx';
 import { StepNavigation } from './steps.tsx';
 import type { StepProgress } from './steps.tsx';
 import './story.css';
 
 interface StageColumnProps extends ComponentProps<'section'> {
-  readonly main: MainButtonAction | null;
+  readonly main: AdvanceButtonAction | null;
   /** Content to show below the main button. */
   readonly foot?: ReactNode;
 }
@@ -36,7 +36,7 @@ export function StageColumn({ main, foot, className = '', children, ...rest }: S
       {...rest}
     >
       {children}
-      {main && !isCompact && <MainButton {...main} />}
+      {main && !isCompact && <AdvanceButton {...main} />}
       {foot}
     </section>
   );
@@ -71,7 +71,7 @@ export function StageHeading({ place, leaveLabel, onLeave, children, ...rest }: 
 }
 
 interface StageBarProps {
-  readonly main: MainButtonAction | null;
+  readonly main: AdvanceButtonAction | null;
   /** Called when the user presses Back. If it is undefined, the Back button is disabled. */
   readonly onBack: (() => void) | undefined;
   readonly place: StepProgress | null;
@@ -100,7 +100,7 @@ export function StageBar({ main, onBack, place, canPlay, children }: StageBarPro
       )}
       {hasRoom && place && <StepNavigation {...place} />}
       {canPlay && <PlayPauseButton className="story-play" />}
-      {main && isCompact && <MainButton {...main} />}
+      {main && isCompact && <AdvanceButton {...main} />}
       {children}
       {hasRoom && (
         <div className="story-tools">

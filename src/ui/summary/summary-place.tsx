@@ -8,13 +8,13 @@ import { useLazy } from '../kit/lazy.ts';
 import { loadSummaryText } from './text/load.ts';
 
 async function loadSummary(language: Language) {
-  const [{ Summary }, { SkipLinks }, text, labels] = await Promise.all([
+  const [{ AccessibleRunSummary }, { SkipLinks }, text, labels] = await Promise.all([
     import('./summary.tsx'),
     import('./skip-links.tsx'),
     loadSummaryText(language),
     loadDashboardMessages(language),
   ]);
-  return { Summary, SkipLinks, text, labels };
+  return { AccessibleRunSummary, SkipLinks, text, labels };
 }
 
 function useSummary() {
@@ -22,7 +22,7 @@ function useSummary() {
   return useLazy(isWanted ? loadSummary : null);
 }
 
-export function LazySummaryPart({ part }: { readonly part: 'Summary' | 'SkipLinks' }) {
+export function LazySummaryPart({ part }: { readonly part: 'AccessibleRunSummary' | 'SkipLinks' }) {
   const loaded = useSummary();
   const isCovered = useApp(({ page }) => page !== null);
   if (!loaded || (isCovered && part === 'SkipLinks')) return null;

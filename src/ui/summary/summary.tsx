@@ -14,20 +14,20 @@ import {
 } from '../../app/player/guided.ts';
 import type { PhoneState } from '../../app/state/state.ts';
 import { unmetConditionKindOf } from '../../engine/internal.ts';
-import type { ScoreboardRow } from '../../engine/internal.ts';
+import type { ScoreboardColumn } from '../../engine/internal.ts';
 import { cutName } from '../text/names.ts';
 import { announcementProps } from '../kit/announced.ts';
 import { QuietButton } from '../kit/buttons.tsx';
 import { applyPredefinedCut } from '../kit/commands.ts';
-import { Shell, useApp, useScreen, useShell } from '../kit/context.ts';
-import { systemMessage, useSpokenRunName } from '../choices/controls.ts';
-import { useColumnValues, useMeteredColumns } from '../systems/columns.tsx';
-import { metricCellText } from '../text/readings.ts';
+import { ShellProvider, useApp, useScreen, useShell } from '../kit/context.ts';
+import { lookUpSystemText, useSpokenRunName } from '../choices/controls.ts';
+import { useColumnValues, useColumnsShownAsMeters } from '../systems/columns.tsx';
+import { readingCellText } from '../text/readings.ts';
 import { areMetricsReady } from '../wording/figures.ts';
 import { hasFlows } from '../wording/has-flows.ts';
 import { latencyLineText } from '../wording/latency-line.ts';
 import { useMeterReadings } from '../meters/use-readings.ts';
-import { useDashboardView } from '../meters/view.ts';
+import { useDashboardData } from '../meters/view.ts';
 import { useLostPaymentText, useLastResultText } from '../phones/phone-parts.tsx';
 import {
   cutOffText,
@@ -53,7 +53,7 @@ interface PartProps {
   readonly wording: SummaryTextContext;
 }
 
-export function Summary({ loaded }: SummaryProps) {
+export function AccessibleRunSummary({ loaded }: SummaryProps) {
   const wording = { ...loaded, words: useShell().words };
   const [isOpening, isScripted, isPaused] = useApp(
     useShallow((state) => [inOpening(state), isNarrated(state), !state.playing]),
@@ -138,12 +138,12 @@ function Outcomes({ wording }: PartProps) {
   const shell = useShell();
   const isCompared = useApp(({ comparedRuns }) => comparedRuns).length > 0;
   const unanswered = useApp((state) => unansweredPaymentText(wording, state));
-  const columns = useMeteredColumns();
+  const columns = useColumnsShownAsMeters();
   if (isCompared)
     return [shell.app, ...shell.app.comparedApps()].map((app, index) => (
-      <Shell key={index} value={{ ...shell, app, mainApp: shell.app }}>
+      <ShellProvider key={index} value={{ ...shell, app, mainApp: shell.app }}>
         <ComparedFigures wording={wording} />
-      </Shell>
+      </ShellProvider>
     ));
   return (
     <>
@@ -190,14 +190,14 @@ function Result({ wording, order, phone }: ResultProps & { readonly phone: Phone
  * Describes the custom meters of a system (a model of a real service). They are announced when a
  * meter starts or stops meeting its condition, and when the user changes the run.
  */
-function SystemFigures({ columns }: { readonly columns: readonly ScoreboardRow[] }) {
+function SystemFigures({ columns }: { readonly columns: readonly ScoreboardColumn[] }) {
   const shell = useShell();
   const { values, isCurrent } = useColumnValues(columns);
   const changes = useApp(({ run }) => JSON.stringify([run.settings, run.interventions.length]));
   const topic = changes + columns.map((column) => unmetConditionKindOf(column, values)).join();
   const figures = columns.map(({ reading }) => {
-    const cell = metricCellText(shell.words, shell.system!.record.readings, reading, values);
-    return `${systemMessage(shell, `reading.${reading}`) ?? reading}: ${cell.filter(Boolean).join(', ')}.`;
+    const cell = readingCellText(shell.words, shell.system!.record.readings, reading, values);
+    return `${lookUpSystemText(shell, `reading.${reading}`) ?? reading}: ${cell.filter(Boolean).join(', ')}.`;
   });
   return (
     <p {...(isCurrent && announcementProps({ order: 'figures', topic }))}>{figures.join(' ')}</p>
@@ -209,7 +209,7 @@ function ComparedFigures({ wording }: PartProps) {
 }
 
 function Figures({ wording, name = '' }: PartProps & { readonly name?: string }) {
-  const view = useDashboardView(wording.labels);
+  const view = useDashboardData(wording.labels);
   const readings = { ...useMeterReadings(view), latency: latencyLineText(view) };
   const { outcomes, wholeRun } = view.metrics;
   const topic = useApp((state) => figuresAnnouncementKey(state, readings));

@@ -36,7 +36,7 @@ export function useRewordedShell(shell: ShellContext): ShellContext {
     if (!isWanted) return undefined;
     let isLatest = true;
     void import('./system-words.ts')
-      .then(({ loadSystemWords }) => loadSystemWords(language))
+      .then(({ loadSystemRewording }) => loadSystemRewording(language))
       .catch(() => null)
       .then((reword) => isLatest && setLoaded({ language, reword }));
     return () => {

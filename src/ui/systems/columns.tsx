@@ -13,16 +13,16 @@ import {
   readingsOfColumns,
   unmetConditionKindOf,
 } from '../../engine/internal.ts';
-import type { Readings, ScoreboardRow } from '../../engine/internal.ts';
+import type { Readings, ScoreboardColumn } from '../../engine/internal.ts';
 import { loadControlMessages } from '../text/controls/load.ts';
-import { metricCellText } from '../text/readings.ts';
+import { readingCellText } from '../text/readings.ts';
 import type { SystemReadingValues } from '../text/readings.ts';
 import { useApp, useMessages, useShell } from '../kit/context.ts';
 import type { ShellContext } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
 import { GradeMark } from '../meters/grade-mark.tsx';
 import { latestDemoStore } from './latest-demo.ts';
-import { useReadings } from './system.ts';
+import { useReadingValues } from './system.ts';
 import './columns.css';
 
 /**
@@ -30,7 +30,7 @@ import './columns.css';
  * grouped into chapters, and a chapter can choose its own columns. If the user has watched a demo,
  * the latest one's chapter decides. Otherwise the default columns for the displayed data are used.
  */
-export function useSystemColumns(): readonly ScoreboardRow[] {
+export function useSystemColumns(): readonly ScoreboardColumn[] {
   const { app, mainApp = app, system: opened } = useShell();
   const latest = useStore(latestDemoStore(mainApp));
   const system = opened?.base?.record ?? opened?.record;
@@ -45,7 +45,7 @@ export function useSystemColumns(): readonly ScoreboardRow[] {
  * Returns the columns to show as meters, in place of the two standard meters. The list is empty if
  * no system is open, during a lesson, or if the current chapter asks for the standard meters.
  */
-export function useMeteredColumns(): readonly ScoreboardRow[] {
+export function useColumnsShownAsMeters(): readonly ScoreboardColumn[] {
   const { app, mainApp = app, system: opened } = useShell();
   const latest = useStore(latestDemoStore(mainApp));
   const isTaught = useApp((state) => inLesson(state) || isPlayingRecording(state));
@@ -59,8 +59,8 @@ export function useMeteredColumns(): readonly ScoreboardRow[] {
  * Returns the columns' values at the current simulated time. During a seek it returns the previous
  * values, which match what the map still shows.
  */
-export function useColumnValues(columns: readonly ScoreboardRow[]) {
-  const readings = useReadings(readingsOfColumns(columns));
+export function useColumnValues(columns: readonly ScoreboardColumn[]) {
+  const readings = useReadingValues(readingsOfColumns(columns));
   const measured = useApp(({ isSeeking }) => isSeeking) ? null : readings;
   const [last, setLast] = useState(measured);
   if (measured && measured !== last) setLast(measured);
@@ -74,7 +74,7 @@ export function openCasesPanel({ app, screen }: ShellContext, reading: string): 
 }
 
 export function ColumnValue(props: {
-  readonly column: ScoreboardRow;
+  readonly column: ScoreboardColumn;
   readonly readings: Readings;
   readonly values: SystemReadingValues;
   /** True if the run is not finished, so the value may still grow. */
@@ -86,7 +86,7 @@ export function ColumnValue(props: {
   const unmet = unmetConditionKindOf(column, values);
   // Do not mark a goal as missed while the value may still grow.
   const mark = unmet === 'goal' && isPartial ? undefined : unmet;
-  const [figure, note] = metricCellText(useMessages(), readings, column.reading, values);
+  const [figure, note] = readingCellText(useMessages(), readings, column.reading, values);
   const isOnlyAtRisk = note !== '' && values[`${column.reading}:lost`] === 0;
   const sign = <GradeMark grade={mark === 'must' ? 'bad' : 'partial'} />;
   return (

@@ -4,7 +4,7 @@ import {
   unmetConditionKindOf,
 } from '../../engine/internal.ts';
 import { useShell } from '../kit/context.ts';
-import { useReadings } from './system.ts';
+import { useReadingValues } from './system.ts';
 
 /**
  * Checks the invariants of the open system (a model of a real service) at the current time. Returns
@@ -14,7 +14,7 @@ import { useReadings } from './system.ts';
 export function useBrokenInvariants(): readonly string[] | null {
   const record = useShell().system?.record;
   const invariants = record ? invariantColumnsOf(record) : [];
-  const values = useReadings(readingsOfColumns(invariants));
+  const values = useReadingValues(readingsOfColumns(invariants));
   return (
     values &&
     invariants

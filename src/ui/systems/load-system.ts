@@ -12,7 +12,7 @@ import {
 import type { Run, SystemText } from '../../engine/internal.ts';
 import { loadGalleryMessages } from './text/load.ts';
 import { loadWords } from '../text/load.ts';
-import { withDefaultMetricLabels } from '../text/scoreboard.ts';
+import { withDefaultReadingLabels } from '../text/scoreboard.ts';
 import type { Notice } from '../../app/state/state.ts';
 import type { ShellContext } from '../kit/context.ts';
 
@@ -58,7 +58,7 @@ export async function loadSystem(
   ]);
   const system = {
     record: { ...record, original: builtInSystem(builtIn ?? '')?.scenario },
-    text: withDefaultMetricLabels(words, base.readings, text),
+    text: withDefaultReadingLabels(words, base.readings, text),
     base: { record: base, scenario: baseScenario },
     hasStory: borrowed?.hasStory ?? true,
   };

@@ -3,13 +3,13 @@
  * are used if the system defines none.
  */
 import { allScoreboardColumns, defaultColumns } from '../../engine/internal.ts';
-import type { Readings, ScoreboardRow } from '../../engine/internal.ts';
+import type { Readings, ScoreboardColumn } from '../../engine/internal.ts';
 import { currentSystemView } from '../../app/run/choices.ts';
 import { displayedDataOf } from '../../app/run/focus.ts';
 import type { DisplayedData } from '../../app/run/focus.ts';
 import type { ControlMessages } from '../text/controls/en.ts';
 import { useApp, useShell } from '../kit/context.ts';
-import { systemMessage } from '../choices/controls.ts';
+import { lookUpSystemText } from '../choices/controls.ts';
 
 const usualReadings = ({ service }: DisplayedData) =>
   ({
@@ -17,7 +17,7 @@ const usualReadings = ({ service }: DisplayedData) =>
     moneyCreated: { measure: 'moneyCreated', unit: 'rupees' },
   }) as const satisfies Readings;
 
-const USUAL_ROWS: Readonly<Record<NonNullable<DisplayedData['invariant']>, ScoreboardRow>> = {
+const USUAL_ROWS: Readonly<Record<NonNullable<DisplayedData['invariant']>, ScoreboardColumn>> = {
   reconciliation: { reading: 'reconciliation' },
   moneyCreated: { reading: 'moneyCreated', must: ['moneyCreated', 'is', 0] },
 };
@@ -31,7 +31,7 @@ export function useScoreboard(
   text: ControlMessages['cases'] | undefined,
   including?: string | null,
 ): {
-  readonly rows: readonly ScoreboardRow[];
+  readonly rows: readonly ScoreboardColumn[];
   readonly readings: Readings;
   readonly labelOf: (reading: string) => string;
 } {
@@ -39,12 +39,12 @@ export function useScoreboard(
   const record = shell.system?.record;
   const scenario = useApp((state) => state.scenario);
   const usual = record ? defaultColumns(record, currentSystemView(record, scenario)) : [];
-  const isWanted = ({ reading, related = [] }: ScoreboardRow): boolean =>
+  const isWanted = ({ reading, related = [] }: ScoreboardColumn): boolean =>
     [reading, ...related].includes(including ?? '');
   const wanted = record && !usual.some(isWanted) && allScoreboardColumns(record).find(isWanted);
   const rows = wanted ? [...usual, wanted] : usual;
   if (record && rows.length > 0) {
-    const labelOf = (name: string): string => systemMessage(shell, `reading.${name}`) ?? name;
+    const labelOf = (name: string): string => lookUpSystemText(shell, `reading.${name}`) ?? name;
     return { rows, readings: record.readings, labelOf };
   }
   const focus = displayedDataOf(scenario);

@@ -76,7 +76,7 @@ export type RewordMessages = (
   scenario: Scenario,
 ) => Messages;
 
-export async function loadSystemWords(language: Language): Promise<RewordMessages> {
+export async function loadSystemRewording(language: Language): Promise<RewordMessages> {
   const [reword, text] = await Promise.all([loadRewording(language), loadFlowWords(language)]);
   return (plain, system, scenario) => {
     const words = system ? withSystemNames(plain, system.text, system.record.scenario) : plain;

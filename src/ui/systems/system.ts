@@ -7,7 +7,7 @@ import {
   type NamedReading,
   type Readings,
 } from '../../engine/internal.ts';
-import { fillMetricTemplate, type SystemReadingValues } from '../text/readings.ts';
+import { fillReadingTemplate, type SystemReadingValues } from '../text/readings.ts';
 import { useActions, useApp, useShell } from '../kit/context.ts';
 
 /**
@@ -31,7 +31,7 @@ export function useMeasurementSubscription(requests: readonly string[]): void {
  * Returns the operations or accounts that `reading` counts, or null until the worker replies. A
  * reading is a named number measured from the run.
  */
-export function useMetricCases(
+export function useReadingCases(
   reading: NamedReading | undefined,
 ): readonly ReadingCaseGroup[] | null {
   const request = JSON.stringify({ casesOf: reading });
@@ -46,7 +46,7 @@ export function useMetricCases(
  * Returns the values of the named readings at the playhead, or null until all of them are measured.
  * Their definitions are looked up in `among` if it is given, and otherwise in the open system.
  */
-export function useReadings(
+export function useReadingValues(
   names: readonly string[],
   among?: Readings,
 ): SystemReadingValues | null {
@@ -77,8 +77,8 @@ export function useSystemText(key: string | undefined): string | null {
   const { system, words } = useShell();
   const template =
     key !== undefined && system && Object.hasOwn(system.text, key) && system.text[key];
-  const values = useReadings(template ? readingsInTemplate(template) : []);
+  const values = useReadingValues(template ? readingsInTemplate(template) : []);
   return template && values
-    ? fillMetricTemplate(words, template, system.record.readings, values)
+    ? fillReadingTemplate(words, template, system.record.readings, values)
     : null;
 }

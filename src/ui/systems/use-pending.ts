@@ -1,6 +1,6 @@
 import { useShallow } from 'zustand/shallow';
 import { useApp } from '../kit/context.ts';
-import { useReadings } from './system.ts';
+import { useReadingValues } from './system.ts';
 
 /**
  * Returns two counts of pending payments: those that are pending `now`, and those that have `ever`
@@ -11,7 +11,7 @@ export function usePendingPaymentCounts(): { readonly now: number; readonly ever
   const service = useApp(
     useShallow(({ summary }) => [...new Set(summary.flows?.links.map(({ caller }) => caller))]),
   );
-  const values = useReadings(['now', 'ever'], {
+  const values = useReadingValues(['now', 'ever'], {
     now: { measure: 'pending', service, unit: 'count' },
     ever: { measure: 'requests', service, operation: 'write', outcome: 'unknown', unit: 'count' },
   });

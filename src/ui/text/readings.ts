@@ -2,7 +2,7 @@ import { PLACEHOLDER_PATTERN } from '../../engine/internal.ts';
 import type { NamedReading, Readings } from '../../engine/internal.ts';
 import { count, metres, rupees, shortDuration } from './format.ts';
 import type { OutcomeMessages } from './page/outcomes/en.ts';
-import { metricResultCountsText, resultCountTexts } from './scoreboard.ts';
+import { readingResultCountsText, resultCountTexts } from './scoreboard.ts';
 
 /**
  * The value of each of a system's readings, by name. A reading is a named number measured from a
@@ -26,7 +26,7 @@ export const formatReading = ({ unit }: NamedReading, value: number | null): str
  * Fills a template's placeholders with the values of `readings`. A placeholder that names no
  * reading stays as it is.
  */
-export function fillMetricTemplate(
+export function fillReadingTemplate(
   words: OutcomeMessages,
   template: string,
   readings: Readings,
@@ -38,7 +38,7 @@ export function fillMetricTemplate(
       const value = values[name];
       if (value === undefined) return whole;
       const shown = formatReading(readings[name]!, value);
-      if (named) return metricResultCountsText(words, readings, name, values) ?? shown;
+      if (named) return readingResultCountsText(words, readings, name, values) ?? shown;
       return singular === undefined ? shown : `${shown} ${value === 1 ? singular : other}`;
     },
   );
@@ -55,7 +55,7 @@ const CHECKS = ['staleReads', 'staleness', 'violations'];
  * figure counts only the writes that no live replica holds. The others appear in the note as "at
  * risk".
  */
-export function metricCellText(
+export function readingCellText(
   words: OutcomeMessages,
   readings: Readings,
   name: string,

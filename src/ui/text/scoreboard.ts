@@ -69,7 +69,7 @@ const headingOf = (words: OutcomeMessages, results: readonly ProblemResult[]): s
  * of each result. `values` must include the per-result counts that `withResultBreakdowns` adds.
  * Returns null for any other reading.
  */
-export function metricResultCountsText(
+export function readingResultCountsText(
   words: OutcomeMessages,
   readings: Readings,
   name: string,
@@ -87,7 +87,7 @@ export function metricResultCountsText(
  * Adds a default label, under the key `reading.NAME`, for each reading that counts request results.
  * A label that `text` already has is kept.
  */
-export function withDefaultMetricLabels(
+export function withDefaultReadingLabels(
   words: OutcomeMessages,
   readings: Readings,
   text: SystemText,

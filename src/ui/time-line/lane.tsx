@@ -8,7 +8,7 @@ import { textWidth } from '../map/render/text-width.ts';
 import { laneName } from '../wording/live.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
 import type { TimeLineDrawingProps } from './drawing-props.ts';
-import { separateMarks, widestFreePart } from './marks.ts';
+import { shiftMarksApart, widestFreePart } from './marks.ts';
 import type { PixelExtent } from './marks.ts';
 import { computeLaneDrawing, timeLineResolution } from './stretches.ts';
 import type { LaneDrawing, OutcomeStretch } from './stretches.ts';
@@ -113,7 +113,7 @@ export function TimeLineLane({
     timeLineResolution(scale.span),
     markDistance,
   );
-  const marks = separateMarks(marksOf(wording, drawing, pixelOf, fontSizePx), width);
+  const marks = shiftMarksApart(marksOf(wording, drawing, pixelOf, fontSizePx), width);
   const faultLines = edges.map((edge) => ({ left: pixelOf(edge), right: pixelOf(edge) }));
   const stretches = drawing.stretches.map((stretch) => {
     const extent = { left: pixelOf(stretch.from), right: pixelOf(stretch.to) };

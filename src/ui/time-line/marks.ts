@@ -19,7 +19,7 @@ const GAP_PX = 1;
  * Shifts the marks until none overlaps another. They stay within the lane if it is long enough for
  * all of them.
  */
-export function separateMarks<Mark extends PixelExtent>(
+export function shiftMarksApart<Mark extends PixelExtent>(
   marks: readonly Mark[],
   laneWidth: number,
 ): Mark[] {

@@ -76,12 +76,12 @@ const OPENED: ReadonlySet<Notice['key']> = new Set([
 
 /** Loads the text for notices about an opened file, plus the editor's messages, which name the file's fields. */
 const loadOpened = (async (language) => {
-  const [{ openingNoticeText }, text, problems] = await Promise.all([
+  const [{ linkOrFileNoticeText }, text, problems] = await Promise.all([
     import('../wording/problem-text.ts'),
     loadEditorMessages(language),
     loadProblemMessages(language),
   ]);
-  return { openingNoticeText, text, problems };
+  return { linkOrFileNoticeText, text, problems };
 }) satisfies ChunkLoader<unknown>;
 
 function useOpened(notice: Notice | null): LazyText {
@@ -92,6 +92,6 @@ function useOpened(notice: Notice | null): LazyText {
   const kit = useLazy(wanted ? loadOpened : null, onMissing);
   if (!wanted) return null;
   if (!kit) return missing ? null : undefined;
-  const { openingNoticeText, text, problems } = kit;
-  return openingNoticeText({ words, text, problems }, notice);
+  const { linkOrFileNoticeText, text, problems } = kit;
+  return linkOrFileNoticeText({ words, text, problems }, notice);
 }

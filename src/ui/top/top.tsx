@@ -2,11 +2,11 @@ import { useRef, useState } from 'react';
 import { TextWithHindiOutlines } from '../kit/icons/drawn.tsx';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../kit/context.ts';
 import { PrerenderedButton, LanguageChips } from '../kit/language-chips.tsx';
-import { usePopup } from '../kit/popup/use-popup.ts';
+import { usePopupDismissal } from '../kit/popup/use-popup.ts';
 import { inOpening, isControlRevealed } from '../../app/player/guided.ts';
 import './top.css';
 
-export function SkipButton() {
+export function SkipOpeningButton() {
   const words = useMessages();
   const actions = useActions();
   const { isPrerendering } = useShell();
@@ -35,7 +35,7 @@ export function PresenterIntroControls() {
   return (
     <div className="top only-wide">
       <LanguageChips />
-      <SkipButton />
+      <SkipOpeningButton />
     </div>
   );
 }
@@ -62,7 +62,7 @@ export function LanguageMenu() {
   const words = useMessages();
   const [open, setOpen] = useState(false);
   const menu = useRef<HTMLDetailsElement>(null);
-  const close = usePopup(menu, {
+  const close = usePopupDismissal(menu, {
     isOpen: open,
     trigger: () => menu.current?.querySelector('summary'),
     onClose: () => setOpen(false),

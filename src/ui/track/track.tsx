@@ -11,21 +11,25 @@ import type { TrackMessages } from './text/en.ts';
 import { useActions, useApp, useMessages } from '../kit/context.ts';
 import { OutcomeMark } from '../kit/icons/icons.tsx';
 import { clientLocationOf } from '../wording/client-location.ts';
-import { useJourney, type Journey, STALE_POSITION_AGE } from '../mechanism/use-journey.ts';
+import {
+  useRiderJourney,
+  type RiderJourney,
+  STALE_POSITION_AGE,
+} from '../mechanism/use-journey.ts';
 import { RIDER_SHAPE, RIDER_ICON } from '../mechanism/rider.tsx';
 import './track.css';
 
 interface Props {
   readonly track: TrackSettings;
   readonly text: TrackMessages;
-  readonly journey: Journey;
+  readonly journey: RiderJourney;
 }
 
 export function RiderTracking(
   props: Omit<Props, 'journey'> & { readonly part: 'phones' | MapLayout },
 ) {
   const { part, ...rest } = props;
-  const all = { ...rest, journey: useJourney(props.track) };
+  const all = { ...rest, journey: useRiderJourney(props.track) };
 
   return part === 'phones' ? <TrackPhones {...all} /> : <Marks {...all} layout={part} />;
 }

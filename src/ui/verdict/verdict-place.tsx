@@ -6,7 +6,7 @@ import { useCallback } from 'react';
 import { lazyModule } from '../../app/lazy-module.ts';
 import { useApp, useShell } from '../kit/context.ts';
 import { useLazyMapPart } from '../map/components/lazy-parts.tsx';
-import { layoutStepOf, isBeforeFirstPrompt } from '../../app/player/guided.ts';
+import { screenLayoutStepId, isBeforeFirstPrompt } from '../../app/player/guided.ts';
 import './verdict.css';
 
 export const verdictModule = lazyModule(() => import('./verdict.tsx'));
@@ -15,7 +15,7 @@ export function LazyVerdictBox() {
   // `wanted` is falsy until the linearizability result is needed, and is then the id of the guided
   // introduction's current step. A failed load is retried whenever `wanted` changes, which means at
   // each new step.
-  const wanted = useApp((state) => !isBeforeFirstPrompt(state) && layoutStepOf(state));
+  const wanted = useApp((state) => !isBeforeFirstPrompt(state) && screenLayoutStepId(state));
   const { store } = useShell().app;
   // If loading fails, show a notice but leave any open panel open.
   const reportLoadFailure = useCallback(

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { OperationRecord, Verdict as EngineVerdict } from '../../engine/internal.ts';
-import { countReplies } from '../../app/run/recounts.ts';
+import { countOperationOutcomes } from '../../app/run/recounts.ts';
 import { ToolIcon, LinearizabilityIcon } from '../kit/icons/icons.tsx';
 import type { LinearizabilityIconKind } from '../kit/icons/icons.tsx';
 import { requestedAmountOf, balanceInReply } from '../wording/phone-text.ts';
@@ -30,7 +30,7 @@ export function VerdictBox() {
     () => evidenceContext(words, scenario, operations),
     [words, scenario, operations],
   );
-  const outcomes = countReplies(operations);
+  const outcomes = countOperationOutcomes(operations);
   const kind = trackOf(verdict, outcomes.answered);
   const order = kind === 'fits' && sequentialOrder(operations);
   const text = first && violationText(evidence, first);
@@ -68,7 +68,7 @@ function trackOf(verdict: EngineVerdict, answers: number): LinearizabilityIconKi
 function Checked({ operations }: { readonly operations: readonly OperationRecord[] }) {
   const words = useMessages();
   const actions = useActions();
-  const { answered, unknown: pendingCount } = countReplies(operations);
+  const { answered, unknown: pendingCount } = countOperationOutcomes(operations);
   if (answered === 0 && pendingCount === 0) return null;
   const ids = operationsWithReplies(operations).map((operation) => operation.id);
   return (

@@ -2,11 +2,11 @@ import type { RunEvent, BlockchainNote } from '../../engine/internal.ts';
 import type { SentenceParts, EventLogTextContext } from './parts.ts';
 
 /** Returns whether the event comes from a blockchain protocol. */
-export const isBlockNote = (event: RunEvent): event is BlockchainNote =>
+export const isBlockchainNote = (event: RunEvent): event is BlockchainNote =>
   event.kind.startsWith('block-');
 
 /** Returns the event log's sentence for a blockchain event. */
-export function blockSentence(
+export function blockchainSentence(
   { inspectorText }: EventLogTextContext,
   parts: SentenceParts,
   note: BlockchainNote,

@@ -21,7 +21,7 @@ interface CallFacts {
 /**
  * Returns the sentence for one step of a call between services: the request, a retry or the result.
  */
-export function callStepSentence(
+export function serviceCallStepSentence(
   { inspectorText, words }: EventLogTextContext,
   step: 'asks' | 'again' | 'yes' | 'no' | 'cannot' | 'silent',
   { place, callee, call, request, operationName }: CallFacts,
@@ -35,7 +35,7 @@ export function callStepSentence(
  * Returns the event log's sentence for a call between services, or for a change in a circuit
  * breaker.
  */
-export function callSentence(
+export function serviceCallSentence(
   context: EventLogTextContext,
   parts: SentenceParts,
   note: CallNote,
@@ -46,7 +46,7 @@ export function callSentence(
     return context.inspectorText.feed.events.calls.breaker[note.state]({ place, calleeName });
   }
   const asking = note.kind === 'called' && note.again ? 'again' : 'asks';
-  return callStepSentence(context, note.kind === 'called' ? asking : note.answer, {
+  return serviceCallStepSentence(context, note.kind === 'called' ? asking : note.answer, {
     place,
     callee: note.callee,
     call: note.call,

@@ -6,10 +6,10 @@ import type { Availability } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
 import { list } from '../text/format.ts';
 import { cutName, placeName } from '../text/names.ts';
-import { shardsOf } from '../../app/run/focus.ts';
+import { otherShardsOf } from '../../app/run/focus.ts';
 import { currentMode, isConsensusMode } from '../../app/run/main-service.ts';
 import type { PartitionSide, State } from '../../app/state/state.ts';
-import { hasVoterMajority, mainService } from '../../worker/shared/groups.ts';
+import { hasVoterMajority, mainServiceSettings } from '../../worker/shared/groups.ts';
 import { sideId, sideName } from './sides.ts';
 import { sumAvailability } from './figures.ts';
 
@@ -47,14 +47,16 @@ export const withoutHosts = (hosts: readonly string[], out: readonly string[]): 
   hosts.filter((host) => !out.includes(host));
 
 export const workingHosts = ({ scenario, summary }: CaptionInput): readonly string[] =>
-  withoutHosts(mainService(scenario).hosts, summary.downHosts);
+  withoutHosts(mainServiceSettings(scenario).hosts, summary.downHosts);
 
 /**
  * Returns the sides of the partition that have a working replica of the displayed data. A side with
  * only other services' hosts does not count.
  */
 export function workingSides({ scenario, summary }: CaptionInput): readonly PartitionSide[] {
-  const own = [mainService(scenario), ...shardsOf(scenario)].flatMap(({ hosts }) => hosts);
+  const own = [mainServiceSettings(scenario), ...otherShardsOf(scenario)].flatMap(
+    ({ hosts }) => hosts,
+  );
   const working = withoutHosts(own, summary.downHosts);
   return summary.groups.filter(({ hosts }) => hosts.some((host) => working.includes(host)));
 }
@@ -116,7 +118,7 @@ export const hostsAsSubject = (words: Messages, hosts: readonly string[]) => ({
  * Names the part of the network that is cut off. Uses the name of a matching predefined partition if there is one.
  * Otherwise names every side except the majority (or largest) side.
  */
-export function cutOffName(words: Messages, state: CaptionInput): string {
+export function cutOffPartName(words: Messages, state: CaptionInput): string {
   const { summary, scenario } = state;
   const named = scenario.cuts.find(
     (cut) =>

@@ -3,9 +3,9 @@
  * evidence.
  */
 
-import { isServed } from '../../engine/internal.ts';
+import { isAnswered } from '../../engine/internal.ts';
 import type { FoundViolation, OperationRecord, Scenario, Verdict } from '../../engine/internal.ts';
-import type { ReplyCounts } from '../../app/run/recounts.ts';
+import type { OperationOutcomeCounts } from '../../app/run/recounts.ts';
 import type { Messages } from '../text/en.ts';
 import { personName } from '../text/names.ts';
 import { requestedAmountOf } from './phone-text.ts';
@@ -197,7 +197,7 @@ function forkText(
 export function operationsWithReplies(
   operations: readonly OperationRecord[],
 ): readonly OperationRecord[] {
-  return operations.filter(isServed);
+  return operations.filter(isAnswered);
 }
 
 /**
@@ -232,7 +232,7 @@ export function sequentialOrder(
 export function noViolationHeadline(
   { verdict: text }: Messages,
   verdict: Verdict,
-  { answered, closed }: ReplyCounts,
+  { answered, closed }: OperationOutcomeCounts,
 ): string {
   if (verdict === 'unknown') return text.notKnown;
   if (answered > 0) return text.fits;

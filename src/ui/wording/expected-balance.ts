@@ -18,10 +18,13 @@ export const hasUnexpectedBalance = (
  * Returns whether the phone shows an up-to-date balance that is nevertheless wrong. This happens
  * after a retry has debited the wallet twice.
  */
-export const isCurrentButWrong = (phone: PhoneState, expected: AmountRange | undefined): boolean =>
+export const isBalanceCurrentButWrong = (
+  phone: PhoneState,
+  expected: AmountRange | undefined,
+): boolean =>
   phone.judged?.outcome === 'correct' &&
   phone.staleFor === null &&
   hasUnexpectedBalance(phone, expected);
 
 export const showsWrongBalanceOnPhone = ({ phones, expectedBalance }: State['summary']): boolean =>
-  phones.some((phone) => isCurrentButWrong(phone, expectedBalance));
+  phones.some((phone) => isBalanceCurrentButWrong(phone, expectedBalance));

@@ -4,7 +4,7 @@
  */
 import type { CaptionText } from '../../app/player/script.ts';
 import type { Messages } from '../text/en.ts';
-import { cutOffName } from './caption-facts.ts';
+import { cutOffPartName } from './caption-facts.ts';
 import type { CaptionInput } from './caption-facts.ts';
 import { plainCaption } from './caption-text.ts';
 import { describeActiveFaults } from './fault-sentences.ts';
@@ -16,7 +16,7 @@ export function faultCaption(words: Messages, state: CaptionInput): CaptionText 
   const namesSide = !state.summary.strandedSites?.length;
   const faults = describeActiveFaults(words, state).map(({ kind, sentence }) =>
     kind === 'partition' && namesSide
-      ? words.free.cutOff({ cutName: cutOffName(words, state) })
+      ? words.free.cutOff({ cutName: cutOffPartName(words, state) })
       : sentence,
   );
   const sentences = faults.length > 0 ? faults : [words.free.noFault, words.free.cutOne];

@@ -86,7 +86,7 @@ function sentence(
 const waitUntil = (at: Micros, now: Micros): Micros =>
   Math.max(1, Math.ceil((at - now) / 1_000_000)) * 1_000_000;
 
-export const paymentText = (
+export const amountAndPayeeText = (
   flowContext: FlowTextContext,
   { to, amount }: PaymentSnapshot,
 ): string =>
@@ -96,7 +96,7 @@ export const paymentText = (
 
 /** Describes a payment by its payer, followed by its amount and payee. */
 export const paymentLabel = (flowContext: FlowTextContext, trail: PaymentSnapshot): string =>
-  `${payerOf(flowContext, trail)}: ${paymentText(flowContext, trail)}`;
+  `${payerOf(flowContext, trail)}: ${amountAndPayeeText(flowContext, trail)}`;
 
 /** Returns a payment's status as its client sees it, based only on the replies that the client received. */
 export function paymentStatusText(
@@ -207,7 +207,7 @@ export function callEffect({ act: intervention, effect }: PaymentCall): PaymentC
  * Returns the map label for a message in flight that belongs to the user's flow (multi-step
  * payment). Returns undefined if the message should get the default label.
  */
-export function flightLabel(
+export function flowMessageLabel(
   flowContext: FlowTextContext,
   flight: FlightFrame,
   { flows }: RunSummary,

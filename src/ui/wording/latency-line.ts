@@ -8,7 +8,7 @@ import { shortDuration } from '../text/format.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
 import { hasPlainWallets } from './plain-wallets.ts';
 import { latencyNote, excludedRequestsNote } from './latency.ts';
-import type { LatencySample } from './latency.ts';
+import type { LatencyRequestCounts } from './latency.ts';
 import type { MeteredRun } from './meters.ts';
 
 export interface LatencyLineText {
@@ -26,7 +26,7 @@ export interface LatencyLineText {
   readonly isMainFigure: boolean;
 }
 
-const sampleOf = ({ byPlace, lanes }: RecentOutcomes): LatencySample => ({
+const sampleOf = ({ byPlace, lanes }: RecentOutcomes): LatencyRequestCounts => ({
   byPlace,
   sides: lanes.flatMap(({ sides: [side, second], answered, closed }) =>
     side && !second ? { ...side, answered, closed } : [],

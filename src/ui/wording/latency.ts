@@ -15,7 +15,7 @@ import { cableSlowdownOf } from './map-choice.ts';
 import { createCityLookup, sideId, sideName } from './sides.ts';
 
 /** The counts of answered and unanswered requests behind a latency measurement. */
-export interface LatencySample {
+export interface LatencyRequestCounts {
   /** The counts per place, indexed like the scenario's sites. */
   readonly byPlace: readonly (Availability & { readonly down: number })[];
   /** The sides of the partition, if there is one. */
@@ -38,7 +38,7 @@ export function slowedCablesText(words: Messages, scenario: Scenario): string | 
 export function excludedRequestsNote(
   words: Messages,
   scenario: Scenario,
-  { byPlace, sides = [] }: LatencySample,
+  { byPlace, sides = [] }: LatencyRequestCounts,
 ): string | null {
   const text = words.latencyNotes;
   const cityOf = createCityLookup(scenario);
@@ -73,7 +73,11 @@ export function excludedRequestsNote(
  * Joins the notes about unanswered requests and slowed cables into one label. The label is empty if
  * neither applies.
  */
-export const latencyNote = (words: Messages, scenario: Scenario, sample: LatencySample): string =>
+export const latencyNote = (
+  words: Messages,
+  scenario: Scenario,
+  sample: LatencyRequestCounts,
+): string =>
   [excludedRequestsNote(words, scenario, sample), slowedCablesText(words, scenario)]
     .filter(Boolean)
     .join('; ');

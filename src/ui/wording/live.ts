@@ -11,7 +11,7 @@ import type { DashboardMessages } from '../meters/text/en.ts';
 import type { Messages } from '../text/en.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
 import { availabilityText } from './figures.ts';
-import { compareReadWriteAvailability, windowLabel } from './outcomes.ts';
+import { compareReadWriteAvailability, windowLabelNamingCrash } from './outcomes.ts';
 import { sideTitle } from './sides.ts';
 
 export interface LiveTextContext {
@@ -52,7 +52,7 @@ export function timeWindowText(
   if (window.kind === 'run') return text.beforeFault;
   // Call a partition a cut, which is shorter and matches the time line.
   const faults = new Set(window.faults.map((kind) => (kind === 'partition' ? 'cut' : kind)));
-  return windowLabel(words, { ...window, faults: [...faults] });
+  return windowLabelNamingCrash(words, { ...window, faults: [...faults] });
 }
 
 export const answeredShareText = (

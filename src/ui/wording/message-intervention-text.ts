@@ -5,7 +5,7 @@ import { personName } from '../text/names.ts';
 import type { FaultTextContext } from './fault-text-context.ts';
 
 /** Names a network message for display, by its kind and the client or hosts involved. */
-export function messageText(context: FaultTextContext, message: MessageSelector): string {
+export function networkMessageName(context: FaultTextContext, message: MessageSelector): string {
   const { text, words, hostName } = context;
   const { class: messageClass, between, relayed, serves } = message;
   const clientName = personName(words, serves?.client ?? '');
@@ -34,7 +34,7 @@ export function messageInterventionText(
   status: 'done' | 'nothing' | 'undone',
   { action, message, duration }: MessageIntervention,
 ): string {
-  const messageName = messageText(context, message);
+  const messageName = networkMessageName(context, message);
   const { done, nothing, undone } = context.text;
   if (status === 'nothing') return nothing.message({ messageName });
   const messages = status === 'done' ? done : undone;

@@ -8,10 +8,14 @@ import { MIN_REQUESTS_FOR_PERCENTAGE } from '../../engine/internal.ts';
 import type { AmountRange, Availability, Mode, RecentOutcomes } from '../../engine/internal.ts';
 import { displayedDataOf } from '../../app/run/focus.ts';
 import { hasConsistencyLevels, isConsensusMode } from '../../app/run/main-service.ts';
-import { hasScriptedClients } from '../../app/run/traffic.ts';
+import { hasClientsWithOwnWorkload } from '../../app/run/traffic.ts';
 import { rupees } from '../text/format.ts';
 import { placeName } from '../text/names.ts';
-import { followsQuorumRules, quorumSizesOf, mainService } from '../../worker/shared/groups.ts';
+import {
+  followsQuorumRules,
+  quorumSizesOf,
+  mainServiceSettings,
+} from '../../worker/shared/groups.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
 import { agreesDespiteLostWrites } from './agreement.ts';
 import { anomalyText } from './anomaly-text.ts';
@@ -97,7 +101,7 @@ const present = (notes: readonly (string | false | null | undefined)[]): string[
  * which is what CAP's availability requires.
  */
 function guaranteesAvailability({ scenario, metrics, mode }: MeteredRun): boolean {
-  const { hosts, policy, dynamo } = mainService(scenario);
+  const { hosts, policy, dynamo } = mainServiceSettings(scenario);
   if (
     !hasConsistencyLevels(mode) ||
     !followsQuorumRules(scenario, mode) ||
@@ -222,7 +226,7 @@ const AVAILABILITY_TONES = {
   none: 'plain',
 } as const;
 
-export function availabilityMeter(run: MeteredRun): MeterContent {
+export function availabilityMeterContent(run: MeteredRun): MeterContent {
   const { term, gloss, ofFew } = run.text.availability;
   const { now } = run.metrics.live;
   const verdict = availabilityVerdict(run);
@@ -288,7 +292,7 @@ function explanationOf(run: MeteredRun, isScripted: boolean): string | null {
   if (judged.verdict === 'linearizable') return null;
   if (metrics.wholeRun.anomalies > 0) return text.outside;
   if (judged.verdict !== 'noAnswers') return words.verdict.notKnown;
-  const isTrafficOff = scenario.crowd?.size === 0 && !hasScriptedClients(scenario);
+  const isTrafficOff = scenario.crowd?.size === 0 && !hasClientsWithOwnWorkload(scenario);
   return isTrafficOff && !isScripted && judged.waiting === 0 ? text.idle : null;
 }
 
@@ -357,7 +361,7 @@ function consistencyBars(run: MeteredRun): MeterBar[] {
   });
 }
 
-export function consistencyMeter(
+export function consistencyMeterContent(
   run: MeteredRun,
   { verdicts, expectedBalance, isPhoneWrong, isScripted }: ConsistencyFacts,
 ): ConsistencyMeterContent {

@@ -11,7 +11,7 @@ import { unansweredCountText } from '../text/scoreboard.ts';
 import { displayedDataOf } from '../../app/run/focus.ts';
 import { currentMode, isConsensusMode } from '../../app/run/main-service.ts';
 import { isPlayground } from '../../app/state/destinations.ts';
-import { quorumSizesOf, mainService } from '../../worker/shared/groups.ts';
+import { quorumSizesOf, mainServiceSettings } from '../../worker/shared/groups.ts';
 import { selectedOutcomes } from '../../worker/shared/metrics.ts';
 import { isRepaired, availabilitySinceLatestFault } from './caption-facts.ts';
 import { hasPlainWallets } from './plain-wallets.ts';
@@ -37,7 +37,7 @@ function sumText(amounts: readonly number[]): string {
  * Describes what went wrong with the user's own requests in the time window, or returns null if
  * nothing did.
  */
-export function ownAnomalyText(words: Messages, state: CaptionInput): string | null {
+export function userAnomalyText(words: Messages, state: CaptionInput): string | null {
   const { example, window } = shownOutcomes(state);
   if (!example?.record?.byHand || !hasPlainWallets(state.scenario)) return null;
   const { overspent } = state.summary;
@@ -66,7 +66,7 @@ export function ownAnomalyText(words: Messages, state: CaptionInput): string | n
 function weaknessOf(state: CaptionInput): 'lag' | 'race' | 'localSerial' | null {
   const mode = currentMode(state);
   if (isConsensusMode(mode) || runsUserCode(mode)) return null;
-  const serial = serialLevelIn(mainService(state.scenario), mode);
+  const serial = serialLevelIn(mainServiceSettings(state.scenario), mode);
   if (serial === 'LOCAL_SERIAL') return 'localSerial';
   const { write, read, standIns } = quorumSizesOf(state.scenario, mode);
   const overlap =
@@ -180,7 +180,7 @@ function repairedCaption(words: Messages, state: CaptionInput): HeadlineAndLine 
     /partition|crash|pause|block|hold/.test(kind),
   );
   if (wasApart && convergedAt === null && !agree) return [headline.stillApart, caption.catchingUp];
-  const own = ownAnomalyText(words, state);
+  const own = userAnomalyText(words, state);
   if (window.kind === 'run')
     return [headline.repaired, own ?? (effectText(words, state) || free.joined)];
   const quote = own ?? (example ? anomalyText(words, state.scenario, example) : '');
@@ -267,7 +267,7 @@ export function healthyCaption(words: Messages, state: CaptionInput): HeadlineAn
     return [headline.rareHeartbeats, caption.rareHeartbeats({ heartbeat, minTimeout })];
 
   const { example, lostWrite } = shownOutcomes(state);
-  const own = ownAnomalyText(words, state);
+  const own = userAnomalyText(words, state);
   const { cause, isAboutRepair } = healthyNews(state);
   if (isAboutRepair) return repairedCaption(words, state);
   if (cause === 'race' && own !== null && lostWrite > 0 && example!.op.f !== 'read')

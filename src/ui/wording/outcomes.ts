@@ -16,7 +16,7 @@ import { displayedDataOf } from '../../app/run/focus.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
 import { availabilityGrade, isOverdrawn } from './figures.ts';
 import type { MetricGrade } from './figures.ts';
-import { readAvailabilityIn } from '../../worker/shared/metrics.ts';
+import { availabilityOfReads } from '../../worker/shared/metrics.ts';
 
 export { anomalyCountTexts, lossText } from './outcome-parts.ts';
 
@@ -24,7 +24,11 @@ export { anomalyCountTexts, lossText } from './outcome-parts.ts';
  * Returns the name of a time window. If the window began with a crash, the name mentions the
  * crashed machine.
  */
-export function windowLabel(words: Messages, window: OutcomeWindow, isWholeRun = false): string {
+export function windowLabelNamingCrash(
+  words: Messages,
+  window: OutcomeWindow,
+  isWholeRun = false,
+): string {
   const down = window.partial?.crashed;
   const duration = (window.until ?? Infinity) - window.since;
   // Name a window shorter than a second by its duration, because in whole seconds its start and end
@@ -130,7 +134,7 @@ export function reasonForNeutralVerdict(metrics: Metrics, outcomes: Outcomes) {
   const { verdict, requests } = outcomes;
   if (verdict === 'noAnswers' && requests > 0) return 'unanswered';
   if (verdict !== 'linearizable' || metrics.promisesLinearizability) return null;
-  if (readAvailabilityIn(metrics, outcomes).answered > 0) return 'unpromised';
+  if (availabilityOfReads(metrics, outcomes).answered > 0) return 'unpromised';
   return metrics.reads.wholeRun.answered > 0 ? 'unreadInWindow' : 'unread';
 }
 

@@ -1,4 +1,4 @@
-import { parentOperation } from '../../engine/internal.ts';
+import { parentOperationId } from '../../engine/internal.ts';
 import type {
   EventLogLine,
   OperationId,
@@ -112,7 +112,7 @@ export class SentenceParts {
   }
 
   operationRecord(id: OperationId): OperationRecord | undefined {
-    return this.event.operations.find((operation) => operation.id === parentOperation(id));
+    return this.event.operations.find((operation) => operation.id === parentOperationId(id));
   }
 
   /**

@@ -8,7 +8,7 @@ import type { PhoneState } from '../../app/state/state.ts';
 import type { Messages } from '../text/en.ts';
 import { rupees } from '../text/format.ts';
 import type { OutcomeMarkKind } from '../kit/icons/icons.tsx';
-import { hasUnexpectedBalance, isCurrentButWrong } from './expected-balance.ts';
+import { hasUnexpectedBalance, isBalanceCurrentButWrong } from './expected-balance.ts';
 import { balanceInReply } from './phone-text.ts';
 import type { PhoneResultText } from './phone-text.ts';
 
@@ -35,7 +35,8 @@ export function judgedResultIcon(
   shouldBe: AmountRange | undefined,
 ): OutcomeMarkKind {
   if (mark !== 'paid' && mark !== 'checked') return mark;
-  if (phone.judged?.outcome === 'agreed' || isCurrentButWrong(phone, shouldBe)) return 'agreed';
+  if (phone.judged?.outcome === 'agreed' || isBalanceCurrentButWrong(phone, shouldBe))
+    return 'agreed';
   return isAnomalous(phone) || hasUnexpectedBalance(phone, shouldBe) ? 'stale' : mark;
 }
 
@@ -81,7 +82,7 @@ export function phoneAnswer(
     const isStale = judged.outcome === 'staleRead' || judged.shouldBe !== undefined;
     return answer('stale', corrected(isStale ? words.outcome.stale : text.wrong));
   }
-  if (judged.outcome === 'agreed' || isCurrentButWrong(phone, shouldBe))
+  if (judged.outcome === 'agreed' || isBalanceCurrentButWrong(phone, shouldBe))
     return answer('agreed', corrected(text.agreed));
   if (judged.outcome === 'unchecked') return answer('plain', null);
   // The answer was right when it was given, but the balance has changed since, so it gets no tick.

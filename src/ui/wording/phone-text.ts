@@ -2,7 +2,7 @@
  * Builds the text in a client's panel that gives the result of its last operation. The text says
  * only what the client can know.
  */
-import { SECOND, isServed } from '../../engine/internal.ts';
+import { SECOND, isAnswered } from '../../engine/internal.ts';
 import type {
   Change,
   Micros,
@@ -13,7 +13,7 @@ import type {
 import { upperFirst } from '../text/datatypes/record.ts';
 import type { Messages } from '../text/en.ts';
 import { placeName, shortPlaceName } from '../text/names.ts';
-import { replicaLabelValueText } from '../kit/value-text.ts';
+import { signValueText } from '../kit/value-text.ts';
 import type { OutcomeMarkKind } from '../kit/icons/icons.tsx';
 
 export interface PhoneResultText {
@@ -129,7 +129,7 @@ export function operationResultText(
   });
   // A flow (a multi-step payment) has its own wording, because its key holds payments rather than a
   // balance.
-  if (words.flowReply && isServed(operation))
+  if (words.flowReply && isAnswered(operation))
     return { ...ticket('checked', '', ''), ...words.flowReply(operation) };
   switch (operation.outcome) {
     case null:
@@ -148,7 +148,7 @@ export function operationResultText(
       return ticket(
         'checked',
         text.checked,
-        balance === null ? text.absent : replicaLabelValueText(words, shown, balance),
+        balance === null ? text.absent : signValueText(words, shown, balance),
       );
     case 'declined':
       return ticket(
@@ -188,7 +188,7 @@ export const isUnanswered = ({ outcome }: OperationRecord): boolean =>
  * Returns how long ago an operation finished, such as "8 s ago". It uses whole seconds, so that the
  * text changes only once a second.
  */
-export const ageText = (
+export const operationAgeText = (
   { phone }: Messages,
   { finishedAt }: OperationRecord,
   now: Micros,

@@ -203,12 +203,12 @@ function newerEngineText({ problems }: ProblemTextContext, { parameters }: Notic
  * Returns the text of a notice about opening a link or a file, such as why it was rejected or what
  * was skipped.
  */
-export function openingNoticeText(context: ProblemTextContext, notice: Notice): string {
+export function linkOrFileNoticeText(context: ProblemTextContext, notice: Notice): string {
   const { problems, text: editorText } = context;
   if (notice.problem) return protocolProblemText(problems, notice.problem);
   if (notice.key === 'olderEngine') {
     if (!('kind' in notice.parameters)) return problems.olderEngine;
-    return `${problems.olderEngine} ${openingNoticeText(context, { ...notice, key: 'file' })}`;
+    return `${problems.olderEngine} ${linkOrFileNoticeText(context, { ...notice, key: 'file' })}`;
   }
   if (notice.key === 'newerEngine') return newerEngineText(context, notice);
   if (notice.key === 'intervention') return interventionText(context, notice);

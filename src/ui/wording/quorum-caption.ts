@@ -6,7 +6,11 @@ import { resolveServiceInMode, isSerialLevel } from '../../engine/internal.ts';
 import { upperFirst } from '../text/datatypes/record.ts';
 import type { Messages } from '../text/en.ts';
 import { currentMode, showsQuorumLevels } from '../../app/run/main-service.ts';
-import { followsQuorumRules, quorumSizesOf, mainService } from '../../worker/shared/groups.ts';
+import {
+  followsQuorumRules,
+  quorumSizesOf,
+  mainServiceSettings,
+} from '../../worker/shared/groups.ts';
 import { MAX_HEADLINE_LENGTH, workingHosts, workingSides } from './caption-facts.ts';
 import { hasPlainWallets } from './plain-wallets.ts';
 import type { CaptionInput, HeadlineAndLine } from './caption-facts.ts';
@@ -46,7 +50,7 @@ function sidesOf(words: Messages, state: CaptionInput): QuorumSide[] {
 function plainQuorums(state: CaptionInput) {
   const { scenario } = state;
   const mode = currentMode(state);
-  const service = mainService(scenario);
+  const service = mainServiceSettings(scenario);
   const isDecidedByLevels =
     showsQuorumLevels(scenario, mode) &&
     hasPlainWallets(scenario) &&

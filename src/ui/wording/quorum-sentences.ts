@@ -3,12 +3,12 @@
  */
 import { majorityThreshold } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
-import { shardsOf } from '../../app/run/focus.ts';
+import { otherShardsOf } from '../../app/run/focus.ts';
 import { currentMode, hasConsistencyLevels, isConsensusMode } from '../../app/run/main-service.ts';
-import { quorumSizesOf, mainService, countVoters } from '../../worker/shared/groups.ts';
+import { quorumSizesOf, mainServiceSettings, countVoters } from '../../worker/shared/groups.ts';
 import { refusalsOf, hostsAsSubject, withoutHosts, workingHosts } from './caption-facts.ts';
 import type { CaptionInput } from './caption-facts.ts';
-import { hasDelays } from '../../worker/shared/situation.ts';
+import { hasSlowOrLossyFault } from '../../worker/shared/situation.ts';
 
 /** Returns the number of voters, and how many of them form a majority. */
 export function majorityQuorumOf({ summary: { groups, downHosts } }: CaptionInput) {
@@ -24,7 +24,8 @@ export function majorityQuorumOf({ summary: { groups, downHosts } }: CaptionInpu
 export function lostQuorum(state: CaptionInput) {
   const mode = currentMode(state);
   const refusals = refusalsOf(state);
-  const hasOneSize = !mainService(state.scenario).policy && shardsOf(state.scenario).length === 0;
+  const hasOneSize =
+    !mainServiceSettings(state.scenario).policy && otherShardsOf(state.scenario).length === 0;
   if (refusals.length === 0 || !refusals.every(Boolean) || !hasOneSize) return null;
   if (isConsensusMode(mode)) return majorityQuorumOf(state);
   if (!hasConsistencyLevels(mode)) return null;
@@ -85,7 +86,7 @@ export function slownessText(words: Messages, state: CaptionInput): string | nul
   const late = workingHosts(state).filter(
     (host) => unansweredByHost?.[host] && !refusedByHost?.[host],
   );
-  return late.length > 0 && hasDelays(faults)
+  return late.length > 0 && hasSlowOrLossyFault(faults)
     ? (missedHeartbeatsText(words, state) ?? words.shortage.tooSlow(hostsAsSubject(words, late)))
     : null;
 }
@@ -99,7 +100,7 @@ export function hostsWithoutReplicaText(words: Messages, state: CaptionInput): s
   const { replicaHosts } = state.summary;
   if (
     !hasConsistencyLevels(mode) ||
-    replicaHosts.length >= mainService(state.scenario).hosts.length
+    replicaHosts.length >= mainServiceSettings(state.scenario).hosts.length
   )
     return null;
   const { standIns, fewReplicas } = words.shortage;

@@ -22,18 +22,18 @@ import {
 } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
 import { placeName } from '../text/names.ts';
-import { shardsOf } from '../../app/run/focus.ts';
+import { otherShardsOf } from '../../app/run/focus.ts';
 import { currentMode, hasConsistencyLevels, isConsensusMode } from '../../app/run/main-service.ts';
 import type { PartitionSide, State } from '../../app/state/state.ts';
 import { isPlayground } from '../../app/state/destinations.ts';
 import {
   enabledBugs,
   followsQuorumRules,
-  mainService,
+  mainServiceSettings,
   countVoters,
 } from '../../worker/shared/groups.ts';
 import {
-  cutOffName,
+  cutOffPartName,
   majoritySide,
   hostNameList,
   refusalsOf,
@@ -50,7 +50,7 @@ import {
   faultEffectText,
   healthyCaption,
   leaderlessText,
-  ownAnomalyText,
+  userAnomalyText,
 } from './outcome-caption.ts';
 import type { CaptionText } from '../../app/player/script.ts';
 import { plainCaption } from './caption-text.ts';
@@ -89,7 +89,7 @@ type CaptionState = CaptionInput & Pick<State, 'guided' | 'rewinding' | 'seekSta
  * Returns the caption to show now: the guided script's caption if there is one, and otherwise one
  * that describes the run.
  */
-export function captionText(
+export function currentCaption(
   words: Messages,
   state: CaptionState,
   namesOnlyFaults = false,
@@ -131,7 +131,7 @@ function situationCaption(words: Messages, state: CaptionInput): HeadlineAndLine
   if (election && time - faultsChangedAt < ELECTION_TIME) return election;
   const urgent = election ?? load;
   if (urgent) return [urgent[0], sentencesOf(faults)];
-  const { heartbeat, electionTimeoutMin } = raftTiming(mainService(state.scenario).raft);
+  const { heartbeat, electionTimeoutMin } = raftTiming(mainServiceSettings(state.scenario).raft);
   if (isConsensusMode(currentMode(state)) && heartbeat >= electionTimeoutMin && !lostQuorum(state))
     return [words.headline.rareHeartbeats, sentencesOf(faults)];
   // Handle faults on hosts without a replica separately. Such a host only forwards requests or
@@ -148,9 +148,9 @@ function situationCaption(words: Messages, state: CaptionInput): HeadlineAndLine
     return [headline, `${sentencesOf(faults)} ${few}`];
   }
   const alone = oneFaultCaption(words, state, faults);
-  if (alone) return [alone[0], ownAnomalyText(words, state) ?? alone[1]];
+  if (alone) return [alone[0], userAnomalyText(words, state) ?? alone[1]];
   const { answered, closed } = availabilitySinceLatestFault(state);
-  const own = answered === closed ? ownAnomalyText(words, state) : null;
+  const own = answered === closed ? userAnomalyText(words, state) : null;
   return [combinedHeadline(words, state, faults), own ?? combinedLine(words, state, faults)];
 }
 
@@ -269,7 +269,7 @@ function electionCaption(words: Messages, state: CaptionInput): HeadlineAndLine 
     return [typeof head === 'string' ? head : head(facts), outage ? `${line} ${outage}` : line];
   }
   const { electionTimeoutMin: minTimeout, electionTimeoutMax: maxTimeout } = raftTiming(
-    mainService(state.scenario).raft,
+    mainServiceSettings(state.scenario).raft,
   );
   const line = caption.waiting({ minTimeout, maxTimeout });
   if (election.host !== null && state.summary.downHosts.includes(election.host))
@@ -287,7 +287,9 @@ function loadCaption(
   if (!summary.isContended) return null;
   return [
     headline.contended,
-    isSerialLevel(mainService(scenario).read) ? caption.contendedReads : caption.contendedWrites,
+    isSerialLevel(mainServiceSettings(scenario).read)
+      ? caption.contendedReads
+      : caption.contendedWrites,
   ];
 }
 
@@ -296,12 +298,12 @@ function partitionCaption(words: Messages, state: CaptionInput): HeadlineAndLine
   const { scenario } = state;
   const sides = workingSides(state);
   if (sides.length < 2) return null;
-  const cutName = cutOffName(words, state);
+  const cutName = cutOffPartName(words, state);
   const lineWith = (...sentences: string[]) => [free.cutOff({ cutName }), ...sentences].join(' ');
   if (enabledBugs(scenario).length > 0) return [headline.partition, lineWith(free.mistaken)];
   if (runsUserCode(currentMode(state))) return [headline.partition, lineWith(free.userCode)];
   if (!isConsensusMode(currentMode(state))) return leaderlessCaption(words, state, lineWith, sides);
-  if (shardsOf(scenario).length > 0) return [headline.partition, lineWith(free.sharded)];
+  if (otherShardsOf(scenario).length > 0) return [headline.partition, lineWith(free.sharded)];
   const decides = majoritySide(state);
   const readsGoOn = refusalsOf(state).includes('writes');
   // If there is only one voter, it is a primary. A primary needs no votes from other replicas, so
@@ -333,7 +335,7 @@ function leaderlessCaption(
 ): HeadlineAndLine {
   const { free, headline, caption } = words;
   const { distinctValueCount = 1 } = state.summary;
-  const { dynamo, mode } = mainService(state.scenario);
+  const { dynamo, mode } = mainServiceSettings(state.scenario);
   const refusals = refusalsOf(state);
   if (sides.every(({ ability }) => ability === 'answers-alone') && !refusals.some(Boolean)) {
     const { crowd } = state.scenario;
@@ -371,7 +373,7 @@ function leaderlessCaption(
 
 function crashCaption(words: Messages, state: CaptionInput): HeadlineAndLine | null {
   const { headline, free, shortage } = words;
-  const { hosts } = mainService(state.scenario);
+  const { hosts } = mainServiceSettings(state.scenario);
   const working = workingHosts(state);
   const down = withoutHosts(hosts, working);
   const votes = isConsensusMode(currentMode(state));

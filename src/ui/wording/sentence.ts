@@ -8,8 +8,8 @@ import {
   writeVerb,
 } from './phone-text.ts';
 import { evidenceContext, violationText } from './evidence.ts';
-import { blockSentence, isBlockNote } from './block-sentence.ts';
-import { callSentence } from './call-sentence.ts';
+import { blockchainSentence, isBlockchainNote } from './block-sentence.ts';
+import { serviceCallSentence } from './call-sentence.ts';
 import { dynamoSentence } from './dynamo-sentence.ts';
 import { eventLogMessagesFor, SentenceParts, nameOfClient } from './parts.ts';
 import type { EventOfKind, EventLogTextContext } from './parts.ts';
@@ -26,7 +26,7 @@ export function logEventSentence(context: EventLogTextContext, line: EventLogLin
   const place = parts.placeName;
   const { event: note } = line;
   if (isPaxosNote(note)) return paxosSentence(context, parts, note);
-  if (isBlockNote(note)) return blockSentence(context, parts, note);
+  if (isBlockchainNote(note)) return blockchainSentence(context, parts, note);
   switch (note.kind) {
     case 'became-pre-candidate':
     case 'became-candidate':
@@ -58,7 +58,7 @@ export function logEventSentence(context: EventLogTextContext, line: EventLogLin
     case 'called':
     case 'call-returned':
     case 'breaker':
-      return callSentence(context, parts, note);
+      return serviceCallSentence(context, parts, note);
     case 'coordinated':
     case 'unavailable':
     case 'acknowledged':

@@ -180,7 +180,7 @@ function lineText(
 }
 
 /** Describes the log events at time `at`, or the interventions at that time if nothing was logged. */
-export function describeStep(
+export function describeSteppedToEvents(
   context: TimelineTextContext,
   { at, lines }: StepQueryResult,
   interventions: readonly Intervention[],

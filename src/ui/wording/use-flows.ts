@@ -9,11 +9,11 @@ import { useLazy } from '../kit/lazy.ts';
 import type { Screen } from '../kit/screen.ts';
 
 export async function loadFlowTextAndFormatters(language: Language) {
-  const [{ flightLabel, flowCaption }, text] = await Promise.all([
+  const [{ flowMessageLabel, flowCaption }, text] = await Promise.all([
     import('./flow-text.ts'),
     loadFlowWords(language),
   ]);
-  return { format: { flightLabel, flowCaption }, text };
+  return { format: { flowMessageLabel, flowCaption }, text };
 }
 
 /**
@@ -58,7 +58,7 @@ export function latestFlowOf({ flows }: RunSummary): { client: string; id: numbe
  * Returns the client whose flow (multi-step transaction) the UI is following. This is the client
  * that started the latest flow, unless the user has picked another client since then.
  */
-export function tracedClientOf(
+export function followedClientOf(
   summary: RunSummary,
   chosen: Screen['followedPayment'],
 ): string | undefined {
@@ -71,14 +71,14 @@ export function tracedClientOf(
 }
 
 /** Returns the progress record of the multi-step payment that is being traced, if any. */
-export function useTracedPayment(): PaymentSnapshot | undefined {
+export function useFollowedPayment(): PaymentSnapshot | undefined {
   const chosen = useScreen((screen) => screen.followedPayment);
-  return useApp(({ summary }) => summary.flows?.trails[tracedClientOf(summary, chosen) ?? '']);
+  return useApp(({ summary }) => summary.flows?.trails[followedClientOf(summary, chosen) ?? '']);
 }
 
 /**
  * Returns the playhead rounded down to 250 ms, so that a countdown does not re-render on every
  * frame.
  */
-export const useCoarseTime = (): number =>
+export const useCoarsePlayhead = (): number =>
   useApp(({ playhead }) => playhead - (playhead % 250_000));

@@ -9,7 +9,7 @@ import {
   firstOperationColumn,
   operationText,
   printTextbookHistory,
-  textWithoutGaps,
+  printWithShortGaps,
 } from '../../tools/model.ts';
 import type { ConsistencyModelVerdict, TextbookHistory } from '../../tools/model.ts';
 import { LinkButton } from '../../ui/kit/buttons.tsx';
@@ -30,7 +30,7 @@ const COLUMN_WIDTH = { least: 0.58, most: 1.5 } as const;
 
 /** Returns the history's text with its empty gaps removed, or null if it has no gaps. */
 function tighterText(history: TextbookHistory): string | null {
-  const tighter = textWithoutGaps(history);
+  const tighter = printWithShortGaps(history);
   return tighter === printTextbookHistory(history) ? null : tighter;
 }
 

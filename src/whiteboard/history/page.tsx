@@ -8,7 +8,7 @@ import {
   assumedZeroKeys,
   checkTextbookHistoryModels,
   operationText,
-  textWithRealTime,
+  withRealTimeSetting,
 } from '../../tools/model.ts';
 import type { LadderModel, TextbookHistory } from '../../tools/model.ts';
 import { LinkButton } from '../../ui/kit/buttons.tsx';
@@ -21,7 +21,7 @@ import { SystemAnswerList } from '../systems/system-rows.tsx';
 import { HistoryBars } from './bars.tsx';
 import { historyTitle } from './formats.ts';
 import { ConsistencyModelList } from './ladder.tsx';
-import { HISTORY_PAGE, historyEditorOf } from './state.ts';
+import { HISTORY_PAGE_ID, historyEditorOf } from './state.ts';
 import type { HistoryEditor } from './state.ts';
 import { HistoryTextField } from './text-field.tsx';
 import type { HistoryMessages } from './text/en.ts';
@@ -40,7 +40,7 @@ function Assumptions({ typed, history, text }: PartProps) {
   const assumed = assumedZeroKeys(history);
   const stated = [...history.initial].map(([key, value]) => `${key} = ${value ?? 'NIL'}`);
   const setTimed = (isTimed: boolean): void =>
-    typed.rewrite(textWithRealTime(typed.store.getState().text, isTimed), true);
+    typed.rewrite(withRealTimeSetting(typed.store.getState().text, isTimed), true);
   return (
     <div className="history-assumptions">
       <div data-slide="omit">
@@ -118,14 +118,14 @@ export function HistoryPage() {
     <main
       ref={main}
       className="page typed-history"
-      data-page={HISTORY_PAGE}
+      data-page={HISTORY_PAGE_ID}
       data-slide="page"
       aria-labelledby="page-title"
       aria-busy={!text}
       tabIndex={-1}
     >
       <h2 id="page-title" data-slide={title ? undefined : 'omit'}>
-        {title || panelTitle(HISTORY_PAGE, language)}
+        {title || panelTitle(HISTORY_PAGE_ID, language)}
       </h2>
       {text && <HistoryTextField typed={typed} text={text} />}
       {text && history && <HistoryAnalysis typed={typed} history={history} text={text} />}

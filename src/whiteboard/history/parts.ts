@@ -7,7 +7,7 @@ import { BoardConsistencyModelsSheet } from './board-ladder.tsx';
 import { HistoryPage } from './page.tsx';
 import { openHistory, historyShareContent, historyWorkItemOpener } from './state.ts';
 
-export const historyExports = {
+export const historyPageParts = {
   page: HistoryPage,
   sheet: BoardConsistencyModelsSheet,
   open: openHistory,

@@ -11,7 +11,7 @@ const HISTORY_PAGE = 'typed-history';
  * should not have to load the whiteboard too. The whiteboard's code is therefore imported only when
  * a result is opened.
  */
-export async function searchEntries(language: Language): Promise<SearchEntry[]> {
+export async function loadSearchEntries(language: Language): Promise<SearchEntry[]> {
   const { search } = await loadHistoryMessages(language);
   return [
     {

@@ -11,13 +11,13 @@ import type { App } from '../../app/state/app.ts';
 import { pageQueryParameter } from '../../app/state/destinations.ts';
 import { openPageAt, pageLocationInUrl, setPageLocationInUrl } from '../../app/state/page-place.ts';
 import { perApp } from '../../app/state/per-app.ts';
-import type { WorkDocument, WorkItem } from '../../app/state/work.ts';
+import type { WorkItemHandle, WorkItem } from '../../app/state/work.ts';
 import { parseTextbookHistory } from '../../tools/model.ts';
 import type { TextbookHistory, TextbookProblem } from '../../tools/model.ts';
 import type { ShareablePageContent, WorkItemOpener } from '../../ui/kit/feature.ts';
 import { decodeHistory, encodeHistory, parseSavedHistory, historyWorkContent } from './formats.ts';
 
-export const HISTORY_PAGE = 'typed-history';
+export const HISTORY_PAGE_ID = 'typed-history';
 
 const EXAMPLE = ['P1: W(x)a', 'P2:         R(x)a', 'P3:       R(x)NIL   R(x)a'].join('\n');
 /**
@@ -55,7 +55,7 @@ function read(text: string, last: TextbookHistory | null): HistoryState {
 export class HistoryEditor {
   readonly store = createStore<HistoryState>(() => read(EXAMPLE, null));
   private readonly app: App;
-  private document: WorkDocument | null = null;
+  private document: WorkItemHandle | null = null;
   private addressTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(app: App) {
@@ -67,7 +67,7 @@ export class HistoryEditor {
    * the page opens. Returns a cleanup function.
    */
   readonly attach = (): (() => void) => {
-    const place = pageLocationInUrl(HISTORY_PAGE);
+    const place = pageLocationInUrl(HISTORY_PAGE_ID);
     const linked = decodeHistory(place);
     if (place === '' || linked !== this.store.getState().text) this.show(linked ?? EXAMPLE);
     this.store.setState({ isLinkDamaged: place !== '' && linked === null });
@@ -114,7 +114,7 @@ export class HistoryEditor {
     this.addressTimer = undefined;
     const { page } = this.app.store.getState();
     const place = encodeHistory(this.store.getState().text);
-    if (page === HISTORY_PAGE && place !== null) setPageLocationInUrl(HISTORY_PAGE, place);
+    if (page === HISTORY_PAGE_ID && place !== null) setPageLocationInUrl(HISTORY_PAGE_ID, place);
   };
 
   private change(text: string, undoStack: readonly string[]): void {
@@ -135,14 +135,14 @@ export const historyEditorOf = perApp((app) => new HistoryEditor(app));
  */
 export function openHistory(app: App, text = EXAMPLE, item?: WorkItem): void {
   historyEditorOf(app).show(text, item);
-  openPageAt(app, HISTORY_PAGE, encodeHistory(text) ?? '');
+  openPageAt(app, HISTORY_PAGE_ID, encodeHistory(text) ?? '');
 }
 
 /** Returns what the Share panel offers while the history page is open. */
 export function historyShareContent(app: App): ShareablePageContent {
   const { text } = historyEditorOf(app).store.getState();
   const place = encodeHistory(text);
-  const query = `?${pageQueryParameter(HISTORY_PAGE)}=${place}`;
+  const query = `?${pageQueryParameter(HISTORY_PAGE_ID)}=${place}`;
   return { kind: 'history', link: place === null ? null : { query, fragment: '' } };
 }
 
@@ -159,8 +159,8 @@ export const historyWorkItemOpener: WorkItemOpener = {
     return null;
   },
   openQuery(app, query) {
-    const place = query.get(pageQueryParameter(HISTORY_PAGE));
-    if (place) openPageAt(app, HISTORY_PAGE, place);
+    const place = query.get(pageQueryParameter(HISTORY_PAGE_ID));
+    if (place) openPageAt(app, HISTORY_PAGE_ID, place);
     return Boolean(place);
   },
 };

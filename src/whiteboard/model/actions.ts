@@ -28,7 +28,7 @@ import type { BoardSettings } from './settings.ts';
 import {
   areSeparatedByPartition,
   blockedPairs,
-  cutFibres,
+  currentlyCutFibres,
   hasCut,
   hostContactedBy,
   isUp,
@@ -229,7 +229,7 @@ export function interventionsFor(stage: BoardSimulation, action: BoardAction): U
     case 'heal': {
       const pairs = [...blockedPairs(simulation)];
       if (pairs.length > 0) return [{ kind: 'unblock', pairs }];
-      const fibres = cutFibres(simulation).map(({ id }) => id);
+      const fibres = currentlyCutFibres(simulation).map(({ id }) => id);
       return fibres.length > 0 ? [{ kind: 'heal', fibres }] : null;
     }
     case 'timeout': {

@@ -24,7 +24,7 @@ export const isUp = (simulation: Simulation, host: string): boolean =>
   replicaOnHost(simulation, host)?.up ?? false;
 
 /** Returns the fibres (network connections between sites) that are currently cut. */
-export const cutFibres = ({ scenario, cuts }: Simulation) =>
+export const currentlyCutFibres = ({ scenario, cuts }: Simulation) =>
   scenario.fibres.filter((_, at) => cuts[at]! >= 0);
 
 /**
@@ -38,7 +38,7 @@ export function blockedPairs({ run }: Simulation): readonly [string, string][] {
 }
 
 export const hasCut = (simulation: Simulation): boolean =>
-  cutFibres(simulation).length > 0 || blockedPairs(simulation).length > 0;
+  currentlyCutFibres(simulation).length > 0 || blockedPairs(simulation).length > 0;
 
 /** Returns true if a replica-only partition blocks messages in this direction. */
 export const isBlocked = (simulation: Simulation, from: string, to: string): boolean =>
@@ -49,7 +49,7 @@ export const areSeparatedByPartition = (
   first: string,
   second: string,
 ): boolean =>
-  cutFibres(simulation).some(
+  currentlyCutFibres(simulation).some(
     ({ a, b }) => (a === first && b === second) || (a === second && b === first),
   ) || isBlocked(simulation, first, second);
 

@@ -8,7 +8,7 @@
  */
 import { PUZZLES } from '../puzzles/index.ts';
 import type { PuzzleId } from '../puzzles/index.ts';
-import { BOARD_START_MICROS, diagramOf, replayFromStart } from '../../engine/internal.ts';
+import { BOARD_START_MICROS, diagramOf, createReplayFromStart } from '../../engine/internal.ts';
 import {
   EMPTY_BOARD_MEMORY,
   changeSettingsWithMemory,
@@ -187,7 +187,7 @@ function buildDiagram(
   const cached = <T>(name: string, compute: () => T): T =>
     (recordings.get(name) ?? recordings.set(name, compute()).get(name)) as T;
   return diagramOf(
-    { simulation, replay: { ...replayFromStart(run), advance }, cached },
+    { simulation, replay: { ...createReplayFromStart(run), advance }, cached },
     {
       service: Object.keys(simulation.scenario.services)[0]!,
       key,
@@ -274,7 +274,7 @@ function labelsIn(source: BoardSource): BoardLabels {
  * list if the change is not possible. It caches its last board, and reuses the steps that the next
  * input shares with that board.
  */
-export function createBoardViewer() {
+export function createBoardViewTask() {
   let last: Board | undefined;
   let lastDrawn: Simulation | undefined;
   /**

@@ -4,7 +4,7 @@
  */
 import type { ClientRequest } from '../../engine/scenario/types.ts';
 import type { Puzzle } from '../model/puzzle.ts';
-import { PAYMENT_REQUEST, readRequest, writeRequest } from './requests.ts';
+import { PAYMENT_REQUEST, newReadRequest, newWriteRequest } from './requests.ts';
 
 const by = (client: string, request: ClientRequest, replica?: string) =>
   ({ kind: 'request', client, request, ...(replica && { replica }) }) as const;
@@ -12,16 +12,16 @@ const by = (client: string, request: ClientRequest, replica?: string) =>
 export const PUZZLES = {
   'stale-read': {
     settings: { mode: 'ap', clients: 2 },
-    requests: [by('asha', writeRequest(), 'worli'), by('ravi', readRequest(), 'vashi')],
+    requests: [by('asha', newWriteRequest(), 'worli'), by('ravi', newReadRequest(), 'vashi')],
     goal: 'stale-read',
     par: 2,
   },
   'new-then-old': {
     settings: { mode: 'primary', clients: 2 },
     requests: [
-      by('asha', writeRequest(), 'worli'),
-      by('ravi', readRequest(), 'bkc'),
-      by('ravi', readRequest(), 'vashi'),
+      by('asha', newWriteRequest(), 'worli'),
+      by('ravi', newReadRequest(), 'bkc'),
+      by('ravi', newReadRequest(), 'vashi'),
     ],
     goal: 'monotonic-reads',
     par: 4,
@@ -34,19 +34,23 @@ export const PUZZLES = {
   },
   'quorum-read': {
     settings: { mode: 'tunable' },
-    requests: [by('asha', writeRequest()), by('ravi', readRequest()), by('meera', readRequest())],
+    requests: [
+      by('asha', newWriteRequest()),
+      by('ravi', newReadRequest()),
+      by('meera', newReadRequest()),
+    ],
     goal: 'stale-read',
     par: 8,
   },
   'raft-read': {
     settings: { mode: 'cp', clients: 2 },
-    requests: [by('asha', writeRequest(), 'worli'), by('ravi', readRequest(), 'vashi')],
+    requests: [by('asha', newWriteRequest(), 'worli'), by('ravi', newReadRequest(), 'vashi')],
     goal: 'stale-read',
     par: null,
   },
   'lost-write': {
     settings: { mode: 'primary', clients: 1 },
-    requests: [by('asha', writeRequest(), 'worli')],
+    requests: [by('asha', newWriteRequest(), 'worli')],
     allows: { crash: true },
     goal: 'lost-write',
     par: 3,

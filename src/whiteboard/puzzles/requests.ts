@@ -7,7 +7,7 @@ const change = (key: string, kind: 'set' | 'add' | 'pay', amount: number): Clien
   change: { kind, amount },
 });
 
-export const readRequest = (key = 'x'): ClientRequest => ({ kind: 'check', key });
-export const writeRequest = (key = 'x'): ClientRequest => change(key, 'set', 1);
+export const newReadRequest = (key = 'x'): ClientRequest => ({ kind: 'check', key });
+export const newWriteRequest = (key = 'x'): ClientRequest => change(key, 'set', 1);
 export const INCREMENT_REQUEST = change('counter', 'add', 1);
 export const PAYMENT_REQUEST = change('wallet', 'pay', 400);

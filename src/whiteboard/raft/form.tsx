@@ -2,7 +2,7 @@
 import { useId, useLayoutEffect, useRef, useState } from 'react';
 import { Button, LinkButton, QuietButton } from '../../ui/kit/buttons.tsx';
 import { useMessages } from '../../ui/kit/context.ts';
-import { usePopup } from '../../ui/kit/popup/use-popup.ts';
+import { usePopupDismissal } from '../../ui/kit/popup/use-popup.ts';
 import { useBoard } from '../context.ts';
 import { readTypedLogs } from '../model/raft/typed-logs.ts';
 import type { LogsProblem } from '../model/raft/typed-logs.ts';
@@ -39,7 +39,7 @@ export function RaftLogsDialog({ onClose }: { readonly onClose: () => void }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const [typed, setTyped] = useState(drafts.get(board) ?? '');
   const [problem, setProblem] = useState<LogsProblem | null>(null);
-  const close = usePopup(dialog, {
+  const close = usePopupDismissal(dialog, {
     trigger: () => document.querySelector('.board-new > button'),
     onClose,
   });

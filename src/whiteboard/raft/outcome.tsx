@@ -8,7 +8,7 @@ import { useMessages } from '../../ui/kit/context.ts';
 import { list } from '../../ui/text/format.ts';
 import { useBoard, useBoardState } from '../context.ts';
 import type { BoardContext } from '../context.ts';
-import type { Vote } from '../model/raft/election.ts';
+import type { VoteResponse } from '../model/raft/election.ts';
 import type { RaftServer } from '../model/raft/logs.ts';
 import type { BoardView } from '../model/viewer.ts';
 import type { BoardMessages } from '../text/en.ts';
@@ -46,7 +46,7 @@ type Reason = keyof BoardMessages['raft']['reasons'];
  * two logs by their last terms, and then by their lengths. This function works out which comparison
  * was decisive.
  */
-function reasonFor(vote: Vote, voter: RaftServer, candidate: RaftServer): Reason {
+function reasonFor(vote: VoteResponse, voter: RaftServer, candidate: RaftServer): Reason {
   const hasSameTerm = lastTermOf(voter) === lastTermOf(candidate);
   if (vote === 'granted') return hasSameTerm ? 'notLonger' : 'olderTerm';
   if (vote === 'log-behind') return hasSameTerm ? 'longer' : 'newerTerm';

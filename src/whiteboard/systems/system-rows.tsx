@@ -11,12 +11,17 @@ import { useShell } from '../../ui/kit/context.ts';
 import { Checkbox } from '../../ui/kit/inputs.tsx';
 import { usePanelChunk } from '../../ui/kit/lazy.ts';
 import {
-  HISTORY_SYSTEMS,
+  REPLICATION_SYSTEMS,
   clientsWithAwaitedWrite,
   fitHistoryToBoard,
   usesClocks,
 } from '../model.ts';
-import type { BoardLabels, HistorySystem, HistorySearchProgress, TargetHistory } from '../model.ts';
+import type {
+  BoardLabels,
+  ReplicationSystem,
+  HistorySearchProgress,
+  TargetHistory,
+} from '../model.ts';
 import { whiteboardOf } from '../state.ts';
 import { searchAssumptionsText, answerDetailsText } from './details.ts';
 import type { SystemRowsText } from './text/en.ts';
@@ -32,7 +37,7 @@ interface Shared {
 }
 
 interface RowProps extends Shared {
-  readonly system: HistorySystem;
+  readonly system: ReplicationSystem;
   readonly answer: HistorySearchProgress | undefined;
   readonly interruption: Interruption | null;
 }
@@ -74,14 +79,14 @@ function Rows({ target, history, labels, text }: Shared & { readonly target: Tar
   // Find the systems that answer "no" but might answer "yes" under looser assumptions, such as a
   // slow clock. No assumption helps if the history reads a value that is never written
   // (`unwritten`), so skip those answers.
-  const refusing = HISTORY_SYSTEMS.filter((system) => {
+  const refusing = REPLICATION_SYSTEMS.filter((system) => {
     const answer = answers[system];
     return answer?.kind === 'no' && answer.basis !== 'unwritten';
   });
   const offersSlowClock = slowClock || refusing.some(usesClocks);
   const offersOpenWrite =
     openWrite || (refusing.length > 0 && clientsWithAwaitedWrite(target).length > 0);
-  const summary = HISTORY_SYSTEMS.map(
+  const summary = REPLICATION_SYSTEMS.map(
     (system) => `${text.systems[system]}: ${text.answers[answers[system]?.kind ?? 'searching']}`,
   ).join('; ');
   return (
@@ -92,7 +97,7 @@ function Rows({ target, history, labels, text }: Shared & { readonly target: Tar
         </LinkButton>
       )}
       <ul {...(isComplete && announcementProps({ order: 'details', text: summary }))}>
-        {HISTORY_SYSTEMS.map((system) => (
+        {REPLICATION_SYSTEMS.map((system) => (
           <Row
             key={system}
             system={system}

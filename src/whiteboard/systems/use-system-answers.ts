@@ -10,7 +10,7 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { createTaskRunner } from '../../worker/tasks/client.ts';
 import type {
-  HistorySystem,
+  ReplicationSystem,
   SearchRelaxations,
   HistorySearchProgress,
   TargetHistory,
@@ -20,16 +20,16 @@ import type {
  * The order in which the systems are searched. Fast searches come first, so that they do not wait
  * behind the slow quorum searches.
  */
-const SEARCH_ORDER: readonly HistorySystem[] = ['cp', 'ap', 'primary', 'quorum', 'read-repair'];
+const SEARCH_ORDER: readonly ReplicationSystem[] = ['cp', 'ap', 'primary', 'quorum', 'read-repair'];
 const DEBOUNCE_MS = 150;
 const MAX_REMEMBERED = 50;
 
-type Answers = Readonly<Partial<Record<HistorySystem, HistorySearchProgress>>>;
+type Answers = Readonly<Partial<Record<ReplicationSystem, HistorySearchProgress>>>;
 
 /** Why a search ended early: the user stopped it, or it failed. */
 export type Interruption = 'stopped' | 'failed';
 
-const unansweredIn = (answers: Answers): HistorySystem[] =>
+const unansweredIn = (answers: Answers): ReplicationSystem[] =>
   SEARCH_ORDER.filter((system) => (answers[system]?.kind ?? 'searching') === 'searching');
 
 /**
@@ -47,7 +47,11 @@ export function useSystemAnswers(target: TargetHistory, allows: SearchRelaxation
   const interruption = interrupted?.question === question ? interrupted.why : null;
   const isComplete = unansweredIn(answers).length === 0;
 
-  const remember = (asked: string, system: HistorySystem, progress: HistorySearchProgress): void =>
+  const remember = (
+    asked: string,
+    system: ReplicationSystem,
+    progress: HistorySearchProgress,
+  ): void =>
     setKnown((before) => {
       const others = [...before].filter(([other]) => other !== asked).slice(-MAX_REMEMBERED);
       return new Map(others).set(asked, { ...before.get(asked), [system]: progress });

@@ -3,7 +3,7 @@
  * scheduled. It uses a `MessageChannel`, so the work runs after pending messages and, unlike a
  * timer, is never throttled.
  */
-export function createTaskScheduler(): (work: () => void) => void {
+export function createMacrotaskScheduler(): (work: () => void) => void {
   const { port1, port2 } = new MessageChannel();
   let pending: (() => void) | null = null;
   port1.addEventListener('message', () => pending?.());

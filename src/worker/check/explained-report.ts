@@ -10,11 +10,11 @@ import type {
   Scenario,
 } from '../../engine/internal.ts';
 import { explainCausalViolation } from '../../formats/history/explain.ts';
-import type { Explanation } from '../../formats/history/explain.ts';
+import type { HistoryExplanation } from '../../formats/history/explain.ts';
 
 /** One consistency model's result, with an explanation in place of the checker's proof. */
 export interface ExplainedModelResult extends Omit<ModelResult, 'proof'> {
-  readonly explanation: Explanation | null;
+  readonly explanation: HistoryExplanation | null;
 }
 
 export interface ExplainedModelReport extends Omit<ModelReport, 'rungs'> {
@@ -70,7 +70,7 @@ export function explainedReportOfRun(
  */
 export function withExplanations(
   { rungs, ...rest }: ModelReport,
-  explain: (proof: ModelProof) => Explanation,
+  explain: (proof: ModelProof) => HistoryExplanation,
 ): ExplainedModelReport {
   const explained = Object.entries(rungs).map(([model, { proof, ...result }]) => [
     model,

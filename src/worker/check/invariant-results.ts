@@ -1,4 +1,8 @@
-import { judgeDomainOfRun, judgeRecordedDomain, operationsOf } from '../../engine/internal.ts';
+import {
+  judgeDomainOfRun,
+  judgeRecordedDomain,
+  recordedOperationsOf,
+} from '../../engine/internal.ts';
 import type {
   DomainJudgements,
   RecordedHistory,
@@ -35,7 +39,7 @@ export function checkRunInvariants(
 }
 
 export function checkImportedInvariants(history: RecordedHistory): readonly InvariantReport[] {
-  const describe = createOperationDescriber(operationsOf(history.events));
+  const describe = createOperationDescriber(recordedOperationsOf(history.events));
   return toReports(judgeRecordedDomain(history), (places) => places.map(describe));
 }
 

@@ -1,12 +1,12 @@
 /** Messages between the page and the checker worker about the current run. The worker handles one request at a time. */
 import type { ReplicaConvergence, OperationRecord, Run, Scenario } from '../../engine/internal.ts';
-import type { Explanation } from '../../formats/history/explain.ts';
+import type { HistoryExplanation } from '../../formats/history/explain.ts';
 import type { HistoryFileFormat } from '../../formats/history/write.ts';
 import type { ListDelta } from '../shared/summary-delta.ts';
 import type { ExplainedModelReport } from './explained-report.ts';
 import type { InvariantReport } from './invariant-results.ts';
 
-export type { Explanation, HistoryFileFormat };
+export type { HistoryExplanation, HistoryFileFormat };
 
 export type RunCheckRequest =
   /** Updates the worker's copy of the current run's operations, which later requests use. */

@@ -21,7 +21,7 @@ import { withFocus } from '../shared/focus.ts';
 import type {
   SimulationCost,
   FromWorkerMessage,
-  PlayKind,
+  PlayStyle,
   UntimedIntervention,
   RunId,
   RunQuery,
@@ -207,7 +207,7 @@ export class EngineClient {
     this.post({ type: 'frame', runId, time, isSeek, spareBuffer, slowdown }, transfer);
   }
 
-  intervene(time: Micros, requested: readonly UntimedIntervention[], play?: PlayKind): void {
+  intervene(time: Micros, requested: readonly UntimedIntervention[], play?: PlayStyle): void {
     this.post({
       type: 'intervene',
       runId: this.runId,
@@ -218,7 +218,7 @@ export class EngineClient {
     });
   }
 
-  revise(type: 'undo' | 'redo' | 'repair-all', time: Micros, play?: PlayKind): void {
+  revise(type: 'undo' | 'redo' | 'repair-all', time: Micros, play?: PlayStyle): void {
     const requestId = ++this.lastRequestId;
     this.post({ type, runId: this.runId, requestId, time, ...(play && { play }) });
   }

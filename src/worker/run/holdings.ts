@@ -7,8 +7,8 @@ import type {
   Simulation,
   FlowsSnapshot,
 } from '../../engine/internal.ts';
-import type { ServiceLabel, HostDetails } from '../shared/summary-types.ts';
-import { isFlowKey, shardsOf, valueKindOfKey } from '../shared/focus.ts';
+import type { ServiceSign, HostDetails } from '../shared/summary-types.ts';
+import { isFlowKey, otherShardsOf, valueKindOfKey } from '../shared/focus.ts';
 import type { DisplayedData } from '../shared/focus.ts';
 
 /**
@@ -37,7 +37,7 @@ function serviceSignsOf(
 ) {
   const { scenario, replicas } = simulation;
   const ids = Object.keys(scenario.services);
-  const signs = new Map<string, ServiceLabel>();
+  const signs = new Map<string, ServiceSign>();
   for (const { slot, host: index, service: serviceIndex } of replicas) {
     const host = scenario.hosts[index]!.id;
     const serviceId = ids[serviceIndex]!;
@@ -121,7 +121,9 @@ export function hostDetailsOf(
       contributions: contributionsOf(simulation.scenario, focus.key, asked),
       // Report no missing writes for a sharded value: a shard is not expected to have other shards' writes.
       missingAmountByHost:
-        shardsOf(simulation.scenario).length > 0 ? {} : missingAmountsOf(simulation, focus, asked),
+        otherShardsOf(simulation.scenario).length > 0
+          ? {}
+          : missingAmountsOf(simulation, focus, asked),
       belowZero: belowZeroOf(simulation, focus),
     }),
   };

@@ -1,4 +1,4 @@
-import { parentOperation } from '../../engine/internal.ts';
+import { parentOperationId } from '../../engine/internal.ts';
 import type { OperationId, OperationRecord, Simulation } from '../../engine/internal.ts';
 import type { ServiceInspection } from '../shared/summary-types.ts';
 
@@ -18,7 +18,7 @@ export function inspectReplicas(simulation: Simulation): ServiceInspection {
   const operations = new Map<OperationId, OperationRecord>();
   for (const id of new Set(replicas.flatMap(({ inspection }) => inspection?.operations ?? []))) {
     // For a call between services, look up the client request that caused the call.
-    const record = simulation.operation(parentOperation(id));
+    const record = simulation.operation(parentOperationId(id));
     if (record) operations.set(id, record);
   }
   return { time: simulation.now, replicas, operations };

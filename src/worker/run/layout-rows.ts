@@ -4,7 +4,7 @@
  */
 import {
   Replayer,
-  createPreFaultWatch,
+  createPreFaultWatcher,
   findFaultLayoutMismatch,
   latestMissedIntervention,
   leaderOf,
@@ -108,7 +108,7 @@ function rowOf(
   };
 }
 
-const WATCH = createPreFaultWatch(leaderIn, measureMetrics);
+const WATCH = createPreFaultWatcher(leaderIn, measureMetrics);
 
 /**
  * Creates the background task that replays runs on other replica layouts, giving one `LayoutRow`

@@ -39,7 +39,7 @@ import {
   EventTimeIndex,
   EventTimeReader,
   countEventsPerColumn,
-  nextEventTime,
+  adjacentEventTime,
   eventTimesOf,
 } from './steps.ts';
 
@@ -147,7 +147,7 @@ export class QueryRunner {
     else if (query.kind === 'differ') yield* this.compareBranch(query);
     else if (query.kind === 'played') yield* this.measurePlayed();
     else if (query.direction < 0) {
-      const at = nextEventTime(
+      const at = adjacentEventTime(
         eventTimesOf(this.host.lookaheadSimulation)[query.stride],
         query.from,
         -1,
@@ -235,7 +235,7 @@ export class QueryRunner {
     const { host } = this;
     const end = host.checkpoint.playedUntil + MAX_SEARCH_TIME;
     const reader = new EventTimeReader();
-    const known = nextEventTime(reader.read(host.lookaheadSimulation)[stride], from, 1);
+    const known = adjacentEventTime(reader.read(host.lookaheadSimulation)[stride], from, 1);
     if (known !== null) {
       this.reportStep(query, known, host.simulationAt(known));
       return;
@@ -244,7 +244,7 @@ export class QueryRunner {
     while (ahead.now < end) {
       const before = ahead.clone();
       yield* this.simulateTo(ahead, Math.min(end, ahead.now + SEARCH_CHUNK));
-      const at = nextEventTime(reader.read(ahead)[stride], from, 1);
+      const at = adjacentEventTime(reader.read(ahead)[stride], from, 1);
       if (at !== null) {
         yield* this.simulateTo(before, at);
         this.reportStep(query, at, before);

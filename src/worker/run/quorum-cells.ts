@@ -2,7 +2,7 @@
  * Replays the user's run with each combination of R and W, and measures each replay as the
  * dashboard would. Each combination gives one cell of a grid.
  */
-import { Replayer, createPreFaultWatch, replayRunsIntoRows } from '../../engine/internal.ts';
+import { Replayer, createPreFaultWatcher, replayRunsIntoRows } from '../../engine/internal.ts';
 import type {
   Availability,
   Micros,
@@ -11,7 +11,7 @@ import type {
   WatchedReplay,
 } from '../../engine/internal.ts';
 import { displayedDataOf } from '../shared/focus.ts';
-import { selectedOutcomes, readAvailabilityIn, medianLatenciesIn } from '../shared/metrics.ts';
+import { selectedOutcomes, availabilityOfReads, medianLatenciesIn } from '../shared/metrics.ts';
 import type { DashboardFigures, ShownOutcomes } from '../shared/metrics.ts';
 import { reachabilityOf } from './reach.ts';
 import { predictRefusals } from './refusing.ts';
@@ -73,7 +73,7 @@ function cellOf(
   const outcomes = selectedOutcomes(metrics, isWholeRun);
   const { window, verdict, agreed, anomalies, staleRead, lostWrite, down, overdue } = outcomes;
   const { answered, closed } = outcomes.availability;
-  const reads = readAvailabilityIn(metrics, outcomes);
+  const reads = availabilityOfReads(metrics, outcomes);
   const served = window.until === null ? servedIn(simulation) : before.get(window.until);
   const { sides } = metrics.periods.findLast(({ since }) => since < (window.until ?? Infinity))!;
   return {
@@ -94,7 +94,7 @@ function cellOf(
   };
 }
 
-const WATCH = createPreFaultWatch(servedIn, measureMetrics);
+const WATCH = createPreFaultWatcher(servedIn, measureMetrics);
 
 /**
  * Creates the background task that replays runs with other values of R and W, giving one

@@ -2,7 +2,7 @@
  * Works out which hosts are running, and which hosts can exchange messages under the current
  * faults.
  */
-import { siteComponents } from '../../engine/internal.ts';
+import { connectedComponentBySite } from '../../engine/internal.ts';
 import type { Simulation } from '../../engine/internal.ts';
 
 export interface Reachability {
@@ -36,7 +36,7 @@ export function reachabilityOf({
   const { hosts, sites } = scenario;
   const down = replicas.flatMap(({ up, paused, host }) => (up && !paused ? [] : hosts[host]!.id));
   const cut = new Set(cuts.flatMap((where, index) => (where < 0 ? [] : index)));
-  const sideOfSite = siteComponents(requests.measurer.world, cut);
+  const sideOfSite = connectedComponentBySite(requests.measurer.world, cut);
   const sides = new Map(
     hosts.map((host) => [host.id, sideOfSite[sites.findIndex(({ id }) => id === host.site)]!]),
   );

@@ -11,7 +11,7 @@ import {
   withRecordedIntent,
 } from '../../engine/internal.ts';
 import type { Intervention, Micros, Simulation } from '../../engine/internal.ts';
-import type { PlayKind, Refusal, UntimedIntervention } from '../shared/messages.ts';
+import type { PlayStyle, Refusal, UntimedIntervention } from '../shared/messages.ts';
 
 /** The state of the displayed run that is needed to add an intervention to it. */
 export interface RunOnScreen {
@@ -46,7 +46,7 @@ export function recordInterventions(
   { displayed, listed, service, latestSimulationAt }: RunOnScreen,
   now: Micros,
   requested: readonly UntimedIntervention[],
-  play?: PlayKind,
+  play?: PlayStyle,
   followUp?: FollowUpInterventions,
 ): Recorded {
   const at = now + 1;

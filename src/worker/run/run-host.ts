@@ -30,7 +30,7 @@ import type {
   Simulation,
 } from '../../engine/internal.ts';
 import { LOOKAHEAD_TIME } from '../shared/messages.ts';
-import { branchRestoredByUndo, saveBranch } from '../shared/branches.ts';
+import { branchRestoredByUndo, branchesWithCurrentRun } from '../shared/branches.ts';
 import { encodeFrame } from '../shared/frame.ts';
 import { FrameAttachments } from './frame-attachments.ts';
 import { UpcomingEvents } from './horizon.ts';
@@ -43,7 +43,7 @@ import type {
   Refusal,
   SimulationCost,
   FrameReply,
-  PlayKind,
+  PlayStyle,
   UntimedIntervention,
   RunCheckpoint,
 } from '../shared/messages.ts';
@@ -233,7 +233,7 @@ export class RunHost {
   }
 
   /** Repairs all faults that are active in the simulation at `time`. */
-  repairAll(time: Micros, play?: PlayKind): InterventionResult {
+  repairAll(time: Micros, play?: PlayStyle): InterventionResult {
     this.displayAt(Math.floor(time));
     return this.record(
       time,
@@ -250,7 +250,7 @@ export class RunHost {
   record(
     time: Micros,
     requested: readonly UntimedIntervention[],
-    play?: PlayKind,
+    play?: PlayStyle,
     followUp?: FollowUpInterventions,
   ): InterventionResult {
     const now = Math.floor(time);
@@ -441,7 +441,7 @@ export class RunHost {
   }
 
   private leaveBranch(leftAt: Micros): void {
-    this.branches = saveBranch(this.checkpoint, leftAt);
+    this.branches = branchesWithCurrentRun(this.checkpoint, leftAt);
   }
 
   private displayAt(time: Micros): void {

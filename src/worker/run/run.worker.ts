@@ -4,7 +4,7 @@
  */
 import { createRunMessageDispatcher } from './mailbox.ts';
 import type { ToWorkerMessage } from '../shared/messages.ts';
-import { createTaskScheduler } from '../base/later.ts';
+import { createMacrotaskScheduler } from '../base/later.ts';
 
 declare const self: DedicatedWorkerGlobalScope;
 
@@ -24,6 +24,6 @@ export function createMessageHandler(): (message: ToWorkerMessage) => void {
     },
     wallMs: () => performance.now(),
     post: (message, transfer) => self.postMessage(message, transfer),
-    defer: createTaskScheduler(),
+    defer: createMacrotaskScheduler(),
   });
 }

@@ -4,7 +4,7 @@
  * captions and the map's labels are all built from this one result.
  */
 
-import { amountOf, expectedBalance, isSerialLevel } from '../../engine/internal.ts';
+import { amountOf, expectedBalanceRange, isSerialLevel } from '../../engine/internal.ts';
 import type { ClientSettings, Micros, Simulation, OutcomeScope } from '../../engine/internal.ts';
 import type { DisplayedData } from '../shared/focus.ts';
 import type { FaultEffects } from '../shared/situation.ts';
@@ -180,7 +180,7 @@ export function faultEffectsOf(
   const hasLoss = simulation.requests.lostWrites.some(({ key }) => key === focus.key);
   const balance =
     (sides || hasLoss) && focus.valueKind === 'rupees'
-      ? expectedBalance(simulation, focus, part)
+      ? expectedBalanceRange(simulation, focus, part)
       : null;
   const held = sides?.flat() ?? [];
   // The balance is wrong if a write was lost, the replicas disagree, or all their values are

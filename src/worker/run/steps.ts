@@ -96,7 +96,7 @@ export class EventTimeIndex {
   }
 }
 
-export function nextEventTime(
+export function adjacentEventTime(
   moments: readonly Micros[],
   from: Micros,
   direction: 1 | -1,

@@ -3,12 +3,12 @@
  * needs a summary at each narrated time, and one at the end of the run in each of the other modes.
  */
 import { Replayer, runWithProgress } from '../../engine/internal.ts';
-import type { Micros, Run, Scenario, ReplayUpdate, ReplayWatch } from '../../engine/internal.ts';
+import type { Micros, Run, Scenario, ReplayUpdate, ReplayWatcher } from '../../engine/internal.ts';
 import { withFocus } from '../shared/focus.ts';
 import type { RunSummary } from '../shared/summary-types.ts';
-import { takeSummary } from './summary.ts';
+import { summarizeRun } from './summary.ts';
 
-const WATCH: ReplayWatch<object> = {
+const WATCH: ReplayWatcher<object> = {
   needsChronicle: true,
   countSoFar: () => undefined,
   create: () => ({ observer: {} }),
@@ -35,7 +35,7 @@ export const createStoryReplayTask = (replayer = new Replayer()) =>
     for (const [index, { run, at }] of moments.entries()) {
       const update = (share: number) => ({ progress: (finished + share * at) / total });
       const { simulation } = yield* runWithProgress(replayer.replay(run, at, WATCH), update);
-      const summary = takeSummary(simulation, withFocus(simulation.scenario, shown));
+      const summary = summarizeRun(simulation, withFocus(simulation.scenario, shown));
       // Omit the operation history, which the narration does not use and which is slow to copy.
       yield { ...update(1), measured: [index, structuredClone({ ...summary, operations: [] })] };
       if (moments[index + 1]?.run !== run) finished += at;

@@ -5,7 +5,7 @@
 import type { Micros, Scenario, Simulation } from '../../engine/internal.ts';
 import { measuredKeyFilter } from '../shared/focus.ts';
 import type { RunSummary } from '../shared/summary-types.ts';
-import { summaryKey, takeSummary } from './summary.ts';
+import { summaryKey, summarizeRun } from './summary.ts';
 
 const SUMMARY_EVERY_MS = 200;
 const REFRESH_EVERY_MS = 1000;
@@ -52,7 +52,7 @@ export class SummaryThrottle {
     const least = SUMMARY_EVERY_MS * (frameAt === now || checkedAt < 0 ? 1 : slowdown);
     if (checkedAt === now || wallMs - checkedMs < Math.max(least, intervalFor(shown, scenario)))
       return null;
-    const summary = takeSummary(shown, scenario);
+    const summary = summarizeRun(shown, scenario);
     const nextKey = summaryKey(summary);
     this.checkedMs = wallMs;
     // Skip an unchanged summary unless a refresh is due. Never skip while paused (`frameAt === now`), so that the

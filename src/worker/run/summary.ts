@@ -1,6 +1,6 @@
 /**
  * Builds the `RunSummary`, which holds everything that the UI shows about a run at one time, apart
- * from the map's animation. `takeSummary` combines the engine's measurements with the results of
+ * from the map's animation. `summarizeRun` combines the engine's measurements with the results of
  * the other files in this folder.
  */
 
@@ -28,7 +28,7 @@ import type {
   Value,
   OutcomeScope,
 } from '../../engine/internal.ts';
-import { currentPartitionSides, mainService } from '../shared/groups.ts';
+import { currentPartitionSides, mainServiceSettings } from '../shared/groups.ts';
 import { findActiveSafeguard } from './safeguard-at-work.ts';
 import { congestionOf } from './congestion.ts';
 import { faultEffectsOf } from './situation.ts';
@@ -247,7 +247,7 @@ export function summaryKey(summary: RunSummary): string {
 }
 
 /** Summarizes the run at the simulation's current time, for the service and key that `scenario` displays. */
-export function takeSummary(
+export function summarizeRun(
   simulation: Simulation,
   scenario: Scenario = simulation.scenario,
 ): RunSummary {
@@ -312,7 +312,7 @@ export function takeSummary(
       policyChanges: simulation.policyChanges.slice(-MAX_POLICY_CHANGES),
     }),
     ...congestionOf(simulation),
-    switchedMode: mode === mainService(scenario).mode ? null : mode,
+    switchedMode: mode === mainServiceSettings(scenario).mode ? null : mode,
     phones: scenario.clients.flatMap((client, index) => {
       const key = phoneKeyOf(scenario, focus, client);
       return key === null ? [] : [phoneOf(simulation, client, index, { ...focus, key }, part)];

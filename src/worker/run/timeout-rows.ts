@@ -3,10 +3,10 @@
  * no leader.
  */
 import { Replayer, replayRunsIntoRows } from '../../engine/internal.ts';
-import type { Micros, Run, ReplayWatch } from '../../engine/internal.ts';
+import type { Micros, Run, ReplayWatcher } from '../../engine/internal.ts';
 import { leaderlessGapOf } from './election.ts';
 
-const WATCH: ReplayWatch<object> = {
+const WATCH: ReplayWatcher<object> = {
   needsChronicle: true,
   countSoFar: () => undefined,
   create: () => ({ observer: {} }),

@@ -1,10 +1,10 @@
-import { isServed, LAYOUT_MAPS, SECOND } from '../../engine/internal.ts';
+import { isAnswered, LAYOUT_MAPS, SECOND } from '../../engine/internal.ts';
 import type { Micros, OperationRecord, Simulation } from '../../engine/internal.ts';
 import type { DisplayedData } from '../shared/focus.ts';
 import type { RunSummary } from '../shared/summary-types.ts';
 import { leaderlessGapOf } from './election.ts';
 import { reachabilityOf } from './reach.ts';
-import { hasDelays } from '../shared/situation.ts';
+import { hasSlowOrLossyFault } from '../shared/situation.ts';
 
 /** Only requests that were sent within this time are examined. */
 const RECENT: Micros = 10_000_000;
@@ -34,7 +34,7 @@ export function findUnresponsiveHosts(
   );
   // Count delays only on the playground's maps (`LAYOUT_MAPS`). A built-in system explains its
   // delays in its own narration.
-  const isSlowed = LAYOUT_MAPS.has(run.scenario) && hasDelays(faults);
+  const isSlowed = LAYOUT_MAPS.has(run.scenario) && hasSlowOrLossyFault(faults);
   if (faults.blocked.length + faults.held.length === 0 && !isTakingOver && !isSlowed) return {};
   const { sideOf, sideOfSite } = reachabilityOf(simulation);
   const ended = settings.hosts.map((): OperationRecord[] => []);
@@ -50,7 +50,7 @@ export function findUnresponsiveHosts(
   const unansweredByHost: Record<string, 'refuses' | 'timesOut'> = {};
   for (const [replica, host] of settings.hosts.entries()) {
     const last = ended[replica]!.slice(0, IN_A_ROW);
-    if (last.length === IN_A_ROW && !last.some(isServed))
+    if (last.length === IN_A_ROW && !last.some(isAnswered))
       unansweredByHost[host] = last.every(({ outcome }) => outcome === 'failed')
         ? 'refuses'
         : 'timesOut';

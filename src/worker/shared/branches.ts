@@ -12,7 +12,7 @@ import type { Branch } from './summary-types.ts';
  * Returns `branches` with the current run added, or with its existing entry updated. `leftAt` is
  * the simulated time at which the user left the run.
  */
-export function saveBranch(
+export function branchesWithCurrentRun(
   { branches, run, playedUntil }: RunCheckpoint,
   leftAt: Micros,
 ): RunCheckpoint['branches'] {

@@ -170,7 +170,7 @@ const isAsked = ({ service, hasFrontServices }: DisplayedData, asked: string, ke
  * Returns the other shards of the displayed value: the services, apart from the displayed one, that
  * hold a part of it.
  */
-export function shardsOf(scenario: Scenario): ServiceSettings[] {
+export function otherShardsOf(scenario: Scenario): ServiceSettings[] {
   const focus = displayedDataOf(scenario);
   return Object.entries(scenario.services).flatMap(([id, settings]) => {
     const isShard =

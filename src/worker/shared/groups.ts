@@ -21,12 +21,12 @@ import type {
   HostSide,
   Simulation,
 } from '../../engine/internal.ts';
-import { shardsOf, displayedDataOf } from './focus.ts';
+import { otherShardsOf, displayedDataOf } from './focus.ts';
 import type { DisplayedData } from './focus.ts';
 import type { PartitionSide } from './summary-types.ts';
 
 /** Returns the settings of the service on display. */
-export const mainService = (scenario: Scenario): ServiceSettings =>
+export const mainServiceSettings = (scenario: Scenario): ServiceSettings =>
   displayedDataOf(scenario).settings;
 
 /** Returns the names of the injected bugs in effect. Bugs of protocols that are not in use are ignored. */
@@ -98,7 +98,7 @@ function storingHosts(scenario: Scenario): readonly string[] {
 
 /** Returns the read and write quorum sizes under `mode`, and whether the quorums are sloppy (`standIns`). */
 export function quorumSizesOf(scenario: Scenario, mode: Mode) {
-  const service = mainService(scenario);
+  const service = mainServiceSettings(scenario);
   const { write, read, quorum } = resolveServiceInMode('', service, mode);
   const { n = Infinity, perRegion } = service.dynamo ?? {};
   const hosts = storingHosts(scenario);
@@ -259,7 +259,7 @@ export function assignSideColours<S extends HostSide>(
   scenario: Scenario,
   sides: readonly S[],
 ): ReadonlyMap<S, PartitionSide['sideColour']> {
-  const service = mainService(scenario);
+  const service = mainServiceSettings(scenario);
   const replicasIn = ({ hosts }: HostSide): number =>
     hosts.filter((host) => service.hosts.includes(host)).length;
   const latitudeOf = (site: string): number => scenario.sites.find(({ id }) => id === site)!.lat;
@@ -297,7 +297,7 @@ export function partitionSidesFor(
   mode: Mode,
   known?: PartitionFacts,
 ): PartitionSide[] {
-  const service = mainService(scenario);
+  const service = mainServiceSettings(scenario);
   const sides = partitionSidesOf(scenario, cut);
   // `votes` is true if the sides have voter sets: either the mode has a replicated log, or `known`
   // supplies the voters from the replicas' state.
@@ -310,7 +310,7 @@ export function partitionSidesFor(
   // Do not state what each side can serve if there is no partition, or if the prediction could be
   // wrong.
   const silent =
-    sides.length === 1 || !followsQuorumRules(scenario, mode) || shardsOf(scenario).length > 0;
+    sides.length === 1 || !followsQuorumRules(scenario, mode) || otherShardsOf(scenario).length > 0;
   const colours = assignSideColours(scenario, sides);
   const abilities = new Map(sides.map((side) => [side, silent ? null : abilitiesFor(side.hosts)]));
   const paying = sides.filter((side) => abilities.get(side)?.some(canPay));

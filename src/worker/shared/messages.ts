@@ -58,7 +58,7 @@ export type UntimedIntervention = Intervention extends infer I
  * A script passes no kind, so its interventions are recorded unchanged and still equal those in the
  * script.
  */
-export type PlayKind = 'free' | 'stepping';
+export type PlayStyle = 'free' | 'stepping';
 
 export type ToWorkerMessage = { readonly runId: RunId } & RunRequest;
 
@@ -86,14 +86,14 @@ type RunRequest =
       readonly time: Micros;
       /** Interventions applied at the same time and undone together. */
       readonly interventions: readonly UntimedIntervention[];
-      readonly play?: PlayKind;
+      readonly play?: PlayStyle;
     }
   | {
       /** `repair-all` repairs all faults active at `time`, as one undoable step. */
       readonly type: 'undo' | 'redo' | 'repair-all';
       readonly requestId: number;
       readonly time: Micros;
-      readonly play?: PlayKind;
+      readonly play?: PlayStyle;
     }
   /**
    * Replaces this run's interventions with another run's. They are not validated: the other run may

@@ -53,7 +53,7 @@ export const selectedOutcomes = (
 ): ShownOutcomes => (isWholeRun ? figures.wholeRun : figures.outcomes);
 
 /** Returns the availability of reads alone, over the same time window as the given outcomes. */
-export const readAvailabilityIn = (
+export const availabilityOfReads = (
   { reads }: DashboardFigures,
   { window }: Outcomes,
 ): Availability => (window.kind === 'run' ? reads.wholeRun : reads.outcomes);

@@ -1,4 +1,9 @@
-import type { Micros, OperationRecord, PaymentEffect, PaymentStop } from '../../engine/internal.ts';
+import type {
+  Micros,
+  OperationRecord,
+  PaymentEffect,
+  PaymentTriggerPoint,
+} from '../../engine/internal.ts';
 
 /** The progress of one payment through the protocol. */
 export interface PaymentProgress {
@@ -7,7 +12,10 @@ export interface PaymentProgress {
    * The stages (stops) that the payment has reached, in order. Stages that were reached at the same
    * time share one entry.
    */
-  readonly stops: readonly { readonly names: readonly PaymentStop[]; readonly at: Micros }[];
+  readonly stops: readonly {
+    readonly names: readonly PaymentTriggerPoint[];
+    readonly at: Micros;
+  }[];
   /** Set once a replica has found that the balance is too low for the payment. */
   readonly isDeclined?: true;
   readonly replicas: readonly {

@@ -104,5 +104,5 @@ export interface FaultEffects {
  * Returns true if a fibre is slow or lossy, or a disk is slow. A request can then miss its deadline
  * even though a quorum is reachable.
  */
-export const hasDelays = ({ fibres, hosts }: Simulation['faults']): boolean =>
+export const hasSlowOrLossyFault = ({ fibres, hosts }: Simulation['faults']): boolean =>
   Object.keys(fibres).length > 0 || Object.values(hosts).some(({ diskExtra }) => diskExtra > 0);

@@ -323,7 +323,7 @@ export interface ServiceInspection {
 }
 
 /** The map label of a host that coordinates transactions or runs a service other than the displayed one. */
-export interface ServiceLabel {
+export interface ServiceSign {
   readonly serviceId: string;
   readonly key: Key;
   /** The kind of value shown. With `unfinished`, the value is the number of transactions in progress. */
@@ -334,7 +334,7 @@ export interface ServiceLabel {
 
 /** Extra details that the map shows for each host. */
 export interface HostDetails {
-  readonly serviceSigns?: Readonly<Record<string, ServiceLabel>>;
+  readonly serviceSigns?: Readonly<Record<string, ServiceSign>>;
   /** Each host's contribution to a counter-like value: the sum of the acknowledged writes sent to that host. */
   readonly contributions?: Readonly<Record<string, number>>;
   /**

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { MODES, createSimulation } from '../../../src/engine/internal.ts';
+import { SWITCHABLE_MODES, createSimulation } from '../../../src/engine/internal.ts';
 import type { Mode, Simulation } from '../../../src/engine/internal.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
 import { PowerBudget } from '../../../src/app/compare/power-budget.ts';
 import type { NavigatorWithPower } from '../../../src/app/compare/power-budget.ts';
 import type { State } from '../../../src/app/state/state.ts';
 import { inspectReplicas } from '../../../src/worker/run/inspection.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { ms, runOf, simulated, valueOf, ISLAND } from '../../engine/runs.ts';
 import { openAppHarness, isShown, fragmentOf } from '../app-harness.ts';
 import type { AppHarnessOptions } from '../app-harness.ts';
@@ -69,7 +69,7 @@ function cutInThePast({ app, rest, until }: ReturnType<typeof openAtRest>): void
 }
 
 function expectExact({ run, playhead, summary }: State): void {
-  expect(summary).toEqual(takeSummary(simulated(run, playhead)));
+  expect(summary).toEqual(summarizeRun(simulated(run, playhead)));
 }
 
 test('the figures follow less often on a device where each update costs frames, but at least twice a second', () => {
@@ -162,7 +162,7 @@ describe('an expected run', () => {
     frames(count, frameMs);
     app.store.setState({ expectedRun: undefined });
     expect(choose('tunable')).toBe(0);
-    expect(begun).toEqual(MODES);
+    expect(begun).toEqual(SWITCHABLE_MODES);
   });
 
   test('is prefetched after a pause, although playback was jerky', () => {
@@ -183,14 +183,14 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     const prefetching = openAtRest();
     const waiting = openAtRest({ device: SAVING });
     for (const harness of [prefetching, waiting]) harness.rest();
-    expect(prefetching.begun).toEqual(MODES);
+    expect(prefetching.begun).toEqual(SWITCHABLE_MODES);
     expect(waiting.begun).toEqual(['cp']);
     expect(prefetching.choose('ap')).toBe(0);
     expect(waiting.choose('ap')).toBeGreaterThan(0);
     expect(ownState(prefetching.state())).toEqual(waiting.state());
     expect(prefetching.state().branches).toMatchObject([{ run: RUN, leftAt: AT }]);
     expectExact(prefetching.state());
-    expect(prefetching.begun).toEqual(MODES);
+    expect(prefetching.begun).toEqual(SWITCHABLE_MODES);
   });
 
   test('is displayed as soon as the user selects it, without waiting for the URL or the workers to be updated', () => {
@@ -223,7 +223,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
       expect(choose(mode)).toBeLessThanOrEqual(64);
       expectExact(state());
     }
-    expect(begun).toEqual(MODES);
+    expect(begun).toEqual(SWITCHABLE_MODES);
   });
 
   test.each<[string, (harness: ReturnType<typeof openAtRest>) => void]>([
@@ -307,7 +307,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
       32,
     );
     expectExact(state());
-    expect(begun).toEqual(MODES);
+    expect(begun).toEqual(SWITCHABLE_MODES);
   });
 
   test.each(['before', 'right after'])(
@@ -392,7 +392,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
       choose('ap');
       expectExact(state());
       expect(state().summary.traceHash).not.toBe(simulated({ ...RUN, mode: 'ap' }, AT).traceHash());
-      expect(begun).toEqual(MODES);
+      expect(begun).toEqual(SWITCHABLE_MODES);
     },
   );
 
@@ -405,7 +405,7 @@ describe('a mode whose run was simulated in advance (prefetched)', () => {
     choose('ap');
     expect(state().run.seed).toBe(RUN.seed + 1);
     expectExact(state());
-    expect(begun).toEqual([...MODES, ...MODES]);
+    expect(begun).toEqual([...SWITCHABLE_MODES, ...SWITCHABLE_MODES]);
   });
 
   test('if the mode is chosen before its run is ready, the old run stays on screen and progress is reported', () => {
@@ -480,7 +480,7 @@ describe('conditions that limit the prefetching of other modes', () => {
     rest();
     expectExact(state());
     expect(state().otherMode).toMatchObject({ mode: 'cp', metrics: { time: AT } });
-    expect(begun).toEqual(MODES);
+    expect(begun).toEqual(SWITCHABLE_MODES);
   });
 
   test.each([

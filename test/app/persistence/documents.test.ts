@@ -8,7 +8,7 @@ import { parseRunFileText } from '../../../src/app/persistence/documents.ts';
 import { en as editorText } from '../../../src/ui/text/editor/en.ts';
 import { en as words } from '../../../src/ui/text/en.ts';
 import { en as problems } from '../../../src/ui/text/problems/en.ts';
-import { openingNoticeText } from '../../../src/ui/wording/problem-text.ts';
+import { linkOrFileNoticeText } from '../../../src/ui/wording/problem-text.ts';
 import { ISLAND, ms, pay, runOf, simulated } from '../../engine/runs.ts';
 import { LARGE } from '../../worker/large.ts';
 import { openAppHarness, fragmentOf, linkOf } from '../app-harness.ts';
@@ -140,7 +140,7 @@ describe('opening a share link made with another revision of the simulation engi
     return harness;
   }
   const noticeOf = (harness: AppHarness): string =>
-    openingNoticeText({ words, text: editorText, problems }, harness.state().notice!);
+    linkOrFileNoticeText({ words, text: editorText, problems }, harness.state().notice!);
   const newer = ENGINE_REVISION + 1;
 
   test.each([

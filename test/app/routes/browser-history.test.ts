@@ -4,7 +4,7 @@ import { renderHook } from '@testing-library/react';
 import { createElement } from 'react';
 import type { ReactNode } from 'react';
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { isPage, pageOnceOpened } from '../../../src/app/state/destinations.ts';
+import { isPage, pageAfterOpeningPanel } from '../../../src/app/state/destinations.ts';
 import type { PanelId } from '../../../src/app/state/panels.ts';
 import type { AppPorts } from '../../../src/app/ports.ts';
 import type { ShellContext } from '../../../src/ui/kit/context.ts';
@@ -22,7 +22,7 @@ let listeners: ((now: object, before: object) => void)[] = [];
 function change(next: Partial<typeof page>): void {
   const before = stateNow();
   Object.assign(page, next);
-  derived.page = pageOnceOpened(page.panel, derived.page);
+  derived.page = pageAfterOpeningPanel(page.panel, derived.page);
   for (const listener of listeners) listener(stateNow(), before);
 }
 const OPENING = 'opening';
@@ -99,7 +99,7 @@ async function load() {
   (await import('../../../src/ui/kit/registry.ts')).installFeatures(FEATURES);
   const { createBrowserApp } = await import('../../../src/app/browser.ts');
   const { usePanelHistory } = await import('../../../src/ui/kit/panel/use-back.ts');
-  const { Shell } = await import('../../../src/ui/kit/context.ts');
+  const { ShellProvider } = await import('../../../src/ui/kit/context.ts');
   const { PanelStackContext } = await import('../../../src/ui/kit/panel/panel-stack.ts');
   change({ panel: null });
   const app = createBrowserApp();
@@ -107,7 +107,7 @@ async function load() {
   let previous: readonly PanelId[] = [];
   const wrapper = ({ children }: { readonly children: ReactNode }) =>
     createElement(
-      Shell,
+      ShellProvider,
       { value: shell },
       createElement(PanelStackContext, { value: { previous, justClosed: null } }, children),
     );

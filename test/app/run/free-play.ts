@@ -8,7 +8,7 @@ import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { en } from '../../../src/ui/text/en.ts';
 import { captionOfRun } from '../../../src/ui/wording/run-caption.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { checkpointOf } from '../../../src/worker/shared/messages.ts';
 import { SECOND, pay, runOf, simulated, valueOf } from '../../engine/runs.ts';
 
@@ -40,7 +40,7 @@ export function stateAt(run: Run, playhead: number): State {
     ...initialState(DEFAULT_PREFERENCES, false),
     guided: null,
     scenario: simulation.scenario,
-    summary: takeSummary(simulation),
+    summary: summarizeRun(simulation),
     mode: run.mode!,
     run,
     playhead,

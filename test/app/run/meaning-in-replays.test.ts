@@ -28,7 +28,7 @@ import {
 import { comparisonHeadline } from '../../../src/playground/compare/headline.ts';
 import { en as compare } from '../../../src/ui/compare/text/en.ts';
 import { en } from '../../../src/ui/text/en.ts';
-import { draftOfRun } from '../../../src/playground/editor/draft/of-run.ts';
+import { draftWithResolvedFaultTargets } from '../../../src/playground/editor/draft/of-run.ts';
 
 const FAULT = 6 * SECOND;
 const CRASH_BKC = { kind: 'crash', host: 'bkc' };
@@ -127,7 +127,7 @@ describe('Crash the leader', () => {
 
   test('is saved into a scenario with the machine that it hit', () => {
     const resolved = runWithResolvedInterventions(slow);
-    expect(draftOfRun(slow)!.timeline).toEqual(resolved.interventions);
+    expect(draftWithResolvedFaultTargets(slow)!.timeline).toEqual(resolved.interventions);
     expect(resolved.interventions).toEqual([
       { kind: 'crash', at: FAULT + 1, host: downAt(slow, 9 * SECOND)[0] },
     ]);

@@ -6,7 +6,7 @@ import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import {
   DEFAULT_PACE,
   slowMotionFactor,
-  lastChangeTime,
+  lastNonRequestInterventionTime,
   nextPace,
 } from '../../../src/app/run/pace.ts';
 import type { PlaybackPace, PaceInput } from '../../../src/app/run/pace.ts';
@@ -115,16 +115,16 @@ test('a playback speed that the user chose is never adjusted automatically', () 
   expect(pace).toEqual(chosen);
 });
 
-test('`lastChangeTime` returns the time of the most recent link cut or heal, and ignores client operations', () => {
+test('`lastNonRequestInterventionTime` returns the time of the most recent link cut or heal, and ignores client operations', () => {
   const interventions: Intervention[] = [
     { kind: 'cut', at: 10, fibres: ['harbour'] },
     { kind: 'invoke', at: 20, client: 'asha', request: { kind: 'check', key: 'wallet' } },
     { kind: 'heal', at: 30, fibres: ['harbour'] },
   ];
 
-  expect(lastChangeTime(interventions, 25)).toBe(10);
-  expect(lastChangeTime(interventions, 30)).toBe(30);
-  expect(lastChangeTime(interventions, 5)).toBeNull();
+  expect(lastNonRequestInterventionTime(interventions, 25)).toBe(10);
+  expect(lastNonRequestInterventionTime(interventions, 30)).toBe(30);
+  expect(lastNonRequestInterventionTime(interventions, 5)).toBeNull();
 });
 
 test('playback fast-forwards through idle periods only when there is no background traffic', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../../src/engine/internal.ts';
 import type { Mode } from '../../../src/engine/internal.ts';
-import { userOperations, countReplies } from '../../../src/app/run/recounts.ts';
+import { userOperations, countOperationOutcomes } from '../../../src/app/run/recounts.ts';
 import { operationsWithReplies } from '../../../src/ui/wording/evidence.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
 import { SummaryReceiver, SummarySender } from '../../../src/worker/shared/summary-delta.ts';
@@ -37,7 +37,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
     const look = (...times: number[]): void => {
       for (const summary of times.map((time) => at(ms(time)))) {
         const { operations } = summary;
-        expect(countReplies(operations)).toEqual({
+        expect(countOperationOutcomes(operations)).toEqual({
           closed: operations.filter(({ outcome }) => outcome !== null).length,
           answered: operationsWithReplies(operations).length,
           unknown: operations.filter(({ outcome }) => outcome === 'unknown').length,
@@ -60,7 +60,7 @@ test('updating the incremental operation counts inspects only the operations tha
   const { at } = watched('ap');
   const before = at(ms(20_000));
   const summary = at(ms(20_100));
-  countReplies(before.operations);
+  countOperationOutcomes(before.operations);
   const read = new Set<string | symbol>();
   const operations = new Proxy(summary.operations, {
     get: (all, place) => {
@@ -70,7 +70,7 @@ test('updating the incremental operation counts inspects only the operations tha
   });
   const open = before.operations.filter(({ outcome }) => outcome === null).length;
   const news = summary.operations.length - before.operations.length;
-  countReplies(operations);
+  countOperationOutcomes(operations);
   expect(before.operations.length).toBeGreaterThan(500);
   expect(read.size).toBeLessThan(news + open + 10);
 });

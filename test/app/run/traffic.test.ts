@@ -4,7 +4,7 @@ import { LIMITS, resolveScenario } from '../../../src/engine/internal.ts';
 import type { Run } from '../../../src/engine/internal.ts';
 import { IDLE_PAUSE_MS } from '../../../src/app/idle-pause.ts';
 import { decodeFragment } from '../../../src/app/lazy-code.ts';
-import { STANDARD_SETTINGS, blankRun } from '../../../src/app/run/initial.ts';
+import { STANDARD_PLAYGROUND_SETTINGS, blankRun } from '../../../src/app/run/initial.ts';
 import { trafficChanges } from '../../../src/app/run/traffic.ts';
 import { applySettingChanges } from '../../../src/app/run/tuning.ts';
 import { fragmentOf, openAppHarness } from '../app-harness.ts';
@@ -12,7 +12,7 @@ import type { AppHarness, AppHarnessOptions } from '../app-harness.ts';
 import { simulated } from '../../engine/runs.ts';
 import { stepIdOf } from '../guided.ts';
 
-const LIGHT = [...STANDARD_SETTINGS, { path: 'traffic', value: 'round' }];
+const LIGHT = [...STANDARD_PLAYGROUND_SETTINGS, { path: 'traffic', value: 'round' }];
 
 function playground(
   scenarioName = 'mumbai',
@@ -78,7 +78,7 @@ describe('the default background traffic of a newly opened scenario', () => {
     app.actions.setTraffic('off');
     app.actions.openScenario('india');
     until(({ scenario }) => scenario.name === 'india');
-    expect(state().run.settings).toEqual(STANDARD_SETTINGS);
+    expect(state().run.settings).toEqual(STANDARD_PLAYGROUND_SETTINGS);
     expect(playground('india', { traffic: true, saved }).state().run.settings).toEqual(LIGHT);
   });
 });
@@ -106,7 +106,7 @@ describe('a run created without background client traffic', () => {
     before.app.stop();
     const { state, until } = openAppHarness({ traffic: true, saved: before.saved });
     until(({ summary }) => summary.traceHash !== '');
-    expect(state().run.settings).toEqual(STANDARD_SETTINGS);
+    expect(state().run.settings).toEqual(STANDARD_PLAYGROUND_SETTINGS);
     expect(state().summary.operations).toEqual([]);
   });
 });

@@ -3,7 +3,7 @@
  * painted run is recognised by its trace hash, which is precomputed here.
  */
 import { SAVE_DATA } from '../site.ts';
-import { createSimulation, MODES, SECOND } from '../../../src/engine/internal.ts';
+import { createSimulation, SWITCHABLE_MODES, SECOND } from '../../../src/engine/internal.ts';
 import type { Micros, Mode, Run } from '../../../src/engine/internal.ts';
 import {
   HASH,
@@ -81,7 +81,8 @@ async function visit(built: BuiltPage, one: SwitchCase, modes: readonly Mode[], 
   const waits: SwitchTiming[] = [];
   for (const [index, mode] of modes.entries()) {
     const from = modes[index - 1] ?? run.mode!;
-    const isNext = MODES[(MODES.indexOf(from) + 1) % MODES.length] === mode;
+    const isNext =
+      SWITCHABLE_MODES[(SWITCHABLE_MODES.indexOf(from) + 1) % SWITCHABLE_MODES.length] === mode;
     const timeIt = timing(mode, one.hash(mode));
     await waitUntilIdle(page);
     await page.locator(radioOf(from)).focus();

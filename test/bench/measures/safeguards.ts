@@ -1,5 +1,5 @@
 /** From a press on the Safeguards tab until it has every row, in the slowest mode. */
-import { MODES, SECOND } from '../../../src/engine/internal.ts';
+import { SWITCHABLE_MODES, SECOND } from '../../../src/engine/internal.ts';
 import { en as sheet } from '../../../src/playground/what-if/quorums/text/en.ts';
 import { en as words } from '../../../src/ui/text/en.ts';
 import { openLink, partitioned, playground, timeNextClick, waitUntilIdle } from '../playground.ts';
@@ -9,7 +9,7 @@ import { tenths } from '../timing.ts';
 
 export async function measurePage(built: BuiltPage): Promise<Figures> {
   const seconds: Record<string, number> = {};
-  for (const mode of MODES) {
+  for (const mode of SWITCHABLE_MODES) {
     // With a fault, so that there is harm to confirm on other seeds.
     const run = partitioned(playground('mumbai', 'round', mode), 20 * SECOND, 40 * SECOND);
     const page = await openLink(built, { run, playhead: 60 * SECOND });

@@ -1,13 +1,13 @@
 /** "Which system could answer like this?" for six typed histories. */
 import { searchHistory } from '../../../src/whiteboard/model.ts';
-import type { HistorySystem } from '../../../src/whiteboard/model.ts';
+import type { ReplicationSystem } from '../../../src/whiteboard/model.ts';
 import { HISTORIES, fitted } from '../../whiteboard/model/history/histories.ts';
 import type { Figures } from '../rows.ts';
 
 const MAX_SECONDS = 10;
 
 /** The time for each history. It is null where the system was not decided within `MAX_SECONDS`. */
-const secondsFor = (system: HistorySystem): (number | null)[] =>
+const secondsFor = (system: ReplicationSystem): (number | null)[] =>
   Object.values(HISTORIES).map((history) => {
     const start = performance.now();
     for (const { kind } of searchHistory({ target: fitted(history).target, system })) {
@@ -18,7 +18,7 @@ const secondsFor = (system: HistorySystem): (number | null)[] =>
     return null;
   });
 
-function slowest(system: HistorySystem): number {
+function slowest(system: ReplicationSystem): number {
   const all = secondsFor(system);
   const decided = all.filter((seconds) => seconds !== null);
   if (decided.length < all.length) throw new Error(`a history was not decided for ${system}`);

@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest';
 import { createCommands } from '../../../src/cli/commands.ts';
 import { generateManualSections } from '../../../src/cli/reference/index.ts';
-import { schemaDescriptions } from '../../../src/cli/text/schema.ts';
-import { valueDescriptions } from '../../../src/cli/text/schema-values.ts';
-import { readingDescriptions, systemDescriptions } from '../../../src/cli/text/system-schema.ts';
+import { scenarioFieldDescriptions } from '../../../src/cli/text/schema.ts';
+import { enumValueDescriptions } from '../../../src/cli/text/schema-values.ts';
+import {
+  readingFieldDescriptions,
+  systemFieldDescriptions,
+} from '../../../src/cli/text/system-schema.ts';
 
 const { commands, scenario, system } = generateManualSections();
 const tables = `${scenario}\n${system}`.replaceAll('\\', '').replaceAll('\u00a0', ' ');
@@ -19,10 +22,10 @@ test('the reference has every command with all its options, in the order of the 
 
 test('the field tables have every description of a field or value', () => {
   const missing = [
-    schemaDescriptions,
-    systemDescriptions,
-    readingDescriptions,
-    ...Object.values(valueDescriptions),
+    scenarioFieldDescriptions,
+    systemFieldDescriptions,
+    readingFieldDescriptions,
+    ...Object.values(enumValueDescriptions),
   ]
     .flatMap((catalogue) => Object.entries(catalogue))
     .filter(([, text]) => !tables.includes(text));

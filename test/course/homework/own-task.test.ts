@@ -4,7 +4,7 @@ import { scenesOf } from '../../../src/formats/lesson/scenes.ts';
 import type { Intervention, Mode } from '../../../src/engine/internal.ts';
 import {
   EMPTY_TASK_DRAFT,
-  decidingSample,
+  sampleThatDecidesGrade,
   makeOwnTask,
   measureTeacherRun,
   suggestedGoal,
@@ -41,6 +41,8 @@ it('the value beside a goal is the judged one, even if the run on the map stops 
   const teacher = teacherOf('ap', REPAIRED);
   const measured = await measureTeacherRun(runner, teacher);
   expect(measured.own.find(({ at }) => at === teacher.playhead)!.readings['lost']).toBe(0);
-  const judged = decidingSample(measured, [{ reading: 'lost', comparison: '>=', value: 1 }]);
+  const judged = sampleThatDecidesGrade(measured, [
+    { reading: 'lost', comparison: '>=', value: 1 },
+  ]);
   expect(judged.readings['lost']).toBe(1);
 });

@@ -28,10 +28,10 @@ import {
   INTERVIEW_QUESTIONS,
   COURSE_PATH,
 } from '../../../src/course/content/chapters.ts';
-import { itemOfLesson } from '../../../src/course/content/classics/guided.ts';
-import { offerNextStep } from '../../../src/course/learn/course/offer.ts';
+import { courseItemOfLesson } from '../../../src/course/content/classics/guided.ts';
+import { offerNextCourseItem } from '../../../src/course/learn/course/offer.ts';
 import {
-  hasEnded,
+  hasReachedEnd,
   isFinished,
   markFinished,
   rehearsedStorageKey,
@@ -55,7 +55,9 @@ describe('the lessons of the course', () => {
       'CP: refuse',
     );
     expect(
-      [first, second, third].map((lesson) => hasEnded(app.storage, itemOfLesson(lesson))),
+      [first, second, third].map((lesson) =>
+        hasReachedEnd(app.storage, courseItemOfLesson(lesson)),
+      ),
     ).toEqual([true, false, false]);
     click(/^Continue/);
     await settle();
@@ -123,7 +125,9 @@ describe('the lessons of the course', () => {
   it('keeps progress in memory when browser storage is blocked', () => {
     const finished = new LessonCompletionTracker(BLOCKED_STORAGE);
     finished.recordStep({ lesson: first, stepIndex: lastStepOf(first) }, 0);
-    const ended = [first, second].map((one) => hasEnded(BLOCKED_STORAGE, itemOfLesson(one)));
+    const ended = [first, second].map((one) =>
+      hasReachedEnd(BLOCKED_STORAGE, courseItemOfLesson(one)),
+    );
     expect(ended).toEqual([true, false]);
   });
 
@@ -207,12 +211,12 @@ it('Learn’s search field takes its words to the search', async () => {
 it('a learner who returns is offered the next step by its name, until they act on the map', async () => {
   const { app, ui, now, settle, text } = await renderLessonApp();
   markFinished(app.storage, COURSE_PATH[0]!);
-  await act(() => offerNextStep(app));
+  await act(() => offerNextCourseItem(app));
   act(() => app.actions.cut(['harbour']));
   await settle();
   expect(ui.state().notice?.offer).toBeUndefined();
   act(() => app.actions.dismissNotice());
-  await act(() => offerNextStep(app));
+  await act(() => offerNextCourseItem(app));
   expect(await screen.findByText(course.offer(text.lessons.always))).toBeVisible();
   click(words.buttons.continueLesson);
   await settle();

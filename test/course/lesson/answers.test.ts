@@ -5,11 +5,11 @@ import { UNFINISHED_LESSON_KEY } from '../../../src/app/persistence/saved.ts';
 import { currentLessonPosition } from '../../../src/app/player/guided.ts';
 import { questionIdInUrl } from '../../../src/app/routes/question-address.ts';
 import type { State } from '../../../src/app/state/state.ts';
-import { isScriptedBug } from '../../../src/engine/internal.ts';
+import { isTaughtBug } from '../../../src/engine/internal.ts';
 import { DATABASE_MODELS } from '../../../src/course/content/answers/database-models.ts';
 import { DATABASES, DATABASE_IDS } from '../../../src/course/content/answers/databases.ts';
 import {
-  ANSWERS,
+  SCRIPTED_ANSWERS,
   lessonIdOfAnswer,
   lessonOfAnswer,
   answerDurationSeconds,
@@ -36,21 +36,21 @@ test('every question, safeguard, bug with a scene and database model has an answ
   const subjects = [
     ...QUESTION_IDS.map((question) => ({ question })),
     ...SAFEGUARDS.map(({ id }) => ({ safeguard: id })),
-    ...INJECTABLE_BUGS.flatMap(({ name }) => (isScriptedBug(name) ? { bug: name } : [])),
+    ...INJECTABLE_BUGS.flatMap(({ name }) => (isTaughtBug(name) ? { bug: name } : [])),
     ...DATABASE_IDS.flatMap((database) =>
       Object.entries(DATABASES[database].settings).flatMap(([setting, model]) =>
         model ? { database, setting } : [],
       ),
     ),
   ];
-  expect(ANSWERS.map(({ subject }) => subject)).toEqual(expect.arrayContaining(subjects));
-  expect(ANSWERS.map(({ scene }) => scene)).toEqual(
+  expect(SCRIPTED_ANSWERS.map(({ subject }) => subject)).toEqual(expect.arrayContaining(subjects));
+  expect(SCRIPTED_ANSWERS.map(({ scene }) => scene)).toEqual(
     expect.arrayContaining(Object.keys(DATABASE_MODELS)),
   );
-  expect(new Set(ANSWERS.map(({ id }) => id)).size).toBe(ANSWERS.length);
+  expect(new Set(SCRIPTED_ANSWERS.map(({ id }) => id)).size).toBe(SCRIPTED_ANSWERS.length);
 });
 
-test.each(ANSWERS)(
+test.each(SCRIPTED_ANSWERS)(
   '$id reaches its decisive step within three presses and 15 s, and is there again after a reload',
   async (answer) => {
     const { app, state, until, address } = open();
@@ -78,7 +78,7 @@ test.each(ANSWERS)(
   },
 );
 
-test.each(sample(ANSWERS, ({ id }) => ['older-term', 'election-timeout'].includes(id)))(
+test.each(sample(SCRIPTED_ANSWERS, ({ id }) => ['older-term', 'election-timeout'].includes(id)))(
   '$id plays for as long as its steps say, without being hurried',
   (answer) => {
     const { app, until } = open();

@@ -10,9 +10,9 @@ import {
 } from '../../../src/course/content/chapters.ts';
 import type { CourseItem } from '../../../src/course/content/chapters.ts';
 import {
-  hasEnded,
+  hasReachedEnd,
   isFinished,
-  markEnded,
+  markReachedEnd,
   markFinished,
   advanceResumeIndex,
   nextCourseItem,
@@ -42,7 +42,7 @@ import {
 } from '../../../src/course/learn/practice/question.ts';
 import {
   QUESTION_KINDS,
-  drawChapterSet,
+  generateChapterSet,
   drawQuestion,
   findQuestionOnTopic,
   followUpQuestion,
@@ -54,7 +54,7 @@ import { LINK_LANGUAGES } from '../../../src/formats/link/link.ts';
 import { loadLessonText } from '../../../src/course/lesson/views/text/load.ts';
 import {
   isFirstDemoOfChapter,
-  predictionBefore,
+  predictionBeforeDemoOf,
 } from '../../../src/course/systems/story/story-order.ts';
 import { openAppHarness } from '../../app/app-harness.ts';
 import { dialForStep } from '../../../src/course/lesson/lesson-dials.ts';
@@ -85,7 +85,7 @@ describe('presses of Next', () => {
     // A demo's steps play by themselves.
     const demos = mainDemos(system).map(
       (demo) =>
-        `${isFirstDemoOfChapter(system, demo) ? 'n' : ''}${predictionBefore(system, demo) ? '!' : ''}n`,
+        `${isFirstDemoOfChapter(system, demo) ? 'n' : ''}${predictionBeforeDemoOf(system, demo) ? '!' : ''}n`,
     );
     return `${demos.join('')}n`;
   }
@@ -142,7 +142,7 @@ function rightIn(question: ReturnType<typeof drawQuestion>) {
 test.each(CHAPTERS)(
   'the questions of the chapter $id are on what was taught, and have one right answer on five seeds',
   (chapter) => {
-    for (const question of SEEDS.flatMap((seed) => drawChapterSet(chapter, seed)).map(
+    for (const question of SEEDS.flatMap((seed) => generateChapterSet(chapter, seed)).map(
       drawQuestion,
     )) {
       expect(chapterNumberOf({ kind: 'lesson', id: question.lesson })).toBeLessThanOrEqual(
@@ -202,7 +202,7 @@ describe('the marks', () => {
     const storage = storageOf();
     for (const item of COURSE_PATH) {
       expect(nextCourseItem(storage)).toBe(item);
-      markEnded(storage, item, item !== COURSE_PATH[3]);
+      markReachedEnd(storage, item, item !== COURSE_PATH[3]);
     }
     expect([nextCourseItem(storage, COURSE_PATH.at(-1)), nextCourseItem(storage)]).toEqual([
       undefined,
@@ -257,7 +257,7 @@ describe('the marks', () => {
         sitting.next();
       }
       const item = practiceItem('modes');
-      expect([hasEnded(storage, item), isFinished(storage, item)]).toEqual([true, isRight]);
+      expect([hasReachedEnd(storage, item), isFinished(storage, item)]).toEqual([true, isRight]);
     },
   );
 

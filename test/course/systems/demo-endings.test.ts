@@ -6,7 +6,7 @@ import { loadSystemText } from '../../../src/course/content/systems/load-text.ts
 import { planDemo, readingsInTemplate } from '../../../src/engine/internal.ts';
 import type { SystemRecord } from '../../../src/engine/internal.ts';
 import { en } from '../../../src/ui/text/page/outcomes/en.ts';
-import { fillMetricTemplate } from '../../../src/ui/text/readings.ts';
+import { fillReadingTemplate } from '../../../src/ui/text/readings.ts';
 import { sized } from '../../tiers.ts';
 
 const SEEDS = sized([OPENING_SEED], [OPENING_SEED, 1, 2, 3, 4]);
@@ -47,7 +47,7 @@ for (const system of BUILT_IN_SYSTEMS)
             const template = textKeys.map((key) => text[key]).join(' ');
             const names = readingsInTemplate(template);
             expect(names.filter((name) => (values[name] ?? null) === null)).toEqual([]);
-            return fillMetricTemplate(en, template, system.readings, values);
+            return fillReadingTemplate(en, template, system.readings, values);
           });
           expect(sentences.at(-1)).toMatch(seed === OPENING_SEED ? expected[demo.id]! : /./);
         },

@@ -2,7 +2,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { ENGINE_REVISION } from '../../../src/engine/internal.ts';
 import type { Mode, Run, Scenario } from '../../../src/engine/internal.ts';
-import { drawSwarmRun } from '../../../src/tools/model/swarm/draw.ts';
+import { generateSwarmRun } from '../../../src/tools/model/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../../src/engine/bugs/profile.ts';
 
 const BUILT_IN = ['mumbai-island-cut', 'india-dc-cut'] as const;
@@ -28,7 +28,7 @@ const published = readdirSync(PUBLISHED).map((name) =>
   runOf(JSON.parse(readFileSync(new URL(name, PUBLISHED), 'utf8')) as Scenario),
 );
 const drawn = Array.from({ length: ALL - builtIn.length - published.length }, (_, i) =>
-  drawSwarmRun(i + 1, DEFAULT_PROFILE),
+  generateSwarmRun(i + 1, DEFAULT_PROFILE),
 );
 
 export const RUNS: readonly Run[] = [...builtIn, ...published, ...drawn];

@@ -2,7 +2,7 @@ import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import { MUMBAI_FIBRES } from '../../../src/engine/scenario/library/mumbai.ts';
 import type { Mode } from '../../../src/engine/internal.ts';
-import { TRAFFIC_KEY } from '../../../src/app/persistence/saved.ts';
+import { TRAFFIC_LEVEL_STORAGE_KEY } from '../../../src/app/persistence/saved.ts';
 import type { Messages } from '../../../src/ui/text/en.ts';
 import { rupees } from '../../../src/ui/text/format.ts';
 import { LANGUAGE_CHOICES } from '../../../src/ui/text/load.ts';
@@ -221,7 +221,7 @@ export const operationRows = (on: On): Locator => panel(on).locator('tbody tr');
 
 /** Turns off the background traffic that would start in this tab once the opening ends. */
 const withoutTraffic = ({ page }: On): Promise<void> =>
-  page.evaluate((key) => sessionStorage.setItem(key, 'off'), TRAFFIC_KEY);
+  page.evaluate((key) => sessionStorage.setItem(key, 'off'), TRAFFIC_LEVEL_STORAGE_KEY);
 
 /** Skips the opening and waits for the playground. Background traffic is off unless `traffic` is set. */
 export async function skip(on: Visit, options: { readonly traffic?: boolean } = {}): Promise<void> {
@@ -246,7 +246,7 @@ export async function freePlay(
   if (!traffic)
     await page.addInitScript(
       (key) => location.host && (sessionStorage[key] ??= 'off'),
-      TRAFFIC_KEY,
+      TRAFFIC_LEVEL_STORAGE_KEY,
     );
   if (language !== 'en') await presetLanguage(page, language, true);
   await openFreePlay(page, `./?${PLAYGROUNDS.mumbai}`);

@@ -1,7 +1,12 @@
 import { expect, test } from 'vitest';
-import { MODES, builtIn, countLiveOutcomes, countOutcomes } from '../../../src/engine/internal.ts';
+import {
+  SWITCHABLE_MODES,
+  builtIn,
+  countLiveOutcomes,
+  countOutcomes,
+} from '../../../src/engine/internal.ts';
 import { SeededRandom } from '../../../src/engine/dice.ts';
-import { drawFaults, repairAllFaults } from '../../../src/tools/model/swarm/faults.ts';
+import { generateFaults, repairAllFaults } from '../../../src/tools/model/swarm/faults.ts';
 import { DEFAULT_PROFILE } from '../../../src/engine/bugs/profile.ts';
 import { availabilityGrade } from '../../../src/ui/wording/figures.ts';
 import { sized } from '../../tiers.ts';
@@ -16,14 +21,16 @@ const shares = (lanes: readonly { answered: number; closed: number }[]) =>
 const CUT = partition(ISLAND, ms(3000), ms(9000));
 
 test.each(
-  MODES.flatMap((mode) => Array.from({ length: sized(3, 40) }, (_, seed) => [mode, seed] as const)),
+  SWITCHABLE_MODES.flatMap((mode) =>
+    Array.from({ length: sized(3, 40) }, (_, seed) => [mode, seed] as const),
+  ),
 )(
   'under %s (seed %i), no availability figure is red five seconds after all is repaired and answering',
   (mode, seed) => {
     const { fibres, hosts } = builtIn('mumbai')!;
     const all = { fibres: fibres.map(({ id }) => id), hosts: hosts.map(({ id }) => id) };
     const profile = { ...DEFAULT_PROFILE, pace: SECOND };
-    const faults = drawFaults(new SeededRandom(seed), all, profile, 10 * SECOND);
+    const faults = generateFaults(new SeededRandom(seed), all, profile, 10 * SECOND);
     const interventions = [...faults, ...repairAllFaults(all, 10 * SECOND)];
     const run = { mode, seed, interventions, settings: LIGHT };
     const { history } = simulated(run, 30 * SECOND);

@@ -14,7 +14,7 @@ import type {
 } from '../../../src/engine/internal.ts';
 import { KeyedRandom } from '../../../src/engine/kernel/random.ts';
 import { connectedComponentsOf } from '../../../src/engine/scenario/sides.ts';
-import { firstArrival, nextArrival } from '../../../src/engine/workload/schedule.ts';
+import { firstArrivalTime, nextArrivalTime } from '../../../src/engine/workload/schedule.ts';
 
 export interface Recounted {
   readonly dueAt: Micros;
@@ -129,9 +129,12 @@ function arrivalsOf({ scenario, run, now }: Simulation, client: number): Micros[
   const random = new KeyedRandom(run.seed);
   const draw = random.client.bind(random);
   const times: Micros[] = [];
-  for (let at = firstArrival(workload, client, draw); at <= Math.min(now, workload.end ?? now);) {
+  for (
+    let at = firstArrivalTime(workload, client, draw);
+    at <= Math.min(now, workload.end ?? now);
+  ) {
     times.push(at);
-    at = nextArrival(workload, client, times.length - 1, at, draw);
+    at = nextArrivalTime(workload, client, times.length - 1, at, draw);
   }
   return times;
 }

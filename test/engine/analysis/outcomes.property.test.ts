@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { BUILT_IN_SYSTEMS } from '../../../src/course/content/systems/index.ts';
 import {
-  MODES,
+  SWITCHABLE_MODES,
   nearestRankQuantile,
   ANOMALY_OUTCOMES,
   REQUEST_OUTCOMES,
@@ -15,8 +15,8 @@ import {
 import type { Run, Simulation, Outcomes, RunOutcomes } from '../../../src/engine/internal.ts';
 import { OutcomeCounter } from '../../../src/engine/analysis/outcomes.ts';
 import { SeededRandom } from '../../../src/engine/dice.ts';
-import { drawSwarmRun } from '../../../src/tools/model/swarm/draw.ts';
-import { drawFaults, repairAllFaults } from '../../../src/tools/model/swarm/faults.ts';
+import { generateSwarmRun } from '../../../src/tools/model/swarm/draw.ts';
+import { generateFaults, repairAllFaults } from '../../../src/tools/model/swarm/faults.ts';
 import { DEFAULT_PROFILE } from '../../../src/engine/bugs/profile.ts';
 import { expectLiveRecount } from './live-recount.ts';
 import { ObservedRun, evidentCause, recount } from './outcome-recount.ts';
@@ -140,10 +140,12 @@ function expectRecounts(run: Run, moments: readonly number[]): void {
   }
 }
 
-test.each(MODES.flatMap((mode) => seeds(sized(4, 60)).map((seed) => [mode, seed] as const)))(
+test.each(
+  SWITCHABLE_MODES.flatMap((mode) => seeds(sized(4, 60)).map((seed) => [mode, seed] as const)),
+)(
   'in a drawn run under %s (seed %i), both windows, the strip and the figures of now equal a recount',
   (mode, seed) =>
-    expectRecounts(drawSwarmRun(seed, { ...DEFAULT_PROFILE, modes: [mode] }), [15, 45]),
+    expectRecounts(generateSwarmRun(seed, { ...DEFAULT_PROFILE, modes: [mode] }), [15, 45]),
 );
 
 const SETUPS = BUILT_IN_SYSTEMS.flatMap((system, index) => {
@@ -162,7 +164,7 @@ test.each(SETUPS)(
     const hosts = [...new Set(Object.values(services).flatMap((service) => service.hosts))];
     const breakable = { fibres: fibres.map(({ id }) => id), hosts };
     const end = sized(5, 20);
-    const faults = drawFaults(
+    const faults = generateFaults(
       new SeededRandom(seed),
       breakable,
       { ...DEFAULT_PROFILE, pace: SECOND / 2 },

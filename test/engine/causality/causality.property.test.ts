@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import {
   INITIAL_STAMP,
   compareStamps,
-  compareVersions,
+  compareVersionsByStamp,
 } from '../../../src/engine/causality/stamp.ts';
 import type { Stamp } from '../../../src/engine/causality/stamp.ts';
 import {
@@ -75,8 +75,8 @@ test('timestamps are totally ordered, and all are greater than FIRST_STAMP', asy
 
 test('versions are ordered by timestamp, with ties broken by id', () => {
   const dated = (time: number, id: number) => ({ stamp: [time, 0], value: { id } }) as const;
-  expect(compareVersions(dated(2, 1), dated(1, 9))).toBeGreaterThan(0);
-  expect(compareVersions(dated(1, 9), dated(1, 8))).toBeGreaterThan(0);
-  expect(compareVersions(dated(1, 8), dated(1, 9))).toBeLessThan(0);
-  expect(compareVersions(dated(1, 9), dated(1, 9))).toBe(0);
+  expect(compareVersionsByStamp(dated(2, 1), dated(1, 9))).toBeGreaterThan(0);
+  expect(compareVersionsByStamp(dated(1, 9), dated(1, 8))).toBeGreaterThan(0);
+  expect(compareVersionsByStamp(dated(1, 8), dated(1, 9))).toBeLessThan(0);
+  expect(compareVersionsByStamp(dated(1, 9), dated(1, 9))).toBe(0);
 });

@@ -8,7 +8,7 @@ import {
 import { toOperationRecords } from '../../../src/engine/checker/imported.ts';
 import { orderingCycleOf } from '../../../src/engine/checker/search/cycle.ts';
 import type { HistoryEvent } from '../../../src/engine/history/history.ts';
-import { eventsOf } from '../../../src/engine/history/recorder.ts';
+import { historyEventsOf } from '../../../src/engine/history/recorder.ts';
 import { INITIAL_VERSION_ID } from '../../../src/engine/internal.ts';
 import type {
   OrderingEdge,
@@ -122,7 +122,7 @@ test('for random histories, every statement in the explanation of a violation is
     const history = historyOf(ns);
     const recordOf = history.operation.bind(history);
     const checker = new LinearizabilityChecker();
-    for (const event of eventsOf(history.records)) {
+    for (const event of historyEventsOf(history.records)) {
       const violation = checker.push(event);
       if (!violation) continue;
       const { operations, contradiction } = explainViolation(violation, recordOf);
@@ -146,7 +146,7 @@ test('in a reported violation, each reads-from edge links an operation to a vers
       { length: 200 },
       (_, at) => (seed * 7919 * (at + 1) * (at + 3)) % 1_000_003,
     );
-    const events = eventsOf(historyOf(ns).records).filter(() => true);
+    const events = historyEventsOf(historyOf(ns).records).filter(() => true);
     const checker = new LinearizabilityChecker();
     const found = events.flatMap((event) => checker.push(event)?.edges ?? []);
     for (const { from, to, why } of found) {
@@ -164,7 +164,7 @@ test('a violation is explained even when the explanation needs operations that t
   const history = historyOf(ns, 7);
   const recordOf = history.operation.bind(history);
   const checker = new LinearizabilityChecker();
-  const found = eventsOf(history.records)
+  const found = historyEventsOf(history.records)
     .flatMap((event) => checker.push(event) ?? [])
     .filter(({ kind }) => kind !== 'thin-air');
   const alone = found.filter(({ operations, blame }) =>
@@ -180,7 +180,7 @@ test('a violation is explained even when the explanation needs operations that t
 test('the explanation of a linearizability violation begins with the operation that revealed it', () => {
   const explained = (records: readonly OperationRecord[]) => {
     const checker = new LinearizabilityChecker();
-    const [violation] = eventsOf(records).flatMap((event) => checker.push(event) ?? []);
+    const [violation] = historyEventsOf(records).flatMap((event) => checker.push(event) ?? []);
     const all = new Map(records.map((record) => [record.id, record]));
     return { violation: violation!, ...explainViolation(violation!, (id) => all.get(id)) };
   };

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { outage, partition, SECOND, simulationOf } from '../runs.ts';
 import { LinearizabilityChecker } from '../../../src/engine/checker/linearizability.ts';
-import { eventsOf } from '../../../src/engine/history/recorder.ts';
+import { historyEventsOf } from '../../../src/engine/history/recorder.ts';
 import { judgeLinearizable } from '../../../src/engine/internal.ts';
 import type { Intervention, Mode, Simulation } from '../../../src/engine/internal.ts';
 import { historiesOfRun } from '../../../src/formats/history/run-histories.ts';
@@ -47,7 +47,7 @@ const runs = fc.record({
 
 function foundLive(simulation: Simulation): number | null {
   const checker = new LinearizabilityChecker();
-  const found = eventsOf(simulation.history).find((event) => checker.push(event) !== null);
+  const found = historyEventsOf(simulation.history).find((event) => checker.push(event) !== null);
   return found?.index ?? null;
 }
 

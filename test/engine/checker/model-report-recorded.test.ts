@@ -5,7 +5,7 @@ import {
   proofOfStaleRead,
   checkBoundedStaleness,
 } from '../../../src/engine/checker/weak/recency.ts';
-import { eventsOf } from '../../../src/engine/history/recorder.ts';
+import { historyEventsOf } from '../../../src/engine/history/recorder.ts';
 import {
   judgeLinearizable,
   judgeRecordedWeakModel,
@@ -179,7 +179,7 @@ test('the bounded staleness check accepts a read exactly at its bounds, and reje
   const { records } = toOperationRecords(litmus('A w x 1\nA w x 2\nB r x 0'))!;
   const lookup = (id: number) => records.find((record) => record.id === id);
   const first = (k: number, t: number) =>
-    checkBoundedStaleness(eventsOf(records), lookup, { k, t }).first;
+    checkBoundedStaleness(historyEventsOf(records), lookup, { k, t }).first;
   // The read is 2 writes (`k`) and 3 history events (`t`) behind. Those bounds pass; lowering either flags the read.
   expect([first(2, 3), first(1, 3), first(2, 2)]).toEqual([null, records[2]!.id, records[2]!.id]);
 });

@@ -7,15 +7,17 @@ import {
 import { toOperationRecords } from '../../../src/engine/checker/imported.ts';
 import { PreSwitchVersions } from '../../../src/engine/checker/pre-switch-versions.ts';
 import { RegisterChecker } from '../../../src/engine/checker/register.ts';
-import { eventsOf } from '../../../src/engine/history/recorder.ts';
-import { operationId } from '../../../src/engine/model.ts';
+import { historyEventsOf } from '../../../src/engine/history/recorder.ts';
+import { packOperationId } from '../../../src/engine/model.ts';
 import { asciiHistory } from '../history/ascii-histories.ts';
 import { litmus } from './litmus.ts';
 
 test('the linearizability checker keeps the details of recently overwritten versions, and forgets those of older ones', () => {
   const retired = new RetiredVersions();
   // The first 100 versions are written by clients 0 and 1, and the rest by client 2.
-  const versions = Array.from({ length: 1200 }, (_, at) => operationId(at < 100 ? at % 2 : 2, at));
+  const versions = Array.from({ length: 1200 }, (_, at) =>
+    packOperationId(at < 100 ? at % 2 : 2, at),
+  );
   const dead = {
     epoch: 3,
     writeFailed: false,
@@ -30,14 +32,14 @@ test('the linearizability checker keeps the details of recently overwritten vers
   const firstWithEvidence = epochs().indexOf(3);
   expect(firstWithEvidence).toBeGreaterThan(400);
   expect(epochs()).toEqual(versions.map((_, at) => (at < firstWithEvidence ? FORGOTTEN_EPOCH : 3)));
-  expect(retired.find(operationId(1, 100))).toBeUndefined();
+  expect(retired.find(packOperationId(1, 100))).toBeUndefined();
 });
 
 test('the linearizability checker uses little memory over a long history, yet still detects a stale read', () => {
   const used = Array.from({ length: 200 }, (_, at) => `A u x ${at} ${at + 1}\nB r x ${at + 1}`);
   const { records } = toOperationRecords(litmus(`${used.join('\n')}\nC r x 150`))!;
   const checker = new RegisterChecker();
-  const found = eventsOf(records).map((event) => {
+  const found = historyEventsOf(records).map((event) => {
     expect(checker.size).toBeLessThan(20);
     return checker.push(event);
   });
@@ -53,7 +55,7 @@ test('after a mode switch, reading a pre-switch value is a violation once a newe
   const firstBad = (drawing: string): number => {
     const checker = new RegisterChecker(new PreSwitchVersions());
     const { records } = toOperationRecords(asciiHistory('update-register', 0, drawing))!;
-    return eventsOf(records).findIndex((event) => checker.push(event) !== null);
+    return historyEventsOf(records).findIndex((event) => checker.push(event) !== null);
   };
   expect(firstBad('[] read → 0\n  [] write 1\n    [] read → 1')).toBe(-1);
   expect(firstBad('[] write 1\n  [] read → 0')).toBe(3);
@@ -69,10 +71,10 @@ test('after a mode switch, reading a pre-switch value is a violation once a newe
 test('`PreSwitchVersions.appears` is true only the first time it sees a version that was written before the mode switch', () => {
   const inheritance = new PreSwitchVersions();
   const appears = (...ordinals: readonly number[]) =>
-    ordinals.map((ordinal) => inheritance.isFirstSighting(operationId(0, ordinal)));
+    ordinals.map((ordinal) => inheritance.isFirstSighting(packOperationId(0, ordinal)));
   expect(appears(1, 1, 2)).toEqual([true, false, true]);
-  inheritance.recordWrite(operationId(0, 7));
-  inheritance.recordWrite(operationId(0, 9));
+  inheritance.recordWrite(packOperationId(0, 7));
+  inheritance.recordWrite(packOperationId(0, 9));
   expect(appears(6, 7, 8, 9)).toEqual([true, false, false, false]);
-  expect(inheritance.isFirstSighting(operationId(1, 8))).toBe(true);
+  expect(inheritance.isFirstSighting(packOperationId(1, 8))).toBe(true);
 });

@@ -6,7 +6,7 @@ import type { VersionOrder } from '../../../src/engine/checker/sessions.ts';
 import type { SessionGuarantee, SessionViolation } from '../../../src/engine/checker/verdict.ts';
 import type { OperationRecord } from '../../../src/engine/history/history.ts';
 import { History } from '../../../src/engine/history/recorder.ts';
-import { INITIAL_VERSION_ID, operationId } from '../../../src/engine/model.ts';
+import { INITIAL_VERSION_ID, packOperationId } from '../../../src/engine/model.ts';
 import type { Operation, OperationId, Reply, VersionId } from '../../../src/engine/model.ts';
 import { forAll } from '../../for-all.ts';
 import { invocationOf } from '../history/history-records.ts';
@@ -30,7 +30,7 @@ class SessionDriver {
   ask(client: number, op: Operation): OperationId {
     const ordinal = this.ordinals[client] ?? 0;
     this.ordinals[client] = ordinal + 1;
-    const id = operationId(client, ordinal);
+    const id = packOperationId(client, ordinal);
     this.history.invoke(invocationOf({ id, client, op, invokedAt: ++this.clock }));
     return id;
   }
@@ -144,7 +144,7 @@ describe('detecting session guarantee violations', () => {
     const kinds = [31, 32].map((client) => {
       const driver = new SessionDriver();
       // The first read returns a version from before checking began, so the checker does not know its dependencies.
-      driver.read(client, 'shop', operationId(0, 9));
+      driver.read(client, 'shop', packOperationId(0, 9));
       driver.update(0, 'wallet', INITIAL_VERSION_ID);
       driver.read(client, 'shop', driver.update(0, 'shop', INITIAL_VERSION_ID));
       driver.read(client, 'wallet', INITIAL_VERSION_ID);

@@ -4,7 +4,11 @@ import { expect, test } from 'vitest';
 import { toOperationRecords } from '../../../src/engine/checker/imported.ts';
 import { StalenessMeter } from '../../../src/engine/checker/staleness.ts';
 import type { OperationRecord } from '../../../src/engine/history/history.ts';
-import { completionEvent, eventsOf, invokeEvent } from '../../../src/engine/history/recorder.ts';
+import {
+  completionEventOf,
+  historyEventsOf,
+  invocationEventOf,
+} from '../../../src/engine/history/recorder.ts';
 import { INITIAL_VERSION_ID } from '../../../src/engine/model.ts';
 import { recordsFrom } from '../history/history-records.ts';
 import { litmus } from './litmus.ts';
@@ -35,7 +39,7 @@ function definition(
 
 test('a read whose reply has no version is not measured for staleness', () => {
   const [record] = toOperationRecords(litmus('A r x 0'))!.records;
-  const { version, ...silent } = completionEvent(record!);
+  const { version, ...silent } = completionEventOf(record!);
   expect(version).toBe(INITIAL_VERSION_ID);
   expect(new StalenessMeter().push(silent, record!, () => undefined)).toBeNull();
 });
@@ -49,9 +53,9 @@ test('each read’s k- and t-staleness match the definition', async () => {
       const records = recordsFrom(ns);
       const lookup = (id: number): OperationRecord | undefined => records.find((r) => r.id === id);
       const meter = new StalenessMeter();
-      for (const event of eventsOf(records)) {
+      for (const event of historyEventsOf(records)) {
         const record = lookup(event.operation)!;
-        const now = event.type === 'invoke' ? invokeEvent(record) : completionEvent(record);
+        const now = event.type === 'invoke' ? invocationEventOf(record) : completionEventOf(record);
         const measured = meter.push(now, record, lookup);
         if (event.type !== 'ok' || event.f !== 'read') {
           expect(measured).toBeNull();

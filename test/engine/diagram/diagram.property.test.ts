@@ -6,7 +6,7 @@ import {
   createSimulation,
   diagramOf,
   loadSandboxFor,
-  replayFromStart,
+  createReplayFromStart,
   withProtocol,
 } from '../../../src/engine/internal.ts';
 import { forAll } from '../../for-all.ts';
@@ -95,7 +95,7 @@ test.each(Object.entries(PROTOCOLS))(
         const { simulation, ends } = traced(run);
         const about = isScene ? { from: ms(900), shows: ['elections', 'defeats'] } : {};
         const diagram = diagramOf(
-          { simulation, replay: replayFromStart(run) },
+          { simulation, replay: createReplayFromStart(run) },
           { service: 'main', key: 'wallet', ...about },
         );
 

@@ -1,13 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { paymentBetween } from '../../../src/course/content/systems/upi/story.ts';
-import { TRAFFIC_SETTING_PATH, diagramOf, replayFromStart } from '../../../src/engine/internal.ts';
+import {
+  TRAFFIC_SETTING_PATH,
+  diagramOf,
+  createReplayFromStart,
+} from '../../../src/engine/internal.ts';
 import { ISLAND, check, ms, partition, pay, runOf } from '../runs.ts';
 
 const settings = [{ path: TRAFFIC_SETTING_PATH, value: 'round' }];
 const CUT = { kind: 'cut', at: ms(6200), fibres: ISLAND };
 
 function drawn(changes, until, query = {}) {
-  const replay = replayFromStart(runOf(changes));
+  const replay = createReplayFromStart(runOf(changes));
   const simulation = replay.simulationAt(ms(until));
   const diagram = diagramOf({ simulation, replay }, { service: 'main', key: 'wallet', ...query });
   const nameOf = (lane) => diagram.lanes[lane].id;
@@ -143,16 +147,24 @@ it('gives each service of a payment one lane, with its call and its account', ()
   ]);
 });
 
-it.each(['cp', 'ap', 'tunable'])('draws the same diagram from a replay without measures, under %s', (mode) => {
-  const interventions = [CUT, pay(ms(6500), 'asha', 100)];
-  const replay = replayFromStart(runOf({ mode, settings, interventions }));
-  const fromClones = {
-    ...replay,
-    simulationAt: (time, options) => replay.simulationAt(time).clone(options),
-  };
-  const simulation = replay.simulationAt(ms(9000));
-  const query = { service: 'main', key: 'wallet', from: ms(6000), shows: ['elections', 'repairs'] };
-  const expected = diagramOf({ simulation, replay }, query);
-  expect(expected.marks).not.toEqual([]);
-  expect(diagramOf({ simulation, replay: fromClones }, query)).toEqual(expected);
-});
+it.each(['cp', 'ap', 'tunable'])(
+  'draws the same diagram from a replay without measures, under %s',
+  (mode) => {
+    const interventions = [CUT, pay(ms(6500), 'asha', 100)];
+    const replay = createReplayFromStart(runOf({ mode, settings, interventions }));
+    const fromClones = {
+      ...replay,
+      simulationAt: (time, options) => replay.simulationAt(time).clone(options),
+    };
+    const simulation = replay.simulationAt(ms(9000));
+    const query = {
+      service: 'main',
+      key: 'wallet',
+      from: ms(6000),
+      shows: ['elections', 'repairs'],
+    };
+    const expected = diagramOf({ simulation, replay }, query);
+    expect(expected.marks).not.toEqual([]);
+    expect(diagramOf({ simulation, replay: fromClones }, query)).toEqual(expected);
+  },
+);

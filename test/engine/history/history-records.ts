@@ -2,7 +2,7 @@
 import { History } from '../../../src/engine/history/recorder.ts';
 import type { OperationInvocation } from '../../../src/engine/history/recorder.ts';
 import type { OperationRecord } from '../../../src/engine/history/history.ts';
-import { operationId } from '../../../src/engine/model.ts';
+import { packOperationId } from '../../../src/engine/model.ts';
 import type { Operation, Reply } from '../../../src/engine/model.ts';
 
 /**
@@ -38,7 +38,7 @@ export function historyOf(numbers: readonly number[], clients = 3): History {
     if (id === null) {
       const key = take(2) === 0 ? 'a' : 'b';
       const read = take(2) === 0;
-      const made = operationId(client, ordinals[client]!++);
+      const made = packOperationId(client, ordinals[client]!++);
       const op: Operation = read
         ? { f: 'read', key }
         : { f: 'update', key, change: { kind: 'pay', amount: 1 } };

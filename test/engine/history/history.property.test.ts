@@ -3,9 +3,9 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ChunkedList } from '../../../src/engine/history/chunked-list.ts';
 import type { HistoryEvent } from '../../../src/engine/history/history.ts';
-import { eventsOf, History } from '../../../src/engine/history/recorder.ts';
+import { historyEventsOf, History } from '../../../src/engine/history/recorder.ts';
 import type { Operation, Reply } from '../../../src/engine/model.ts';
-import { operationId } from '../../../src/engine/model.ts';
+import { packOperationId } from '../../../src/engine/model.ts';
 import { historyOf, invocationOf } from './history-records.ts';
 import { forAll } from '../../for-all.ts';
 
@@ -42,7 +42,7 @@ test('ChunkedList clones are independent of later pushes and sets', async () => 
 
 const invocation = (ordinal: number, op: Operation) => {
   const own = { deadline: 100, place: 1, byHand: true };
-  return invocationOf({ id: operationId(0, ordinal), client: 0, op, invokedAt: 5, ...own });
+  return invocationOf({ id: packOperationId(0, ordinal), client: 0, op, invokedAt: 5, ...own });
 };
 const PAY: Operation = { f: 'update', key: 'wallet', change: { kind: 'pay', amount: 400 } };
 
@@ -51,7 +51,7 @@ test('completing an operation in a cloned history does not affect the original',
   history.invoke(invocation(0, PAY));
   const branch = history.clone();
   const before = history.records;
-  const id = operationId(0, 0);
+  const id = packOperationId(0, 0);
   branch.complete(id, 9, { outcome: 'unknown', why: 'timed-out', answeredBy: [] });
   expect(history.operation(id)?.outcome).toBeNull();
   expect(branch.operation(id)).toMatchObject({
@@ -76,12 +76,12 @@ test('listeners receive the same events as `eventsOf` derives from the history�
     const heard: HistoryEvent[] = [];
     const again = new History();
     again.listen((event) => heard.push(event));
-    for (const event of eventsOf(recorded.records)) {
+    for (const event of historyEventsOf(recorded.records)) {
       const record = recorded.operation(event.operation)!;
       if (event.type === 'invoke') again.invoke(record);
       else again.complete(record.id, record.finishedAt, record.reply!);
     }
-    expect(heard).toEqual(eventsOf(recorded.records));
+    expect(heard).toEqual(historyEventsOf(recorded.records));
     expect(heard.map(({ index }) => index)).toEqual(heard.map((_, i) => i));
   });
 });
@@ -91,13 +91,13 @@ const end = (op: Operation, reply: Reply): HistoryEvent => {
   let last: HistoryEvent | undefined;
   history.listen((event) => (last = event));
   history.invoke(invocation(0, op));
-  history.complete(operationId(0, 0), 9, reply);
+  history.complete(packOperationId(0, 0), 9, reply);
   return last!;
 };
 
 test('an operation’s outcome is converted to an ok, fail or info entry in the history', () => {
   const seen = { id: 7, data: 200 };
-  const id = operationId(0, 0);
+  const id = packOperationId(0, 0);
   const cas: Operation = { f: 'cas', key: 'wallet', expected: 7, data: 1 };
   expect(end(PAY, { outcome: 'ok', seen, answeredBy: [] })).toMatchObject({
     type: 'ok',
@@ -126,9 +126,9 @@ test('an operation’s outcome is converted to an ok, fail or info entry in the 
 test('invoking or completing an operation twice throws', () => {
   const history = new History();
   history.invoke(invocation(3, PAY));
-  const id = operationId(0, 3);
+  const id = packOperationId(0, 3);
   expect(() => history.invoke(invocation(3, PAY))).toThrow(/already invoked/);
   history.complete(id, 9, { outcome: 'failed', answeredBy: [] });
   expect(() => history.complete(id, 9, { outcome: 'ok', answeredBy: [] })).toThrow(/not open/);
-  expect(history.operation(operationId(0, 2))).toBeUndefined();
+  expect(history.operation(packOperationId(0, 2))).toBeUndefined();
 });

@@ -4,11 +4,11 @@ import { expect, test } from 'vitest';
 import { toOperationRecords } from '../../../src/engine/checker/imported.ts';
 import { SessionChecker } from '../../../src/engine/checker/sessions.ts';
 import { OperationMap } from '../../../src/engine/history/by-operation.ts';
-import { eventsOf, History } from '../../../src/engine/history/recorder.ts';
-import { OperationMarks } from '../../../src/engine/measure/marks.ts';
+import { historyEventsOf, History } from '../../../src/engine/history/recorder.ts';
+import { OperationFlags } from '../../../src/engine/measure/marks.ts';
 import { BatchedSessionChecker } from '../../../src/engine/measure/session-rounds.ts';
 import { VersionTimestamps, compareTimestamps } from '../../../src/engine/measure/stamps.ts';
-import { clientOf, operationId } from '../../../src/engine/model.ts';
+import { clientOf, packOperationId } from '../../../src/engine/model.ts';
 import {
   cloneHints,
   dropHints,
@@ -23,7 +23,7 @@ import { litmus } from '../checker/litmus.ts';
 import { forAll } from '../../for-all.ts';
 
 const idOf = (clients: number, ordinals: number) =>
-  fc.tuple(fc.nat(clients), fc.nat(ordinals)).map(([client, at]) => operationId(client, at));
+  fc.tuple(fc.nat(clients), fc.nat(ordinals)).map(([client, at]) => packOperationId(client, at));
 const KIND = fc.constantFrom('put', 'put', 'put', 'drop', 'clone');
 
 test('`OperationMap`, a table keyed by operation id, behaves like a Map, with independent clones', async () => {
@@ -85,7 +85,7 @@ test.each([
     const rounds = new BatchedSessionChecker(checker, stamps, ({ id }) => broken.push(id));
     const stamp = (): void => records.slice(0, 2).forEach(({ id }, at) => stamps.set(id, [at, 0]));
     if (when === 'before') stamp();
-    for (const event of eventsOf(records)) {
+    for (const event of historyEventsOf(records)) {
       const record = records.find(({ id }) => id === event.operation)!;
       rounds.push(event, event.type === 'invoke' ? { ...record, outcome: null } : record);
     }
@@ -98,7 +98,7 @@ test.each([
 
 test('`operationAt` returns an operation’s state as it was at an earlier point in the history', () => {
   const history = new History();
-  const id = operationId(0, 0);
+  const id = packOperationId(0, 0);
   const asked = { id, client: 0, process: 0, service: 'main', invokedAt: 5, deadline: 100 };
   history.invoke({ ...asked, op: { f: 'read', key: 'x' }, place: 0, byHand: false, replica: 0 });
   const open = history.operation(id);
@@ -129,7 +129,12 @@ test('the deduplication table keeps each client’s 16 latest writes, and a retr
 });
 
 test('`operationTimerName` returns the right timer name for each operation id, even when two ids collide in its cache', () => {
-  const ids = [operationId(0, 0), operationId(0, 1), operationId(256, 1), operationId(0, 1)];
+  const ids = [
+    packOperationId(0, 0),
+    packOperationId(0, 1),
+    packOperationId(256, 1),
+    packOperationId(0, 1),
+  ];
   expect(ids.map(operationTimerName)).toEqual(ids.map((id) => `operation/${id}`));
 });
 
@@ -137,7 +142,7 @@ test('replicas share the cached result of applying a log entry only if they held
   const machine = createRegisterMachine({ a: 100 });
   const paying = (ordinal: number, amount: number) => {
     const op = { f: 'update', key: 'a', change: { kind: 'pay', amount } } as const;
-    return { id: operationId(0, ordinal), client: 0, op };
+    return { id: packOperationId(0, ordinal), client: 0, op };
   };
   const [first, second, apart, poor] = Array.from({ length: 4 }, () => machine.initial());
   machine.apply(apart!, paying(0, 30), 1, 1);
@@ -155,8 +160,8 @@ test('replicas share the cached result of applying a log entry only if they held
   expect(machine.versions(later)[0]!.stamp[0]).toBe(130);
 });
 
-test('changing a clone of `OperationMarks` does not affect the original, and vice versa', () => {
-  const marks = new OperationMarks();
+test('changing a clone of `OperationFlags` does not affect the original, and vice versa', () => {
+  const marks = new OperationFlags();
   for (let i = 0; i < 5000; i++) marks.addOperation();
   marks.add(0, 1);
   const clone = marks.clone();
@@ -164,7 +169,7 @@ test('changing a clone of `OperationMarks` does not affect the original, and vic
   clone.add(0, 2);
   clone.add(5000, 4);
   marks.add(4999, 8);
-  const marked = ({ flagsSnapshot }: OperationMarks) => [
+  const marked = ({ flagsSnapshot }: OperationFlags) => [
     flagsSnapshot.length,
     ...[...flagsSnapshot.entries()].filter(([, m]) => m),
   ];

@@ -6,7 +6,7 @@ import { DeliveryFilter } from '../../../src/engine/kernel/delivery-filter.ts';
 import { EventQueue } from '../../../src/engine/kernel/event-queue.ts';
 import { Replica } from '../../../src/engine/kernel/replica.ts';
 import { ReplicaHoldings } from '../../../src/engine/measure/lost-writes/holdings.ts';
-import { LossList } from '../../../src/engine/measure/lost-writes/loss-list.ts';
+import { LostWriteList } from '../../../src/engine/measure/lost-writes/loss-list.ts';
 import { LostWriteMeter } from '../../../src/engine/measure/lost-writes/meter.ts';
 import { SuspectedLosses } from '../../../src/engine/measure/lost-writes/suspects.ts';
 import { FibreNetwork } from '../../../src/engine/network/fibre-network.ts';
@@ -20,7 +20,7 @@ import { raftExtension } from '../../../src/engine/protocol/raft/extension.ts';
 import type { RaftContext, RaftState } from '../../../src/engine/protocol/raft/state.ts';
 import {
   InvariantError,
-  setAssertions,
+  setAssertionsEnabled,
   withAssertions,
 } from '../../../src/engine/run/assertions.ts';
 import { loadSandboxFor } from '../../../src/engine/run/sandbox.ts';
@@ -31,7 +31,7 @@ import { readScript } from '../measure/lost-writes/script.ts';
 import { SECOND, outage, pay as paymentAt, runOf, simulated, switchTo } from '../runs.ts';
 
 // Mutation testing runs this file without the setup file.
-beforeEach(() => setAssertions(true));
+beforeEach(() => setAssertionsEnabled(true));
 afterEach(() => void vi.restoreAllMocks());
 
 function brokenBy(action: () => unknown): InvariantError | null {
@@ -198,7 +198,7 @@ describe('Dynamo', () => {
         const nodes = new Cluster(2, { ...ALWAYS_AN_ANSWER, kindOf: () => DATA_KINDS.counter });
         const add = { f: 'update', key: 'wallet', change: { kind: 'add', amount: 1 } } as const;
         for (const replica of [0, 1]) nodes.invoke(replica, add);
-        vi.spyOn(crdt, 'joinVersions').mockImplementation((_, other) => other);
+        vi.spyOn(crdt, 'joinCrdtVersions').mockImplementation((_, other) => other);
         nodes.deliver(0, 1, 'copy');
       },
     ],
@@ -307,7 +307,7 @@ describe('the count of lost writes', () => {
       'a loss is never retracted',
       'a-stored-update-keeps-what-it-read',
       'switch-then-two-losses-retracted.txt',
-      () => vi.spyOn(LossList.prototype, 'retract').mockReturnValue(),
+      () => vi.spyOn(LostWriteList.prototype, 'retract').mockReturnValue(),
     ],
     [
       'a replaced write is forgotten',

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ResolvedIntervention } from '../../../src/engine/kernel/spec.ts';
 import {
-  UNSTABLE_LINK_SLOT_MICROS,
+  FLAPPING_FIBRE_SLOT_MICROS,
   STORM_DELAY_FACTOR,
 } from '../../../src/engine/network/conditions.ts';
 import { crash, cut, idle, restart, runKernel, sender } from './harness.ts';
@@ -246,7 +246,7 @@ test('a `storm` fault makes a link slow and intermittently down until it expires
     const isStormy = sentAt >= 1_000_000 && sentAt < 2_000_000;
     expect(dueAt - sentAt).toBe(isStormy ? 100 * STORM_DELAY_FACTOR : 100);
     if (!isStormy) expect(death).toBeNull();
-    const window = Math.floor(sentAt / UNSTABLE_LINK_SLOT_MICROS);
+    const window = Math.floor(sentAt / FLAPPING_FIBRE_SLOT_MICROS);
     if (isStormy) died.set(window, [...(died.get(window) ?? []), death ? 'died' : 'lived']);
   }
   // The link flaps: in each time window it loses either all messages or only a few.

@@ -9,7 +9,7 @@ import type {
 import type { KernelSpec, ResolvedIntervention } from '../../../src/engine/kernel/spec.ts';
 import { TcpStreams } from '../../../src/engine/kernel/streams.ts';
 import type {
-  Input,
+  ReplicaInput,
   MessageClass,
   StepEffects,
   Protocol,
@@ -25,7 +25,7 @@ interface ScriptedState {
 }
 export type ReplicaScript = (
   state: ScriptedState,
-  input: Input<ProtocolTypes>,
+  input: ReplicaInput<ProtocolTypes>,
   out: StepEffects<ProtocolTypes>,
 ) => void;
 
@@ -88,7 +88,7 @@ export class LoggingObserver implements CloneableObserver {
   resent(packet: Flight, { sentAt }: Flight): void {
     this.lines.push(`${packet.death!.at} ${packet.kind} is lost, and leaves again at ${sentAt}`);
   }
-  stepped(now: number, slot: number, input: Input<ProtocolTypes>): void {
+  stepped(now: number, slot: number, input: ReplicaInput<ProtocolTypes>): void {
     const what = input.kind === 'timeout' ? ` ${input.timer}` : '';
     this.lines.push(`${now} ${slot} steps ${input.kind}${what}`);
   }

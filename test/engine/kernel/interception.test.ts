@@ -11,7 +11,7 @@ import type {
 } from '../../../src/engine/internal.ts';
 import type { CloneableObserver } from '../../../src/engine/kernel/ports.ts';
 import { messagesInFlight } from '../../../src/engine/simulation/message-name.ts';
-import { drawSwarmRun } from '../../../src/tools/model/swarm/draw.ts';
+import { generateSwarmRun } from '../../../src/tools/model/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../../src/engine/bugs/profile.ts';
 import { decodeLink, encodeLink, LINK_DEFAULTS } from '../../../src/formats/link/link.ts';
 import { ms, pay, runOf, simulated, SECOND } from '../runs.ts';
@@ -232,7 +232,7 @@ test('a run with random message interventions has the same hash when cloned or r
   });
   const drawn = fc.record({ seed: fc.nat(100_000), moments: fc.array(moment, { minLength: 3 }) });
   await forAll(RUNS, drawn, ({ seed, moments }) => {
-    const simulation = createSimulation(drawSwarmRun(seed, DEFAULT_PROFILE));
+    const simulation = createSimulation(generateSwarmRun(seed, DEFAULT_PROFILE));
     for (const { after, which, deed: action, lasts } of moments) {
       simulation.runUntil(simulation.now + after);
       const all = messagesInFlight(simulation);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createSimulation } from '../../../src/library.ts';
 import type { Run } from '../../../src/library.ts';
 import type { CloneableObserver } from '../../../src/engine/kernel/ports.ts';
-import { drawSwarmRun } from '../../../src/tools/model/swarm/draw.ts';
+import { generateSwarmRun } from '../../../src/tools/model/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../../src/engine/bugs/profile.ts';
 import { ms, pay, runOf } from '../runs.ts';
 import { sized } from '../../tiers.ts';
@@ -11,7 +11,7 @@ const SEEDS = sized(6, 100);
 const RUNS: readonly Run[] = [
   runOf({ scenario: 'india-dc-cut', mode: 'cp' }),
   runOf({ scenario: 'india-dc-cut', mode: 'tunable' }),
-  ...Array.from({ length: SEEDS }, (_, seed) => drawSwarmRun(seed + 1, DEFAULT_PROFILE)),
+  ...Array.from({ length: SEEDS }, (_, seed) => generateSwarmRun(seed + 1, DEFAULT_PROFILE)),
 ];
 const UNTIL = 15_000_000;
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { RecordedDraw } from '../../../src/engine/kernel/random.ts';
+import type { RecordedRandomDraw } from '../../../src/engine/kernel/random.ts';
 import type { Kernel } from '../../../src/engine/kernel/kernel.ts';
 import type { ResolvedIntervention } from '../../../src/engine/kernel/spec.ts';
 import { crash, cut, heal, restart, runKernel, startKernel } from './harness.ts';
@@ -171,7 +171,7 @@ test('the trace hash has 16 hex digits and differs by seed', () => {
 
 function recordDraws(stage: KernelSetup): Map<string, number> {
   const draws = new Map<string, number>();
-  const recorder = ({ purpose, key, value }: RecordedDraw): void => {
+  const recorder = ({ purpose, key, value }: RecordedRandomDraw): void => {
     const name = `${purpose} ${key.join(' ')}`;
     expect(draws.get(name) ?? value).toBe(value);
     draws.set(name, value);
@@ -205,7 +205,7 @@ test('with the same seed, each keyed random draw has the same value even if the 
 
 test('every message gets its own random latency draw, even when messages flood the network', () => {
   const keys: string[] = [];
-  const recorder = ({ purpose, key }: RecordedDraw): void => {
+  const recorder = ({ purpose, key }: RecordedRandomDraw): void => {
     if (purpose === 'latency') keys.push(key.join(' '));
   };
   /** Floods the network for four hops: on each message, a replica sends three more to every peer. */

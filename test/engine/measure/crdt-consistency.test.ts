@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ReplicaView } from '../../../src/engine/kernel/ports.ts';
 import { CrdtConsistencyMeter } from '../../../src/engine/measure/crdt-consistency.ts';
-import type { World } from '../../../src/engine/measure/world.ts';
+import type { IndexedScenario } from '../../../src/engine/measure/world.ts';
 import type { VersionVector } from '../../../src/engine/causality/version-vector.ts';
 import { hashVersionVector } from '../../../src/engine/protocol/dynamo/crdt-versions.ts';
 
@@ -10,7 +10,7 @@ const world = {
   shows: (_: string, __: string, { data }: { data: number }) => String(data),
   services: [{ name: 'likes', keys: ['likes'] }],
   slots: [{ service: 0 }, { service: 0 }],
-} as unknown as World;
+} as unknown as IndexedScenario;
 
 function fakeReplica(merged: VersionVector, data: number): ReplicaView {
   const value = { id: 1, data, mark: hashVersionVector(merged) };

@@ -4,8 +4,8 @@ import { History } from '../../../src/engine/history/recorder.ts';
 import type { LossReason, Flight, ReplicaView, Slot } from '../../../src/engine/kernel/ports.ts';
 import { Measurer } from '../../../src/engine/measure/measurer.ts';
 import { MissedWriteTracker } from '../../../src/engine/measure/missed-writes.ts';
-import type { World } from '../../../src/engine/measure/world.ts';
-import { INITIAL_VERSION_ID, operationId } from '../../../src/engine/model.ts';
+import type { IndexedScenario } from '../../../src/engine/measure/world.ts';
+import { INITIAL_VERSION_ID, packOperationId } from '../../../src/engine/model.ts';
 import type {
   HeldVersion,
   Key,
@@ -55,7 +55,7 @@ interface MutableView extends ReplicaView {
   state: object | undefined;
 }
 
-const WORLD: World = {
+const WORLD: IndexedScenario = {
   sites: 3,
   fibres: [
     { a: 0, b: 1 },
@@ -131,7 +131,7 @@ export class MeasureHarness {
   }
 
   invoke(client: number, op: Operation): OperationId {
-    const id = operationId(client, this.ordinals[client]!++);
+    const id = packOperationId(client, this.ordinals[client]!++);
     const own = { deadline: this.now + 1_000_000, place: client, replica: client };
     this.history.invoke(invocationOf({ id, client, op, invokedAt: this.now, ...own }));
     return id;

@@ -7,7 +7,7 @@ import { ExactQuantiles } from '../../../src/engine/measure/quantiles.ts';
 import { latencies, nearestRankQuantile } from '../../../src/engine/measure/latency.ts';
 import { OPERATION_FLAG } from '../../../src/engine/measure/measures.ts';
 import type { LatencySummary } from '../../../src/engine/measure/measures.ts';
-import { Sampler, MAX_METER_SAMPLES } from '../../../src/engine/measure/sampler.ts';
+import { MeterSampler, MAX_METER_SAMPLES } from '../../../src/engine/measure/sampler.ts';
 import type { OperationId, Request } from '../../../src/engine/model.ts';
 import { createSimulation } from '../../../src/engine/run/create.ts';
 import type { Simulation } from '../../../src/engine/simulation/simulation.ts';
@@ -235,7 +235,7 @@ test.each(['cp', 'ap'] as const)(
 test('the metrics sampler keeps a bounded number of evenly spaced samples, and so does its clone', async () => {
   const counters = { sent: 0, serving: 0, lost: 0, behind: 0, keys: 0 };
   await forAll(60, fc.nat(3000), fc.nat(300), (first, more) => {
-    const sampler = new Sampler();
+    const sampler = new MeterSampler();
     for (let n = 1; n <= first; n++) sampler.takeSample({ ...counters, sent: sampler.nextAt });
     const before = sampler.samples;
     const copy = sampler.clone();

@@ -4,7 +4,7 @@ import {
   parseScenario,
   countOutcomes,
   listRequests,
-  reportedOutcomes,
+  outcomesForReport,
 } from '../../../src/engine/internal.ts';
 import type { Intervention, Mode, Run } from '../../../src/engine/internal.ts';
 import { ISLAND, SECOND, check, ms, outage, partition, pay, simulated, update } from '../runs.ts';
@@ -175,7 +175,7 @@ describe('the window', () => {
     const { simulation } = at(8, 'cp', [...CUT, ...BOTH_PAY], {
       scenario: naming(ms(3050), ms(4000)),
     });
-    expect(reportedOutcomes(simulation)).toMatchObject({
+    expect(outcomesForReport(simulation)).toMatchObject({
       namedWindow: { requests: 1, correct: 1 },
       latestFault: { requests: 2 },
     });

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { operationId } from '../../../src/engine/internal.ts';
+import { packOperationId } from '../../../src/engine/internal.ts';
 import type { Flight } from '../../../src/engine/kernel/ports.ts';
 import { PropagationTracker } from '../../../src/engine/measure/propagation.ts';
 
 test('the delivery records of replication messages survive a round trip through their packed numeric form', () => {
-  const version = operationId(3, 1);
+  const version = packOperationId(3, 1);
   const ended = [
     {
       messageId: 10,
@@ -13,7 +13,7 @@ test('the delivery records of replication messages survive a round trip through 
       sentAt: 5,
       at: 70,
       status: 'beaten',
-      supersededBy: operationId(199, 1400),
+      supersededBy: packOperationId(199, 1400),
     },
     { messageId: 11, from: 0, to: 2, sentAt: 5, at: 71, status: 'arrived', supersededBy: null },
     { messageId: 12, from: 0, to: 3, sentAt: 6, at: 72, status: 'beaten', supersededBy: 0 },
@@ -25,7 +25,7 @@ test('the delivery records of replication messages survive a round trip through 
       sentAt: 6,
       at: 74,
       status: 'beaten',
-      supersededBy: operationId(0, 0),
+      supersededBy: packOperationId(0, 0),
     },
   ];
   const flightOf = ({ messageId: id, from, to, sentAt, at: dueAt }: (typeof ended)[number]) =>

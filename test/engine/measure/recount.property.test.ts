@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LinearizabilityChecker } from '../../../src/engine/checker/linearizability.ts';
 import type { OperationRecord } from '../../../src/engine/history/history.ts';
-import { eventsOf, History } from '../../../src/engine/history/recorder.ts';
+import { historyEventsOf, History } from '../../../src/engine/history/recorder.ts';
 import {
   AvailabilityMeter,
   overall,
@@ -25,7 +25,7 @@ test('outcome counts and availability match a recount of the history', async () 
   await forAll(numbers, (ns) => {
     const history = historyOf(ns);
     const meter = new AvailabilityMeter();
-    for (const event of eventsOf(history.records)) {
+    for (const event of historyEventsOf(history.records)) {
       if (event.type === 'invoke') meter.invoked(event.operation, true);
       else meter.countFinished(history.operation(event.operation)!);
     }
@@ -99,7 +99,7 @@ function play(harness: MeasureHarness, ns: readonly number[]): void {
 
 function expected(harness: MeasureHarness) {
   const checker = new LinearizabilityChecker();
-  const violations = eventsOf(harness.history.records).flatMap(
+  const violations = historyEventsOf(harness.history.records).flatMap(
     (event) => checker.push(event) ?? [],
   );
   const stale = harness.history.records.filter((record) => harness.measurer.staleness(record.id));

@@ -4,7 +4,7 @@ import { outage, partition, runOf, SECOND } from '../runs.ts';
 import { LinearizabilityChecker } from '../../../src/engine/checker/linearizability.ts';
 import { StalenessMeter } from '../../../src/engine/checker/staleness.ts';
 import type { OperationRecord } from '../../../src/engine/history/history.ts';
-import { completionEvent, eventsOf } from '../../../src/engine/history/recorder.ts';
+import { completionEventOf, historyEventsOf } from '../../../src/engine/history/recorder.ts';
 import { createSimulation } from '../../../src/engine/run/create.ts';
 import type { Simulation } from '../../../src/engine/simulation/simulation.ts';
 import type { Intervention, Run } from '../../../src/engine/scenario/types.ts';
@@ -43,12 +43,12 @@ function recount(simulation: Simulation) {
   const staleness = new StalenessMeter();
   const violations = [];
   let stale = 0;
-  for (const event of eventsOf(history)) {
+  for (const event of historyEventsOf(history)) {
     const violation = checker.push(event);
     if (violation) violations.push(violation);
     const record = simulation.operation(event.operation)!;
     if (event.type === 'invoke') continue;
-    const measured = staleness.push(completionEvent(record), record, (id) =>
+    const measured = staleness.push(completionEventOf(record), record, (id) =>
       simulation.operation(id),
     );
     // lost-writes/lacking.property.test.ts recounts what an answer lacks, from the amounts.

@@ -1,7 +1,7 @@
 // @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { eventsOf } from '../../../src/engine/history/recorder.ts';
+import { historyEventsOf } from '../../../src/engine/history/recorder.ts';
 import { INITIAL_VERSION_ID } from '../../../src/engine/internal.ts';
 import { LinearizabilityChecker } from '../../../src/engine/checker/linearizability.ts';
 import { subjectOfViolation } from '../../../src/engine/measure/violation-subject.ts';
@@ -14,7 +14,7 @@ test('every violation, except a read of a never-written value, is traced to an o
   await forAll(1000, numbers, (ns) => {
     const history = historyOf(ns);
     const checker = new LinearizabilityChecker();
-    for (const event of eventsOf(history.records)) {
+    for (const event of historyEventsOf(history.records)) {
       const violation = checker.push(event);
       if (!violation || violation.kind === 'thin-air') continue;
       counts[violation.kind]++;

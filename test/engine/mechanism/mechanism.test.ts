@@ -6,7 +6,7 @@ import type {
   Mechanism,
   MechanismSnapshot,
 } from '../../../src/engine/internal.ts';
-import { MUMBAI_CABLES } from '../../../src/course/content/systems/bank/scenario.ts';
+import { MUMBAI_FIBRE_IDS } from '../../../src/course/content/systems/bank/scenario.ts';
 import { lunchOrderBy } from '../../../src/course/content/systems/microservices/scenario.ts';
 import { runOfSystem } from '../../../src/engine/systems/runs.ts';
 import { validateSystem } from '../../../src/engine/systems/schema.ts';
@@ -125,7 +125,7 @@ describe('the logs', () => {
   });
 
   it('count the writes of a deposed primary as at risk until it drops them', () => {
-    const cut = partition(MUMBAI_CABLES, SECOND, 11 * SECOND);
+    const cut = partition(MUMBAI_FIBRE_IDS, SECOND, 11 * SECOND);
     const at = watch(under('bank', 'async', ...cut), { view: 'log' });
     const apart = at(ms(10_500));
     expect(apart.atRisk).toBeGreaterThan(0);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { runOf, SECOND, simulated, update } from '../runs.ts';
 import { parseScenario } from '../../../src/engine/internal.ts';
 import type { Intervention, Scenario, Setting, Simulation } from '../../../src/engine/internal.ts';
-import { parentOperation } from '../../../src/engine/model.ts';
+import { parentOperationId } from '../../../src/engine/model.ts';
 import { moneyTotalsOf, openPaymentsIn } from '../../../src/engine/money/money.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { upiScenario } from '../../../src/course/content/systems/upi/scenario.ts';
@@ -98,7 +98,7 @@ test('a payment with insufficient funds is declined and moves no money', () => {
 test('a payment’s id can be recovered from the id of its call to a bank', () => {
   const { history, replicas } = played(PAID_AT + SECOND);
   const bank = replicas.find(({ service }) => service === 1)!;
-  expect(parentOperation(bank.protocol.held(bank.state!, 'bank-mumbai:meera').id)).toBe(
+  expect(parentOperationId(bank.protocol.held(bank.state!, 'bank-mumbai:meera').id)).toBe(
     history[0]!.id,
   );
 });

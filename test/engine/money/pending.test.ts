@@ -19,7 +19,7 @@ import {
   LOST_REPLIES_PARTITION,
   upiScenario,
 } from '../../../src/course/content/systems/upi/scenario.ts';
-import { isServed } from '../../../src/engine/history/history.ts';
+import { isAnswered } from '../../../src/engine/history/history.ts';
 import {
   moneyTotalsOf,
   openPaymentsIn,
@@ -190,7 +190,7 @@ test('when retries flood one bank, a circuit breaker raises the availability of 
     const others = run.history
       .slice(run.history.findIndex(({ id }) => isSilent(id)))
       .filter(({ op, outcome }) => outcome && !JSON.stringify(op).includes('bank-bengaluru'));
-    return others.filter(isServed).length / others.length;
+    return others.filter(isAnswered).length / others.length;
   });
   expect(guarded).toBeGreaterThan(without! + 0.1);
 });

@@ -65,7 +65,7 @@ test('Dynamo: a message’s kind determines its processing time, and whether an 
   const all: DynamoMessage[] = [HEARTBEAT, ack, on, back];
   expect(all.map((one) => dynamo.processingTimeOf(one, WORK))).toEqual([0, WORK, WORK, WORK]);
   expect(all.map(dynamo.mustNotBeDuplicated)).toEqual([false, false, true, true]);
-  expect(all.map(dynamo.servedOperationId)).toEqual([0, 5, 5, 5]);
+  expect(all.map(dynamo.operationIdOfMessage)).toEqual([0, 5, 5, 5]);
   expect(dynamo.overloadReplyTo(ack)).toBeNull();
   expect(dynamo.overloadReplyTo(on)).toEqual({ kind: 'pass-back', id: 5, reply: overload });
 });

@@ -3,7 +3,7 @@ import { createSimulation, validateSystem, serializeSystem } from '../../../src/
 import { evaluateReading } from '../../../src/engine/reading/evaluate.ts';
 import { DELIVERY_SYSTEM } from '../../../src/course/content/systems/delivery/index.ts';
 import { runOfSystem } from '../../../src/engine/systems/runs.ts';
-import { trackLength, trackPosition } from '../../../src/ui/systems/track-position.ts';
+import { trackLengthMetres, trackPositionMetres } from '../../../src/ui/systems/track-position.ts';
 import { SECOND } from '../runs.ts';
 
 const { scenario } = DELIVERY_SYSTEM;
@@ -69,10 +69,10 @@ describe('metrics computed from the sequence of values that each client reads', 
 
 describe('a track: the route along which a client moves', () => {
   test('the position of a moving client advances at the configured speed and stops at the end of its route', () => {
-    const length = trackLength(track, scenario);
+    const length = trackLengthMetres(track, scenario);
     expect(length / 1000).toBeCloseTo(6.4, 1);
-    expect(trackPosition(track, scenario, 36_000)).toBe(2900 + 250);
-    expect(trackPosition(track, scenario, 600_000)).toBe(length);
+    expect(trackPositionMetres(track, scenario, 36_000)).toBe(2900 + 250);
+    expect(trackPositionMetres(track, scenario, 600_000)).toBe(length);
   });
 
   test.each([

@@ -1,4 +1,4 @@
-import { ENGINE_REVISION, MODES, SECOND } from '../../../src/engine/internal.ts';
+import { ENGINE_REVISION, SWITCHABLE_MODES, SECOND } from '../../../src/engine/internal.ts';
 import type { Intervention, Run } from '../../../src/engine/internal.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { SeededRandom } from '../../../src/engine/dice.ts';
@@ -57,7 +57,7 @@ export function drawnRun(seed: number): Run {
   const dice = new SeededRandom(seed);
   const faults = Array.from({ length: dice.between(1, 2) }, () => drawFault(dice)).flat();
   return busyRun(
-    dice.oneOf(MODES),
+    dice.oneOf(SWITCHABLE_MODES),
     faults.sort((a, b) => a.at - b.at),
     seed,
   );

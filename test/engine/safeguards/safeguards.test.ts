@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { STANDARD_SETTINGS } from '../../../src/app/run/initial.ts';
+import { STANDARD_PLAYGROUND_SETTINGS } from '../../../src/app/run/initial.ts';
 import { SECOND, resolveScenario } from '../../../src/library.ts';
 import type { Intervention, Run } from '../../../src/library.ts';
 import { saferSettingsOf } from '../../../src/tools/model/survival/safer-settings.ts';
@@ -40,7 +40,7 @@ const credited = (run: Run, until = END) =>
 const offIn = (run: Run) => safeguardsOfRun(run, scope).flatMap(({ id, isOn }) => (isOn ? [] : id));
 const asShipped = (run: Run): Run => ({
   ...run,
-  settings: [...STANDARD_SETTINGS, { path: 'asShipped', value: true }],
+  settings: [...STANDARD_PLAYGROUND_SETTINGS, { path: 'asShipped', value: true }],
 });
 function scenarioOf(run: Run) {
   const scenario = resolveScenario(run);

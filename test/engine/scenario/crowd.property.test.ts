@@ -1,6 +1,6 @@
 // @everyday
 import { describe, expect, test } from 'vitest';
-import type { RecordedDraw } from '../../../src/engine/kernel/random.ts';
+import type { RecordedRandomDraw } from '../../../src/engine/kernel/random.ts';
 import { createSimulation } from '../../../src/engine/run/create.ts';
 import { expandCrowd, walletCount, zipfWeights } from '../../../src/engine/scenario/crowd.ts';
 import { builtIn } from '../../../src/engine/run/built-in.ts';
@@ -45,7 +45,7 @@ describe('the effect of background clients (a `crowd`) on existing clients', () 
     (mode) => {
       const randomDraws = (size: number): Map<string, number> => {
         const drawn = new Map<string, number>();
-        const recorder = ({ purpose, key, value }: RecordedDraw): void => {
+        const recorder = ({ purpose, key, value }: RecordedRandomDraw): void => {
           drawn.set(`${purpose} ${key.join(' ')}`, value);
         };
         const run = crowded(size, { mode, interventions: INTERVENTIONS });

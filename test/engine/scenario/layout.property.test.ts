@@ -6,7 +6,7 @@ import { applySettingChanges } from '../../../src/app/run/tuning.ts';
 import { builtIn, replicaLayoutOf } from '../../../src/engine/internal.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { createLayoutReplayTask } from '../../../src/worker/run/layout-rows.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { PLACES, drawnCounts, onLayout } from '../layouts.ts';
 import { SECOND, simulated, valueOf } from '../runs.ts';
 import { sized } from '../../tiers.ts';
@@ -106,7 +106,7 @@ test('each row, measured in two goes, equals the run that its link opens', async
         expect(row.availability.closed + row.down).toBe(ended.length);
         expect(row).toMatchObject({
           availability: { answered: ended.filter(({ outcome }) => outcome === 'ok').length },
-          anomalies: takeSummary(opened).outcomes.anomalies,
+          anomalies: summarizeRun(opened).outcomes.anomalies,
         });
       }
     }),

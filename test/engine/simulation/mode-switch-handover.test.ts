@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { compareStamps } from '../../../src/engine/causality/stamp.ts';
 import type { Stamp } from '../../../src/engine/causality/stamp.ts';
 import { compareVectors } from '../../../src/engine/causality/version-vector.ts';
-import { operationId } from '../../../src/engine/model.ts';
+import { packOperationId } from '../../../src/engine/model.ts';
 import type { HeldVersion, Key } from '../../../src/engine/model.ts';
 import { dynamoConfig } from '../../../src/engine/protocol/dynamo/config.ts';
 import { journalAfterSwitchToDynamo } from '../../../src/engine/protocol/dynamo/inherit.ts';
@@ -14,7 +14,7 @@ import { Cluster } from '../../trace/raft/cluster.ts';
 
 function payment(client: number, amount: number): RaftEntry {
   const op = { f: 'update', key: 'x', change: { kind: 'pay', amount } } as const;
-  return { term: 3, kind: 'command', request: { id: operationId(client, 0), client, op } };
+  return { term: 3, kind: 'command', request: { id: packOperationId(client, 0), client, op } };
 }
 
 const version = (key: Key, time: number): HeldVersion => ({
@@ -33,7 +33,7 @@ test('on a mode switch, the state that a Raft replica hands over includes its un
   expect(exportVersions(cluster.state(1), createRegisterMachine(initial))).toEqual([
     {
       key: 'x',
-      value: { id: operationId(0, 0), data: 400 },
+      value: { id: packOperationId(0, 0), data: 400 },
       stamp: [3, 1],
       seen: { id: 0, data: 500 },
     },

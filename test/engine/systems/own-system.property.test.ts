@@ -24,7 +24,7 @@ import {
   decodeFragment,
   parseRunFileText,
   runFileText,
-  type OpenResult,
+  type OpenRunResult,
 } from '../../../src/app/persistence/documents.ts';
 import { simulated } from '../runs.ts';
 import { isSmall, sample } from '../../tiers.ts';
@@ -34,11 +34,11 @@ const FILE = readFileSync(
   'utf8',
 );
 
-function runIn(opened: OpenResult): Run {
+function runIn(opened: OpenRunResult): Run {
   if (!opened.ok) throw new Error(JSON.stringify(opened.notice));
   return opened.link.run;
 }
-const recordIn = (opened: OpenResult) => systemOf(runIn(opened).scenario)?.record;
+const recordIn = (opened: OpenRunResult) => systemOf(runIn(opened).scenario)?.record;
 
 const RUN = runIn(parseRunFileText(FILE));
 const RECORD = recordIn(parseRunFileText(FILE))!;

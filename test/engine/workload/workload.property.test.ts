@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { ClientActions } from '../../../src/engine/kernel/ports.ts';
 import type { OperationRecord } from '../../../src/engine/history/history.ts';
 import type { Reply, Request } from '../../../src/engine/model.ts';
-import { amountOf, operationId } from '../../../src/engine/model.ts';
+import { amountOf, packOperationId } from '../../../src/engine/model.ts';
 import { SimulatedClients } from '../../../src/engine/workload/clients.ts';
 import type { ClientConfig } from '../../../src/engine/workload/client-config.ts';
 import type { OpenLoopWorkload } from '../../../src/engine/workload/schedule.ts';
@@ -176,7 +176,7 @@ test('a client retries a failed request under the same id, and the history recor
   expect(harness.requests.map(({ attempt }) => attempt)).toEqual([0, 1, 2]);
   expect(new Set(harness.requests.map(({ request }) => request.id)).size).toBe(1);
   expect(records).toMatchObject([
-    { id: operationId(0, 0), outcome: 'ok', invokedAt: 5, process: 0, byHand: true },
+    { id: packOperationId(0, 0), outcome: 'ok', invokedAt: 5, process: 0, byHand: true },
   ]);
   expect(records[0]?.why).toBeUndefined();
 });
@@ -267,8 +267,8 @@ test('a request made while the client is busy is dropped, but still uses up an o
   harness.act(10, 0, { kind: 'check', key: 'wallet' });
   harness.act(200_000, 0, { kind: 'check', key: 'wallet' });
   expect(harness.runUntil(1_000_000)).toMatchObject([
-    { id: operationId(0, 0), op: { f: 'update', change: { amount: 400 } }, place: 3 },
-    { id: operationId(0, 2), op: { f: 'read' } },
+    { id: packOperationId(0, 0), op: { f: 'update', change: { amount: 400 } }, place: 3 },
+    { id: packOperationId(0, 2), op: { f: 'read' } },
   ]);
 });
 

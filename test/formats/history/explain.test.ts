@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { operationsOf } from '../../../src/engine/internal.ts';
-import type { Witness } from '../../../src/engine/internal.ts';
-import { explainHistory, explainUnprovenViolation } from '../../../src/formats/history/explain.ts';
+import { recordedOperationsOf } from '../../../src/engine/internal.ts';
+import type { ViolationWitness } from '../../../src/engine/internal.ts';
+import {
+  explainViolationFromWitness,
+  explainUnprovenViolation,
+} from '../../../src/formats/history/explain.ts';
 import { judgeRecord } from '../../../src/tools/histories/formats/check.ts';
 import { loadHistoryIoMessages } from '../../../src/ui/text/history-io/load.ts';
 import { LANGUAGE_CHOICES } from '../../../src/ui/text/load.ts';
@@ -18,10 +21,10 @@ const all = await Promise.all(
 );
 const words = all[0]![1];
 
-const operations = (...rows: readonly Row[]) => operationsOf(eventsOfRows(rows));
+const operations = (...rows: readonly Row[]) => recordedOperationsOf(eventsOfRows(rows));
 
 const STALE = operations(...didWrite(0, 1), ...didRead(1, 0));
-const PROOF: Witness = {
+const PROOF: ViolationWitness = {
   operations: [0, 1],
   edges: [
     { from: 0, to: 1, why: 'real-time' },
@@ -33,7 +36,7 @@ const PROOF: Witness = {
 
 describe('the explanation of a violation', () => {
   it('says why the violating operation must come both before and after another operation', () => {
-    expect(explanationSentences(words, explainHistory(PROOF, STALE))).toEqual([
+    expect(explanationSentences(words, explainViolationFromWitness(PROOF, STALE))).toEqual([
       'A is read → 0 by process 1, events 2 to 3.',
       'B is write 1 by process 0, events 0 to 1.',
       'A must come after B, because B had ended before A began; yet A must come before B, because A had not yet seen what B wrote.',
@@ -42,7 +45,10 @@ describe('the explanation of a violation', () => {
   });
 
   it.each(all)('in the language %s, names the conflicting operations', (language, own) => {
-    const [first, , reason, fine] = explanationSentences(own, explainHistory(PROOF, STALE));
+    const [first, , reason, fine] = explanationSentences(
+      own,
+      explainViolationFromWitness(PROOF, STALE),
+    );
     expect(first).toContain('read → 0');
     expect(reason).toMatch(/A.*B.*B.*A.*A.*B.*/);
     expect(fine).toContain('1');
@@ -57,7 +63,7 @@ describe('the explanation of a violation', () => {
       [2, 'invoke', 'write', 2],
       [2, 'info', 'write', null],
     );
-    const witness: Witness = {
+    const witness: ViolationWitness = {
       operations: [0, 1, 2],
       edges: [
         { from: 0, to: 1, why: 'real-time' },
@@ -67,7 +73,7 @@ describe('the explanation of a violation', () => {
       blame: 1,
       fine: [],
     };
-    expect(explanationSentences(words, explainHistory(witness, four))).toEqual([
+    expect(explanationSentences(words, explainViolationFromWitness(witness, four))).toEqual([
       'A is read → 2 by process 1, events 2 to 3.',
       'B is write 1 by process 0, events 0 to 1.',
       'C is write 2 (never answered) by process 2, from event 4 on.',
@@ -76,12 +82,15 @@ describe('the explanation of a violation', () => {
   });
 
   it('lists the operations that cannot be ordered, if there is no cycle to show', () => {
-    const together = explainHistory({ ...PROOF, edges: [], fine: [0, 'x'] }, STALE);
+    const together = explainViolationFromWitness({ ...PROOF, edges: [], fine: [0, 'x'] }, STALE);
     expect(explanationSentences(words, together).slice(2)).toEqual([
       'No order of A and B explains all of their answers.',
       'A could rightly have answered 0 or "x".',
     ]);
-    const alone = explainHistory({ operations: [1], edges: [], blame: 1, fine: [] }, STALE);
+    const alone = explainViolationFromWitness(
+      { operations: [1], edges: [], blame: 1, fine: [] },
+      STALE,
+    );
     expect(explanationSentences(words, alone).at(-1)).toBe(
       'Nothing that was done before A ended explains its answer.',
     );

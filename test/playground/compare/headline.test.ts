@@ -5,7 +5,7 @@ import { initialSummary } from '../../../src/app/run/initial.ts';
 import { comparisonHeadline } from '../../../src/playground/compare/headline.ts';
 import { loadCompareMessages } from '../../../src/ui/compare/text/load.ts';
 import { loadWords } from '../../../src/ui/text/load.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { ISLAND, pay, simulated, SECOND } from '../../engine/runs.ts';
 import { runOf } from '../../ui/shell/runs.ts';
 
@@ -17,7 +17,7 @@ function played(modes: readonly Mode[], seconds: number, changes: Partial<Run>):
   return modes.map((mode) => {
     const run = runOf({ mode, ...changes });
     const simulation = simulated(run, seconds * SECOND);
-    const summary = takeSummary(simulation);
+    const summary = summarizeRun(simulation);
     return {
       run,
       scenario: simulation.scenario,

@@ -6,7 +6,7 @@ import type { MessageSelector } from '../../../src/engine/internal.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { groupHostPairs } from '../../../src/playground/faults/group-pairs.ts';
 import { interventionStatusText } from '../../../src/ui/wording/intervention-text.ts';
-import { hostIsolation, linkStateBetween } from '../../../src/ui/faults/connectivity.ts';
+import { hostIsolation, reachabilityBetween } from '../../../src/ui/faults/connectivity.ts';
 import { faultTextContext } from '../../../src/ui/wording/fault-text-context.ts';
 import type { FaultTextContext } from '../../../src/ui/wording/fault-text-context.ts';
 import {
@@ -141,10 +141,10 @@ describe('one-way network blocks, given as (from, to) pairs of hosts', () => {
       const faults = { blocked, held: [], fibres: {}, hosts: {}, moved: {} };
       const network = { faults, groups: [] };
       const heard = pairsFromHost(host, HOSTS).some(
-        ([, to]) => linkStateBetween(network, [], host, to) === 'hears',
+        ([, to]) => reachabilityBetween(network, [], host, to) === 'hears',
       );
       const hears = pairsToHost(host, HOSTS).some(
-        ([from]) => linkStateBetween(network, [], from, host) === 'hears',
+        ([from]) => reachabilityBetween(network, [], from, host) === 'hears',
       );
       const { kind } = hostIsolation(network, host, HOSTS);
       expect(kind === 'cannotSend' || kind === 'isolated').toBe(!heard);

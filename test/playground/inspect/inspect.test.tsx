@@ -1,6 +1,6 @@
 import { act, fireEvent, screen } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
-import { MUMBAI_CABLES } from '../../../src/course/content/systems/bank/scenario.ts';
+import { MUMBAI_FIBRE_IDS } from '../../../src/course/content/systems/bank/scenario.ts';
 import { simTimeToHundredths } from '../../../src/ui/text/format.ts';
 import { findInspect, inspect, listedRequests } from './inspect.ts';
 import { renderFreePlay, renderOpened, renderStage } from '../../ui/shell/render-app.tsx';
@@ -126,7 +126,7 @@ test('Replicas has every service, also those that only other services call', asy
 test('in a split brain, Requests counts the old primary’s writes as at risk, as the bank’s table does', async () => {
   const ui = await renderOpened('bank');
   const settings = [{ path: 'strategy', value: 'async' }];
-  const interventions = [{ kind: 'cut' as const, at: SECOND, fibres: MUMBAI_CABLES }];
+  const interventions = [{ kind: 'cut' as const, at: SECOND, fibres: MUMBAI_FIBRE_IDS }];
   act(() => {
     ui.actions.openRun(runOf({ scenario: 'bank', settings, interventions }), 12 * SECOND);
     ui.actions.play(false);

@@ -2,7 +2,7 @@ import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import type { Language } from '../../../src/engine/internal.ts';
 import type { State } from '../../../src/app/state/state.ts';
-import { captionText } from '../../../src/ui/wording/run-caption.ts';
+import { currentCaption } from '../../../src/ui/wording/run-caption.ts';
 import { renderApp } from '../../ui/shell/render-app.tsx';
 import type { RenderedApp } from '../../ui/shell/render-app.tsx';
 import { get, textsOf } from '../../ui/shell/user.ts';
@@ -21,7 +21,7 @@ function captions(ui: RenderedApp): Map<string, string> {
   const said = new Map<string, string>();
   const note = (state: State): void => {
     if (!stepIdOf(state)) return;
-    const { main, aside, secondLine } = captionText(ui.words, state);
+    const { main, aside, secondLine } = currentCaption(ui.words, state);
     const decided =
       stepIdOf(state) === 'refused' && state.guided?.readings['ravi.outcome'] === 'ok';
     said.set(decided ? 'decided' : stepIdOf(state)!, aside === null ? main : `${main} ${aside}`);

@@ -1,7 +1,7 @@
 import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, test } from 'vitest';
-import { preload } from '../../../src/ui/kit/lazy.ts';
+import { preloadChunk } from '../../../src/ui/kit/lazy.ts';
 import { loadTimelineCatalogues } from '../../../src/ui/wording/time-kit.ts';
 import { simTimeToHundredths } from '../../../src/ui/text/format.ts';
 import { loadTimelinePanelMessages } from '../../../src/ui/time-line/axis/text/load.ts';
@@ -15,7 +15,7 @@ await import('../../../src/playground/timeline/time-panel.tsx');
 
 async function partitionedRun(language: 'en' | 'hi-Latn' | 'hi' = 'en'): Promise<RenderedApp> {
   const ui = await renderApp({ free: true, language });
-  await preload(loadTimelineCatalogues, language);
+  await preloadChunk(loadTimelineCatalogues, language);
   ui.until((state) => state.playhead > 1_500_000);
   ui.actions.cut(ISLAND);
   ui.until((state) => state.summary.groups.length === 2);

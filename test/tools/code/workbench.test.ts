@@ -6,7 +6,7 @@ import { savedDrafts } from '../../../src/tools/code/protocol-draft.ts';
 import { STARTER_COMMENTS, localizedStarterCode } from '../../../src/tools/code/starter.ts';
 import {
   failingRunOf,
-  isTestProblem,
+  isErrorFromLastTest,
   currentCodeProblem,
   getProtocolWorkbench,
 } from '../../../src/tools/code/workbench.ts';
@@ -148,11 +148,11 @@ it('the cause of a test’s error is not offered for another error', async () =>
   workbench.open({ source, challenge });
   workbench.store.setState({ testedSource: source });
   workbench['showProgress']([...testChallenge({ challenge, custom: { source } })].at(-1)!);
-  expect(isTestProblem(workbench.store.getState())).toBe(true);
+  expect(isErrorFromLastTest(workbench.store.getState())).toBe(true);
   workbench.edit(`${source} }`);
   await workbench.check();
   expect(currentCodeProblem(workbench.store.getState())).not.toBeNull();
-  expect(isTestProblem(workbench.store.getState())).toBe(false);
+  expect(isErrorFromLastTest(workbench.store.getState())).toBe(false);
 });
 
 it('a failure puts its run on the map at the failing step, and leaves it there when its cause is closed', () => {

@@ -3,10 +3,10 @@
  * explicitly or through `run`. Every event is appended to `log`.
  */
 import { SECOND } from '../../engine/runs.ts';
-import { operationId } from '../../../src/engine/model.ts';
+import { packOperationId } from '../../../src/engine/model.ts';
 import type {
   Change,
-  Input,
+  ReplicaInput,
   Micros,
   Operation,
   OperationId,
@@ -117,7 +117,7 @@ export class Cluster {
   invoke(replica: ReplicaId, op: Operation): OperationId {
     const ordinal = this.ordinals[replica] ?? 0;
     this.ordinals[replica] = ordinal + 1;
-    const id = operationId(replica, ordinal);
+    const id = packOperationId(replica, ordinal);
     this.retry(replica, id, op);
     return id;
   }
@@ -238,7 +238,7 @@ export class Cluster {
     return this.now + this.clockOffsets[replica]!;
   }
 
-  private step(replica: ReplicaId, input: Input<DynamoTypes>): void {
+  private step(replica: ReplicaId, input: ReplicaInput<DynamoTypes>): void {
     const state = this.states[replica];
     if (state === undefined) return;
     const outbox = this.outboxes[replica]!;

@@ -12,7 +12,7 @@
  * - `crash 0`, `restart 0`
  * - `show wallet`: prints each replica's value and hint count
  */
-import { INITIAL_VERSION_ID, operationId } from '../../../src/engine/model.ts';
+import { INITIAL_VERSION_ID, packOperationId } from '../../../src/engine/model.ts';
 import type { Operation, OperationId } from '../../../src/engine/model.ts';
 import { dynamoProtocol } from '../../../src/engine/protocol/dynamo/dynamo.ts';
 import type { DynamoConfig, DynamoTimer } from '../../../src/engine/protocol/dynamo/types.ts';
@@ -125,7 +125,7 @@ function parsePair(text: string): [number, number] {
 function parseId(text: string): OperationId {
   if (text === 'initial') return INITIAL_VERSION_ID;
   const [client, ordinal] = text.slice(1).split('.').map(Number);
-  return operationId(client!, ordinal!);
+  return packOperationId(client!, ordinal!);
 }
 
 function parseOperation([f, key = '', ...rest]: readonly string[]): Operation {

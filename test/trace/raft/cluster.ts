@@ -1,8 +1,8 @@
 /** A manually driven Raft test cluster that checks Raft's five safety invariants after every step. */
-import { operationId } from '../../../src/engine/model.ts';
+import { packOperationId } from '../../../src/engine/model.ts';
 import type {
   HeldVersion,
-  Input,
+  ReplicaInput,
   Key,
   Micros,
   Operation,
@@ -130,7 +130,7 @@ export class Cluster {
   invoke(id: ReplicaId, op: Operation, client = 0, ordinal?: number): number {
     const next = ordinal ?? this.ordinals.get(client) ?? 0;
     this.ordinals.set(client, Math.max(next + 1, this.ordinals.get(client) ?? 0));
-    const operation = operationId(client, next);
+    const operation = packOperationId(client, next);
     this.say(`n${id} asked ${name(operation)} ${JSON.stringify(op)}`);
     this.step(id, { kind: 'invoke', now: this.clock(id), request: { id: operation, client, op } });
     return operation;
@@ -281,7 +281,7 @@ export class Cluster {
     this.inject(from, to, message);
   }
 
-  private step(id: ReplicaId, input: Input<RaftTypes>): void {
+  private step(id: ReplicaId, input: ReplicaInput<RaftTypes>): void {
     const state = this.state(id);
     this.protocol.step(state, input, this.config, this.out(id));
     this.invariants.observe(id, state);

@@ -15,7 +15,7 @@ import {
   latencySeries,
   messageRateSeries,
 } from '../../../src/ui/charts/series.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { forAll } from '../../for-all.ts';
 import { spreadLabels } from '../../../src/ui/kit/chart/layout.ts';
 
@@ -48,7 +48,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
     const until = createSimulation(crowd(mode));
     for (const now of [0.4, 7.3, 19.9, 34, 61.7, 75].map((seconds) => seconds * SECOND)) {
       simulation.runUntil(now);
-      const { operations, meters } = takeSummary(simulation);
+      const { operations, meters } = summarizeRun(simulation);
       const columns = timeBucketsUpTo(now);
       const closed = operations.filter(({ outcome }) => outcome !== null);
       const byColumn = finishedOperationsByColumn(columns, operations);
@@ -118,7 +118,7 @@ test('a chart shows a kind of fault as ongoing exactly while a fault of that kin
     const interventions = acts.toSorted((a, b) => a.at - b.at);
     const run: Run = { ...crowd('ap', interventions), scenario: 'mumbai' };
     const simulation = simulated(run, now);
-    const { cutPositions, faults } = takeSummary(simulation);
+    const { cutPositions, faults } = summarizeRun(simulation);
     const bands = faultTimeBands(simulation.scenario, run, now);
     const broken = {
       cut: Object.keys(cutPositions).length > 0,

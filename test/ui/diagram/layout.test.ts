@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { mechanismViewAtStep } from '../../../src/course/lesson/lesson-steps.ts';
 import { CLASSIC_SCENES } from '../../../src/course/content/classics/index.ts';
-import { MechanismReader, replayFromStart } from '../../../src/engine/internal.ts';
+import { MechanismReader, createReplayFromStart } from '../../../src/engine/internal.ts';
 import { scenesOf } from '../../../src/formats/lesson/scenes.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../../src/ui/text/load.ts';
 import { evenlySpacedAxis } from '../../../src/ui/diagram/axis.ts';
@@ -13,7 +13,7 @@ const SNAPSHOTS = CLASSIC_SCENES.flatMap((lesson) =>
   scenesOf(lesson).flatMap(({ run, until }, step) => {
     const mechanism = mechanismViewAtStep(lesson, step);
     if (mechanism?.view !== 'sequence') return [];
-    const replay = replayFromStart(run);
+    const replay = createReplayFromStart(run);
     const simulation = replay.simulationAt(until);
     const snapshot = new MechanismReader(replay).read(simulation, {
       ...displayedDataOf(simulation.scenario),

@@ -9,7 +9,7 @@ import { DecisionForm as Answers } from '../../../src/tools/test-layout/round-tr
 import { decisionDraft } from '../../../src/tools/test-layout/round-trips/state/draft.ts';
 import { en } from '../../../src/tools/test-layout/text/decide/en.ts';
 import { NUMBER_FIELD_MESSAGES } from '../../../src/ui/text/number-field.ts';
-import { Shell } from '../../../src/ui/kit/context.ts';
+import { ShellProvider } from '../../../src/ui/kit/context.ts';
 import type { ShellContext } from '../../../src/ui/kit/context.ts';
 import { NumberField } from '../../../src/ui/kit/number-field.tsx';
 import type { NumberFieldProps } from '../../../src/ui/kit/number-field.tsx';
@@ -24,7 +24,8 @@ vi.mock('../../../src/tools/test-layout/round-trips/removed-sites.tsx', () => ({
 
 const says = NUMBER_FIELD_MESSAGES.en;
 const shell = { language: 'en' } as ShellContext;
-const render = (content: ReactNode) => renderBare(<Shell value={shell}>{content}</Shell>);
+const render = (content: ReactNode) =>
+  renderBare(<ShellProvider value={shell}>{content}</ShellProvider>);
 const field = () => screen.getByRole('spinbutton');
 
 /** Stores its number to `places` decimal places. */

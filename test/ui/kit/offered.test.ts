@@ -3,7 +3,7 @@ import { DEFAULT_PREFERENCES } from '../../../src/app/persistence/saved.ts';
 import { initialState } from '../../../src/app/run/initial.ts';
 import { payFromBothPhones } from '../../../src/ui/kit/offered.ts';
 import { createScreen } from '../../../src/ui/kit/screen.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { simulated } from '../shell/runs.ts';
 
 test('“Both pay at once” pays from the phones whose cards are on screen', () => {
@@ -14,7 +14,7 @@ test('“Both pay at once” pays from the phones whose cards are on screen', ()
     ...initial,
     run,
     scenario: simulation.scenario,
-    summary: takeSummary(simulation),
+    summary: summarizeRun(simulation),
   };
   const shownClients = state.summary.phones
     .map(({ client }) => client)

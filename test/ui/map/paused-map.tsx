@@ -7,12 +7,12 @@ import type { State } from '../../../src/app/state/state.ts';
 import type { Mode, Run } from '../../../src/engine/internal.ts';
 import { en } from '../../../src/ui/text/en.ts';
 import { loadWords } from '../../../src/ui/text/load.ts';
-import { Shell } from '../../../src/ui/kit/context.ts';
+import { ShellProvider } from '../../../src/ui/kit/context.ts';
 import { createScreen } from '../../../src/ui/kit/screen.ts';
 import { buildMapModel } from '../../../src/ui/map/run/map-model.ts';
 import { LiveMap } from '../../../src/ui/map/run/map-wiring.tsx';
 import { captureFrame } from '../../../src/worker/run/picture.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { simulated } from '../shell/runs.ts';
 
 /** Returns a stub app that shows a run paused at the simulated time `until`. */
@@ -28,7 +28,7 @@ export function appAt(mode: Mode, more: Partial<Run>, until = 5e6, shown: Partia
     ...more,
   };
   const simulation = simulated(run, until);
-  const summary = takeSummary(simulation);
+  const summary = summarizeRun(simulation);
   const state: State = {
     ...initial,
     guided: null,
@@ -53,9 +53,9 @@ export const modelOf = ({ state, frame }: ReturnType<typeof appAt>, more = {}) =
 export async function show({ app }: ReturnType<typeof appAt>, language: State['language'] = 'en') {
   const shell = { app, words: await loadWords(language), language, screen: createScreen() };
   render(
-    <Shell value={shell}>
+    <ShellProvider value={shell}>
       <LiveMap />
-    </Shell>,
+    </ShellProvider>,
   );
   return shell;
 }

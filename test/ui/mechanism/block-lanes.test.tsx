@@ -10,10 +10,10 @@ import {
 } from '../../../src/course/content/systems/ledgers/scenario.ts';
 import { OPENING_SEED } from '../../../src/app/run/first-run.ts';
 import { layOutBlockLanes } from '../../../src/ui/mechanism/block-lanes.ts';
-import { blockTags } from '../../../src/ui/map/run/block-tags.ts';
+import { blockchainBadges } from '../../../src/ui/map/run/block-tags.ts';
 import { en } from '../../../src/ui/text/blocks/en.ts';
 import { LiveMap } from '../../../src/ui/map/run/map-wiring.tsx';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { renderApp } from '../shell/render-app.tsx';
 import type { RenderedApp } from '../shell/render-app.tsx';
 
@@ -32,7 +32,7 @@ function lanesAt(
 ) {
   const run = runOf({ scenario: 'ledgers', seed, settings: settings as never, interventions });
   const simulation = simulated(run, seconds * SECOND);
-  const summary = takeSummary(simulation);
+  const summary = summarizeRun(simulation);
   return {
     simulation,
     slice: summary,
@@ -77,7 +77,9 @@ it('on a small map, the badge of a Byzantine replica names its city', () => {
     { host: 'delhi-1', shortName: 'Delhi' },
     { host: 'mumbai-1', shortName: 'Mumbai' },
   ];
-  expect(blockTags(en, summary, signs as never, true)).toMatchObject([{ text: 'Mumbai lies' }]);
+  expect(blockchainBadges(en, summary, signs as never, true)).toMatchObject([
+    { text: 'Mumbai lies' },
+  ]);
 });
 
 it('the blockchain view has a separate row for each isolated group of replicas, and omits the Byzantine replica', () => {

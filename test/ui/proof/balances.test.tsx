@@ -11,7 +11,7 @@ import { TwoBalancesPicture } from '../../../src/ui/proof/two-balances.tsx';
 import type { TwoBalancesData } from '../../../src/ui/proof/two-balances.tsx';
 import { evidenceContext } from '../../../src/ui/wording/evidence.ts';
 import { requestedAmountOf } from '../../../src/ui/wording/phone-text.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { EN, HI, HI_LATN, check, ms, pay, runOf, simulated } from '../shell/runs.ts';
 import { sized } from '../../tiers.ts';
 
@@ -107,7 +107,7 @@ test('the sums of See why add up, during a cut and after its repair', async () =
       for (const time of [REPAIR_AT - 1, REPAIR_AT + ms(3000)]) {
         simulation.runUntil(time);
         const { scenario, history } = simulation;
-        const summary = takeSummary(simulation);
+        const summary = summarizeRun(simulation);
         const state = {
           run,
           scenario,

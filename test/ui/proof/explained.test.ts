@@ -4,13 +4,13 @@ import { expect, test } from 'vitest';
 import type { Intervention, Mode } from '../../../src/engine/internal.ts';
 import { chooseExplanationSubject } from '../../../src/ui/proof/explained.ts';
 import { traceOverwrite } from '../../../src/ui/proof/overwrite.ts';
-import { buildRunProof } from '../../../src/playground/inspect/why/proof/run-proof.ts';
+import { buildRunViolationProof } from '../../../src/playground/inspect/why/proof/run-proof.ts';
 import { evidenceContext } from '../../../src/ui/wording/evidence.ts';
 import type { EvidenceContext } from '../../../src/ui/wording/evidence.ts';
 import { requestedAmountOf } from '../../../src/ui/wording/phone-text.ts';
 import { captionOfRun } from '../../../src/ui/wording/run-caption.ts';
 import type { CaptionInput } from '../../../src/ui/wording/caption-facts.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { EN, HI, HI_LATN, ISLAND, check, ms, pay, runOf, simulated } from '../shell/runs.ts';
 import { sized } from '../../tiers.ts';
 
@@ -55,7 +55,7 @@ function stateAt(play: Play, [mode, read, write]: (typeof SETTINGS)[number], tim
   const interventions = acts.filter((act) => act !== false).toSorted((a, b) => a.at - b.at);
   const simulation = simulated(runOf({ seed, mode, settings, interventions }), time);
   const { run, scenario } = simulation;
-  const summary = takeSummary(simulation);
+  const summary = summarizeRun(simulation);
   return { run, scenario, summary, mode, playhead: time, lock: 'none' } satisfies CaptionInput;
 }
 
@@ -64,11 +64,11 @@ const rupeesIn = (text: string): number[] =>
 
 function expectProofToAgree(
   state: CaptionInput,
-  violation: Parameters<typeof buildRunProof>[2],
+  violation: Parameters<typeof buildRunViolationProof>[2],
 ): void {
   for (const { words, text } of [EN, HI_LATN, HI]) {
     const evidence = evidenceContext(words, state.scenario, state.summary.operations);
-    const proof = buildRunProof(text, evidence, violation, state.run.interventions);
+    const proof = buildRunViolationProof(text, evidence, violation, state.run.interventions);
     const { headline, cause, orderSentences, diagram, operations } = proof;
     expect(orderSentences).not.toBeNull();
     expect(diagram.bars.map(({ role }) => role)).not.toContain('origin');
@@ -159,7 +159,7 @@ test('after a repair, See why explains the repair’s loss rather than a later r
   ];
   const simulation = simulated(runOf({ mode: 'ap', interventions }), ms(15_000));
   const { run, scenario } = simulation;
-  const summary = takeSummary(simulation);
+  const summary = summarizeRun(simulation);
   expect(summary.lostWrites).toHaveLength(2);
   const state = { run, scenario, summary, mode: 'ap', playhead: ms(15_000), lock: 'none' } as const;
   expect(chooseExplanationSubject(state).lost).toBe(summary.lostWrites[0]);
@@ -177,7 +177,7 @@ test('a lost payment’s picture has the balances that the two sides showed at t
   const lastAt = (replicas: number[]) =>
     paid.findLast((one) => replicas.includes(one.replica))!.data;
   const simulation = simulated(run, ms(30_000));
-  const { operations, periods, lostWrites } = takeSummary(simulation);
+  const { operations, periods, lostWrites } = summarizeRun(simulation);
   const evidence = evidenceContext(EN.words, simulation.scenario, operations);
   const { lost, retained } = traceOverwrite(evidence, periods, lostWrites[0]!)!;
   expect([lost.balance, retained.balance]).toEqual([lastAt([0, 1]), lastAt([2, 3, 4])]);
@@ -192,7 +192,7 @@ test('during a partition, See why explains an answer that the partition made sta
   const settings = [{ path: 'traffic', value: 'round' }];
   const simulation = simulated(runOf({ seed: 1, mode: 'ap', settings, interventions }), ms(6000));
   const { run, scenario } = simulation;
-  const summary = takeSummary(simulation);
+  const summary = summarizeRun(simulation);
   const payment = summary.operations.find(({ byHand }) => byHand)!;
   // The first answer that misses Asha's payment is on her own side.
   expect(summary.violations.find(({ cause }) => cause.missed === payment.id)?.cause.kind).toBe(

@@ -10,7 +10,7 @@ import { buildProofDiagram } from '../../../src/ui/proof/picture.ts';
 import type { ProofDiagramModel } from '../../../src/ui/proof/picture.ts';
 import { ProofPicture } from '../../../src/ui/proof/proof-picture.tsx';
 import { buildViolationDiagram } from '../../../src/tools/histories/record-picture.tsx';
-import { buildRunProof } from '../../../src/playground/inspect/why/proof/run-proof.ts';
+import { buildRunViolationProof } from '../../../src/playground/inspect/why/proof/run-proof.ts';
 import { evidenceContext } from '../../../src/ui/wording/evidence.ts';
 import { layOutProof } from '../../../src/ui/map/render/proof-layout.ts';
 import { textWidth } from '../../../src/ui/map/render/text-width.ts';
@@ -72,7 +72,12 @@ const proofOf = (
 ) => {
   const { scenario, run, history } = simulation;
   const interventions = [...scenario.timeline, ...run.interventions];
-  return buildRunProof(text, evidenceContext(words, scenario, history), violation, interventions);
+  return buildRunViolationProof(
+    text,
+    evidenceContext(words, scenario, history),
+    violation,
+    interventions,
+  );
 };
 
 describe('the diagram that proves a linearizability violation in a simulated run', () => {
@@ -113,7 +118,7 @@ describe('the diagram that proves a linearizability violation in a simulated run
     stage.complete(look, { seen: { id: 999, data: 7 }, answeredBy: [1] });
     const [violation] = stage.measures().violations;
     const all = evidenceContext(EN.words, mumbai, stage.history.records);
-    const { diagram, orderSentences } = buildRunProof(EN.text, all, violation!, []);
+    const { diagram, orderSentences } = buildRunViolationProof(EN.text, all, violation!, []);
     expect(orderSentences).toBeNull();
     expect(diagram.bars).toMatchObject([{ role: 'misled', text: 'reads: ₹7' }]);
     expect(diagram.arrows).toEqual([]);

@@ -1,7 +1,7 @@
 import { act, screen } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { loadViolationHighlight } from '../../../src/ui/proof/use-moment.ts';
-import { preload } from '../../../src/ui/kit/lazy.ts';
+import { preloadChunk } from '../../../src/ui/kit/lazy.ts';
 import { renderApp } from '../shell/render-app.tsx';
 import type { RenderedApp } from '../shell/render-app.tsx';
 import { DOUBLE_SPEND, runOf } from '../shell/runs.ts';
@@ -19,7 +19,7 @@ async function shown(): Promise<RenderedApp & { readonly left: number }> {
   await findInspect();
   const left = ui.state().playhead;
   click('Show the moment');
-  await act(() => preload(loadViolationHighlight, 'en'));
+  await act(() => preloadChunk(loadViolationHighlight, 'en'));
   ui.settle();
   return { ...ui, left };
 }

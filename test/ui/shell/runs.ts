@@ -1,6 +1,6 @@
 import type { Simulation } from '../../../src/library.ts';
-import { buildRunProof } from '../../../src/playground/inspect/why/proof/run-proof.ts';
-import type { RunProof } from '../../../src/playground/inspect/why/proof/run-proof.ts';
+import { buildRunViolationProof } from '../../../src/playground/inspect/why/proof/run-proof.ts';
+import type { RunViolationProof } from '../../../src/playground/inspect/why/proof/run-proof.ts';
 import { evidenceContext } from '../../../src/ui/wording/evidence.ts';
 import { en } from '../../../src/ui/text/en.ts';
 import type { Messages } from '../../../src/ui/text/en.ts';
@@ -31,11 +31,11 @@ export const HI: ProofCatalogues = { words: hi, text: proofHi };
 export function violationProofs(
   simulation: Simulation,
   { words, text }: ProofCatalogues = EN,
-): RunProof[] {
+): RunViolationProof[] {
   const { scenario, history, run } = simulation;
   const all = evidenceContext(words, scenario, history);
   const interventions = [...scenario.timeline, ...run.interventions];
   return simulation
     .measures()
-    .violations.map((violation) => buildRunProof(text, all, violation, interventions));
+    .violations.map((violation) => buildRunViolationProof(text, all, violation, interventions));
 }

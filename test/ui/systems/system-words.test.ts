@@ -13,7 +13,7 @@ import { loadInspectorMessages } from '../../../src/ui/text/inspector/load.ts';
 import { loadWords } from '../../../src/ui/text/load.ts';
 import { loadProofMessages } from '../../../src/ui/proof/text/load.ts';
 import { operationRequestText, updateStartValueText } from '../../../src/ui/proof/operations.tsx';
-import { loadSystemWords } from '../../../src/ui/systems/system-words.ts';
+import { loadSystemRewording } from '../../../src/ui/systems/system-words.ts';
 import { operationName } from '../../../src/ui/wording/parts.ts';
 import { operationResultText } from '../../../src/ui/wording/phone-text.ts';
 import { createHostLookup } from '../../../src/ui/wording/places.ts';
@@ -25,7 +25,7 @@ const systemNamed = (name: string) =>
 /** The page's words for a system, and what its views say of a request. */
 async function wording(name: string, scenario: Scenario, language: Language = 'en') {
   const system = { record: systemNamed(name), text: await loadSystemText(name, language) };
-  const words = (await loadSystemWords(language))(await loadWords(language), system, scenario);
+  const words = (await loadSystemRewording(language))(await loadWords(language), system, scenario);
   const proof = await loadProofMessages(language, words.subject);
   const inspectorText = await loadInspectorMessages(language, words.subject);
   const context = { words, inspectorText, scenario, places: createHostLookup(words, scenario) };

@@ -2,7 +2,7 @@ import { pairs, sum } from 'd3';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { forAll } from '../../for-all.ts';
-import { separateMarks, widestFreePart } from '../../../src/ui/time-line/marks.ts';
+import { shiftMarksApart, widestFreePart } from '../../../src/ui/time-line/marks.ts';
 
 const LANE_WIDTH = 200;
 const extent = fc
@@ -12,7 +12,7 @@ const extents = fc.array(extent, { maxLength: 8 });
 
 test('separated marks keep their widths, never overlap, and stay on a lane that can hold them', () =>
   forAll(extents, (marks) => {
-    const placed = separateMarks(marks, LANE_WIDTH);
+    const placed = shiftMarksApart(marks, LANE_WIDTH);
     expect(placed).toHaveLength(marks.length);
     for (const { left, right, width } of placed) expect(right - left).toBe(width);
     for (const [first, second] of pairs(placed)) expect(first.right).toBeLessThan(second.left);
@@ -25,7 +25,7 @@ test('a mark that has room stays where it is', () => {
     { left: 10, right: 20 },
     { left: 50, right: 90 },
   ];
-  expect(separateMarks(marks, LANE_WIDTH)).toEqual(marks);
+  expect(shiftMarksApart(marks, LANE_WIDTH)).toEqual(marks);
 });
 
 test('a label gets the widest part of its stretch that has no mark and no line of a fault', () => {

@@ -1,7 +1,12 @@
 import { sum } from 'd3';
 import { expect, test } from 'vitest';
-import { MODES, SECOND, countLiveOutcomes, countOutcomes } from '../../../src/engine/internal.ts';
-import { drawSwarmRun } from '../../../src/tools/model/swarm/draw.ts';
+import {
+  SWITCHABLE_MODES,
+  SECOND,
+  countLiveOutcomes,
+  countOutcomes,
+} from '../../../src/engine/internal.ts';
+import { generateSwarmRun } from '../../../src/tools/model/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../../src/engine/bugs/profile.ts';
 import { computeLaneDrawing, timeLineResolution } from '../../../src/ui/time-line/stretches.ts';
 import type { StretchKind } from '../../../src/ui/time-line/stretches.ts';
@@ -22,10 +27,10 @@ function kindOf(observed: ObservedRun, request: Recounted): StretchKind | 'lost'
   return isAnswer && !observed.waitedForRepair(request) ? 'right' : 'refused';
 }
 
-test.each(MODES.flatMap((mode) => SEEDS.map((seed) => [mode, seed] as const)))(
+test.each(SWITCHABLE_MODES.flatMap((mode) => SEEDS.map((seed) => [mode, seed] as const)))(
   'in a drawn run under %s (seed %i), the stretches and marks agree with the outcomes',
   (mode, seed) => {
-    const observed = new ObservedRun(drawSwarmRun(seed, { ...DEFAULT_PROFILE, modes: [mode] }));
+    const observed = new ObservedRun(generateSwarmRun(seed, { ...DEFAULT_PROFILE, modes: [mode] }));
     observed.runUntil(END);
     const { series, live } = countLiveOutcomes(observed.simulation);
     const { wholeRun, faultyStretches } = countOutcomes(observed.simulation);

@@ -5,12 +5,12 @@ import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import type { State } from '../../../src/app/state/state.ts';
 import { initialState } from '../../../src/app/run/initial.ts';
 import { DEFAULT_PREFERENCES } from '../../../src/app/persistence/saved.ts';
-import { captionText } from '../../../src/ui/wording/run-caption.ts';
+import { currentCaption } from '../../../src/ui/wording/run-caption.ts';
 import { buildCountryAtlas } from '../../../src/ui/map/components/country-atlas.ts';
 import { mergeCitySigns } from '../../../src/ui/map/components/city-signs.ts';
 import { buildMapModel } from '../../../src/ui/map/run/map-model.ts';
 import { createMapSummarySelector } from '../../../src/ui/map/run/stable-summary.ts';
-import { buildCityAtlas } from '../../../src/ui/map/components/scenario-atlas.ts';
+import { buildMumbaiAtlas } from '../../../src/ui/map/components/scenario-atlas.ts';
 import {
   withJunctionsInSideLabels,
   unreachableHosts,
@@ -21,7 +21,7 @@ import { misplacedNodes } from '../map/misplaced-nodes.ts';
 import { en } from '../../../src/ui/text/en.ts';
 import { hiLatn } from '../../../src/ui/text/hi-latn.ts';
 import { hi } from '../../../src/ui/text/hi.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { runOf, simulated } from '../../engine/runs.ts';
 import { ANY_LESSON, openingAt } from '../../app/guided.ts';
 
@@ -59,10 +59,10 @@ function pageOf(scenario: Scenario, fibres: readonly string[], crashed: readonly
   });
   const simulation = simulated(run, 1000);
   const { mode } = scenario.services['main']!;
-  const summary = takeSummary(simulation);
+  const summary = summarizeRun(simulation);
   const first = initialState(DEFAULT_PREFERENCES, false);
   const state: State = { ...first, guided: null, scenario, run, mode, summary, playhead: 1000 };
-  const { main, secondLine } = captionText(en, state);
+  const { main, secondLine } = currentCaption(en, state);
   return { state, text: secondLine ?? main };
 }
 
@@ -193,7 +193,7 @@ test('the map’s caption reports an isolated site that has no replica, even if 
   const { state, text } = pageOf(india, ['indore-mumbai']);
   expect(text).toBe('Indore is cut off from every replica.');
   for (const words of [hi, hiLatn]) {
-    expect(captionText(words, state).secondLine).toContain(words.places.indore);
+    expect(currentCaption(words, state).secondLine).toContain(words.places.indore);
   }
   expect(pageOf(india, ['mumbai-delhi']).text).toContain('the long way round');
 });
@@ -269,7 +269,7 @@ describe('shading the map by partition side', () => {
   test.each([
     ['five cities', ring(CITIES), buildCountryAtlas, ['mumbai-delhi', 'delhi-kolkata']],
     ['racks in three cities', inRacks, buildCountryAtlas, ['mumbai-delhi', 'delhi-kolkata']],
-    ['sites in one city', ring(METRO), buildCityAtlas, ['worli-bkc', 'thane-worli']],
+    ['sites in one city', ring(METRO), buildMumbaiAtlas, ['worli-bkc', 'thane-worli']],
   ])('puts every host in its own side’s area, on a map of %s', (_, scenario, drawn, fibres) => {
     const atlas = drawn(scenario);
     const { state } = pageOf(scenario, fibres);

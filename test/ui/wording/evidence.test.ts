@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { INITIAL_VERSION_ID } from '../../../src/engine/internal.ts';
 import type { LossReason, Run, Value } from '../../../src/engine/internal.ts';
-import { buildRunProof } from '../../../src/playground/inspect/why/proof/run-proof.ts';
+import { buildRunViolationProof } from '../../../src/playground/inspect/why/proof/run-proof.ts';
 import { evidenceContext, violationText } from '../../../src/ui/wording/evidence.ts';
 import { MeasureHarness } from '../../engine/measure/harness.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
@@ -253,7 +253,7 @@ describe('the explanation of a violation in a hand-built history', () => {
     const all = evidenceContext(EN.words, mumbai, stage.history.records);
     const { violations } = stage.measures();
     expect(violations.length).toBe(1);
-    const { headline, cause } = buildRunProof(EN.text, all, violations[0]!, []);
+    const { headline, cause } = buildRunViolationProof(EN.text, all, violations[0]!, []);
     return [headline, cause];
   };
 

@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import type { Run } from '../../../src/library.ts';
 import { en } from '../../../src/ui/text/en.ts';
-import { windowLabel } from '../../../src/ui/wording/outcomes.ts';
+import { windowLabelNamingCrash } from '../../../src/ui/wording/outcomes.ts';
 import { ISLAND, SECOND, check, pay, runOf, simulated } from '../../engine/runs.ts';
 import { PLAYGROUND, after, captionAt, stateAt } from '../../app/run/free-play.ts';
 
 const labelAt = (run: Run, time: number): string =>
-  windowLabel(en, stateAt(run, time).summary.outcomes.window);
+  windowLabelNamingCrash(en, stateAt(run, time).summary.outcomes.window);
 
 test('a figure’s label names the stretch that it counts, and the price counts from the first fault', () => {
   const run: Run = {

@@ -6,7 +6,7 @@ import { en } from '../../../src/ui/text/en.ts';
 import { otherModeText } from '../../../src/ui/wording/other-mode-text.ts';
 import { reasonForNeutralVerdict, verdictsOf } from '../../../src/ui/wording/outcomes.ts';
 import { measureMetrics } from '../../../src/worker/run/run-figures.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { ISLAND, SECOND, pay, simulated } from '../../engine/runs.ts';
 import { readingsOf } from './true-screen/meter-claims.ts';
 
@@ -19,7 +19,7 @@ function measured(mode: Mode, interventions: Intervention[], fields: Fields = {}
   }));
   const simulation = simulated({ scenario: map, mode, interventions, settings }, 9 * SECOND);
   const metrics = measureMetrics(simulation);
-  const summary = takeSummary(simulation);
+  const summary = summarizeRun(simulation);
   return { mode, scenario: simulation.scenario, summary, metrics, outcomes: metrics.outcomes };
 }
 

@@ -7,8 +7,8 @@ import { hiLatn } from '../../../src/ui/text/hi-latn.ts';
 import { hi } from '../../../src/ui/text/hi.ts';
 import { DEFAULT_PREFERENCES } from '../../../src/app/persistence/saved.ts';
 import { initialState } from '../../../src/app/run/initial.ts';
-import { captionText, captionOfRun } from '../../../src/ui/wording/run-caption.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { currentCaption, captionOfRun } from '../../../src/ui/wording/run-caption.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import {
   ISLAND,
   blockage,
@@ -42,7 +42,7 @@ function play(
   return (at: number, showWholeRun = false) => {
     simulation.runUntil(ms(at));
     const { scenario, now: playhead } = simulation;
-    const summary = takeSummary(simulation);
+    const summary = summarizeRun(simulation);
     const state = { scenario, run, mode, summary, playhead, lock: 'none', showWholeRun } as const;
     for (const words of [en, hiLatn, hi]) {
       const [headline, line] = captionOfRun(words, state);
@@ -255,11 +255,11 @@ function captionsOf(settings: Setting[], ...times: number[]) {
   const state = { ...initialState(DEFAULT_PREFERENCES, false), scenario: simulation.scenario, run };
   return times.map(ms).map((playhead) => {
     simulation.runUntil(playhead);
-    return captionText(en, {
+    return currentCaption(en, {
       ...state,
       mode: 'ap',
       playhead,
-      summary: takeSummary(simulation),
+      summary: summarizeRun(simulation),
     });
   });
 }
@@ -349,7 +349,7 @@ test('a machine outside the service does not speak for its side', () => {
     ms(7000),
   );
   const { run } = simulation;
-  const summary = takeSummary(simulation);
+  const summary = summarizeRun(simulation);
   const state = { run, summary, scenario: simulation.scenario, mode: 'tunable', lock: 'none' };
   expect(captionOfRun(en, state)[0]).toBe('Only the north reads and pays.');
 });

@@ -3,9 +3,9 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   countOutcomes,
-  expectedBalance,
+  expectedBalanceRange,
   listRequests,
-  reportedOutcomes,
+  outcomesForReport,
 } from '../../../src/engine/internal.ts';
 import type {
   Intervention,
@@ -16,7 +16,7 @@ import type {
 } from '../../../src/engine/internal.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { measureMetrics, outcomeScopeOf } from '../../../src/worker/run/run-figures.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import {
   ISLAND,
   SECOND,
@@ -58,7 +58,7 @@ function at(played: Run, time: number): Simulation {
 
 /** The window's answered requests that went to a replica which the map says must refuse them. */
 function answersOfRefusers(simulation: Simulation, scope: OutcomeScope) {
-  const { refusedByHost = {} } = takeSummary(simulation);
+  const { refusedByHost = {} } = summarizeRun(simulation);
   const { hosts } = simulation.scenario.services['main']!;
   return listRequests(simulation, { figure: 'latency' }, scope).requests.filter(({ record }) => {
     const refused = refusedByHost[hosts[record!.replica]!];
@@ -106,10 +106,10 @@ const SOUTH_THEN_VASHI: Intervention[] = [
 test('the window of the whole fault does hold such answers, and reports keep it', () => {
   const simulation = at(run('cp', SOUTH_THEN_VASHI), 8 * SECOND);
   expect(answersOfRefusers(simulation, {})).not.toEqual([]);
-  const { outcomes, wholeFault } = takeSummary(simulation);
+  const { outcomes, wholeFault } = summarizeRun(simulation);
   expect(outcomes.window.since).toBe(5 * SECOND);
   expect(outcomes.sides.map(({ answered }) => answered)).toEqual([0, 0, 0]);
-  const { latestFault } = reportedOutcomes(simulation);
+  const { latestFault } = outcomesForReport(simulation);
   expect(latestFault!.window.since).toBe(2 * SECOND);
   expect(wholeFault).toEqual(latestFault);
 });
@@ -179,9 +179,9 @@ test('the expected balance is what the confirmed payments leave, and a range if 
   );
   const left = (simulation: Simulation) =>
     simulation.initialContent('main', 'wallet').data - paid(simulation, 'ok');
-  expect(expectedBalance(ap, wallet)).toEqual({ least: left(ap), most: left(ap) });
+  expect(expectedBalanceRange(ap, wallet)).toEqual({ least: left(ap), most: left(ap) });
   expect(paid(cp, 'unknown')).toBeGreaterThanOrEqual(400);
-  expect(expectedBalance(cp, wallet)).toEqual({
+  expect(expectedBalanceRange(cp, wallet)).toEqual({
     least: left(cp) - paid(cp, 'unknown'),
     most: left(cp),
   });
@@ -192,7 +192,7 @@ test('two sides that have each paid the same amount agree, and still show what t
   const cut: Intervention = { kind: 'cut', at: 2 * SECOND, fibres: ISLAND };
   const shown = (interventions: Intervention[]) => {
     const played = runOf({ scenario: 'mumbai', mode: 'ap', interventions });
-    return takeSummary(at(played, 5 * SECOND)).expectedBalance;
+    return summarizeRun(at(played, 5 * SECOND)).expectedBalance;
   };
   expect(shown([cut, ...payments])).toEqual({ least: 200, most: 200 });
   expect(shown([cut])).toBeUndefined();

@@ -16,9 +16,9 @@ import type {
   BoardMode,
   BoardSettings,
 } from '../../../src/whiteboard/model.ts';
-import { linkTo } from '../../../src/formats/link/link-to.ts';
+import { linkFragmentForRun } from '../../../src/formats/link/link-to.ts';
 import { decodeLink } from '../../../src/formats/link/link.ts';
-import { createBoardViewer } from '../../../src/whiteboard/model/viewer.ts';
+import { createBoardViewTask } from '../../../src/whiteboard/model/viewer.ts';
 import { checkSimulatedHistoryModels } from '../../../src/tools/model.ts';
 import { forAll } from '../../for-all.ts';
 import { sized } from '../../tiers.ts';
@@ -102,7 +102,7 @@ describe.each(MODES)('over drawn actions under %s', (mode) => {
   test('the link replays with the same hash, nothing else happens, and no message crosses a cut', async () => {
     await forAll(RUNS, settings, choices, (given, picks) => {
       const board = drawn(emptyBoard({ ...given, mode }), picks);
-      const link = decodeLink(linkTo({ run: board.run, until: board.simulation.now })!);
+      const link = decodeLink(linkFragmentForRun({ run: board.run, until: board.simulation.now })!);
       if (!link.ok) throw new Error(link.problem.kind);
       const crossings: number[] = [];
       const simulation = createSimulation(link.value.run, {
@@ -134,7 +134,7 @@ describe.each(MODES)('over drawn actions under %s', (mode) => {
   test('Undo, which asks for the earlier settings and actions, restores the board after any press', async () => {
     await forAll(RUNS, settings, settings, choices, fc.nat(), (given, changes, picks, pick) => {
       const { run } = drawn(emptyBoard({ ...given, mode }), picks.slice(0, 30));
-      const viewOf = createBoardViewer();
+      const viewOf = createBoardViewTask();
       const [before] = viewOf({ source: { run } });
       const source = { settings: before!.settings, actions: before!.actions };
       const action = before!.offers.actions[pick % before!.offers.actions.length]!;

@@ -13,7 +13,7 @@ import {
 } from '../../../src/whiteboard/model.ts';
 import type { Scenario } from '../../../src/engine/internal.ts';
 import type { Board, BoardAction } from '../../../src/whiteboard/model.ts';
-import { linkTo } from '../../../src/formats/link/link-to.ts';
+import { linkFragmentForRun } from '../../../src/formats/link/link-to.ts';
 import { newRunOf } from '../../../src/formats/scenario/run-file.ts';
 import { commandJson } from '../../cli/command.ts';
 import {
@@ -162,7 +162,7 @@ test('a full board offers nothing and refuses, and its link replays on the comma
     ok: false,
     why: 'too-many-steps',
   });
-  const link = linkTo({ run: board.run, until: board.simulation.now })!;
+  const link = linkFragmentForRun({ run: board.run, until: board.simulation.now })!;
   expect(await commandJson('simulate', link)).toMatchObject({
     traceHash: board.simulation.traceHash(),
     warnings: [],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { decodeLink } from '../../../src/formats/link/link.ts';
-import { linkTo } from '../../../src/formats/link/link-to.ts';
+import { linkFragmentForRun } from '../../../src/formats/link/link-to.ts';
 import { boardFromRun, withLabels } from '../../../src/whiteboard/model.ts';
 import { read, staged, write } from './staging.ts';
 
@@ -8,7 +8,9 @@ const { run, simulation } = staged([write('asha', 'worli'), read('ravi', 'vashi'
 
 test('labels travel in a link, and do not change the trace', () => {
   const labels = { title: 'परीक्षा 4', names: { asha: 'P1' }, values: { x: { 1: 'a' } } };
-  const link = decodeLink(linkTo({ run: withLabels(run, labels), until: simulation.now })!);
+  const link = decodeLink(
+    linkFragmentForRun({ run: withLabels(run, labels), until: simulation.now })!,
+  );
   if (!link.ok) throw new Error(link.problem.kind);
   expect(link.value.run.scenario).toMatchObject({ labels });
   expect(boardFromRun(link.value.run)!.board.simulation.traceHash()).toBe(simulation.traceHash());

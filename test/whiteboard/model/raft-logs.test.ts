@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { decodeLink } from '../../../src/formats/link/link.ts';
-import { linkTo } from '../../../src/formats/link/link-to.ts';
+import { linkFragmentForRun } from '../../../src/formats/link/link-to.ts';
 import { boardFromRun, emptyBoard } from '../../../src/whiteboard/model.ts';
 import type { Board } from '../../../src/whiteboard/model.ts';
 import { raftServers } from '../../../src/whiteboard/model/raft/logs.ts';
@@ -54,7 +54,7 @@ describe('figure 7 of the Raft paper', () => {
     expect(termsOn(after)).toEqual(names.map(() => [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8, 8]));
     expect(raftServers(after)[0]!.log.every(({ isCommitted }) => isCommitted)).toBe(true);
     expect(answersOf(after)).toEqual(['ok']);
-    const link = decodeLink(linkTo({ run: after.run, until: after.simulation.now })!);
+    const link = decodeLink(linkFragmentForRun({ run: after.run, until: after.simulation.now })!);
     const opened = boardFromRun(link.ok ? link.value.run : board.run)!.board;
     expect(opened.settings).toEqual(after.settings);
     expect(opened.simulation.traceHash()).toBe(after.simulation.traceHash());

@@ -17,7 +17,7 @@ import { breadthFirstSearch } from '../../../src/whiteboard/model/search/breadth
 import {
   pathToActions,
   pathEvents,
-  playEvent,
+  playSearchEvent,
 } from '../../../src/whiteboard/model/search/paths.ts';
 import { StateSpace } from '../../../src/whiteboard/model/search/space.ts';
 import type { SearchState } from '../../../src/whiteboard/model/search/space.ts';
@@ -178,7 +178,7 @@ test.each(CASES)(
           if (!next) break;
           state = next;
           for (const event of pathEvents(state.path).slice(played))
-            expect(playEvent(real, event)).toBe(true);
+            expect(playSearchEvent(real, event)).toBe(true);
           const flights = waitingFlights(real.simulation);
           expect(state.messages.map((part, at) => (part ?? flights[at]!).to)).toEqual(
             flights.map(({ to }) => to),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { decodeLink } from '../../../src/formats/link/link.ts';
-import { linkTo } from '../../../src/formats/link/link-to.ts';
+import { linkFragmentForRun } from '../../../src/formats/link/link-to.ts';
 import {
   boardActions,
   boardFromRun,
@@ -8,7 +8,7 @@ import {
   boardVerdicts,
   replayActions,
 } from '../../../src/whiteboard/model.ts';
-import { createBoardViewer } from '../../../src/whiteboard/model/viewer.ts';
+import { createBoardViewTask } from '../../../src/whiteboard/model/viewer.ts';
 import { all, answersOf, press, read, set, staged, write } from './staging.ts';
 import type { Press } from './staging.ts';
 
@@ -32,10 +32,10 @@ test('a message that would cross it waits for the repair', () => {
 
 test('it is drawn as one line between the replicas, and outlasts a link', () => {
   const healed = staged([press({ kind: 'heal' })], PROOF);
-  const link = decodeLink(linkTo({ run: healed.run, until: healed.simulation.now })!);
+  const link = decodeLink(linkFragmentForRun({ run: healed.run, until: healed.simulation.now })!);
   if (!link.ok) throw new Error(link.problem.kind);
   expect(boardActions(boardFromRun(link.value.run)!.board)).toEqual(boardActions(healed));
-  const [view] = createBoardViewer()({ source: { run: healed.run } });
+  const [view] = createBoardViewTask()({ source: { run: healed.run } });
   const { at: from } = healed.steps[0]!;
   expect(view!.diagram.faults).toEqual([
     { kind: 'partition', lane: 2, from, until: healed.steps.at(-1)!.at },

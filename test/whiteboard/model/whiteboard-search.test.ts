@@ -9,20 +9,20 @@ import {
 } from '../../../src/whiteboard/model.ts';
 import type { Board, BoardSettings } from '../../../src/whiteboard/model.ts';
 import { parseBoardMemory } from '../../../src/whiteboard/storage.ts';
-import { createBoardViewer } from '../../../src/whiteboard/model/viewer.ts';
+import { createBoardViewTask } from '../../../src/whiteboard/model/viewer.ts';
 import type { BoardView } from '../../../src/whiteboard/model/viewer.ts';
 import { resultOf } from './searches.ts';
 import { all, press, read, set, staged, timeOut, write } from './staging.ts';
 import { forAll } from '../../for-all.ts';
 
 const viewOf = ({ run }: Board, step = Infinity) =>
-  createBoardViewer()({ source: { run }, step })[0]!;
+  createBoardViewTask()({ source: { run }, step })[0]!;
 
 /** Changes settings after a reload, which keeps only the run and the stored memory. */
 function changed({ whole, memory }: BoardView, changes: Partial<BoardSettings>): BoardView {
   const stored = JSON.stringify(memory);
   const source = { run: whole.run, memory: parseBoardMemory(JSON.parse(stored)) };
-  return createBoardViewer()({ source, change: { kind: 'set', changes } })[0]!;
+  return createBoardViewTask()({ source, change: { kind: 'set', changes } })[0]!;
 }
 
 test('a search after a change of settings tries the requests that the replay dropped', () => {
@@ -31,7 +31,7 @@ test('a search after a change of settings tries the requests that the replay dro
   const found = resultOf({ run: whole.run, requests });
   if (found.kind !== 'found') throw new Error(found.kind);
   const source = { settings, actions: found.actions, memory: { requests, orders: [] } };
-  const view = changed(createBoardViewer()({ source })[0]!, { write: 2 });
+  const view = changed(createBoardViewTask()({ source })[0]!, { write: 2 });
   expect(view.verdicts.requests).toHaveLength(1);
   expect(resultOf({ run: view.whole.run, requests: view.requests })).toMatchObject({
     kind: 'found',
@@ -95,7 +95,7 @@ test('after a found story and any changes of settings, a search has the same req
   const found = resultOf({ run: whole.run, requests });
   if (found.kind !== 'found') throw new Error(found.kind);
   const source = { settings, actions: found.actions, memory: { requests, orders: [] } };
-  const start = createBoardViewer()({ source })[0]!;
+  const start = createBoardViewTask()({ source })[0]!;
   const asked = (view: Pick<BoardView, 'requests'>) =>
     view.requests.map(({ client, request }) => ({ client, request }));
   const change = fc.oneof(
@@ -115,7 +115,7 @@ test('a fault at an earlier step is added to the end of another mode’s order',
   const { whole, memory } = changed(own, { mode: 'cp' });
   const action = { kind: 'crash', host: 'vashi' } as const;
   const source = { run: whole.run, memory };
-  const crashed = createBoardViewer()({ source, step: 1, change: { kind: 'act', action } })[0]!;
+  const crashed = createBoardViewTask()({ source, step: 1, change: { kind: 'act', action } })[0]!;
   expect(changed(crashed, { mode: 'ap' }).actions).toEqual([...own.actions, action]);
 });
 
@@ -140,7 +140,7 @@ test('a board whose steps depend on the last release’s heartbeats opens whole,
     boardFromRun(released)!.board,
   );
   const { settings, actions, whole } = viewOf(board);
-  expect(createBoardViewer()({ source: { settings, actions } })[0]!.skipped).toBeGreaterThan(0);
-  const [undone] = createBoardViewer()({ source: { settings, actions, savedRun: whole.run } });
+  expect(createBoardViewTask()({ source: { settings, actions } })[0]!.skipped).toBeGreaterThan(0);
+  const [undone] = createBoardViewTask()({ source: { settings, actions, savedRun: whole.run } });
   expect(undone!.actions).toEqual(boardActions(board));
 });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../src/engine/internal.ts';
-import { createBoardViewer } from '../../../src/whiteboard/model/viewer.ts';
+import { createBoardViewTask } from '../../../src/whiteboard/model/viewer.ts';
 import { deliver, read, set, staged, write } from './staging.ts';
 
 test.each(['cp', 'ap', 'tunable', 'primary'] as const)(
   'under %s, a board that grows step by step looks as one that is opened anew, and draws each message that has a button',
   (mode) => {
-    const viewOf = createBoardViewer();
+    const viewOf = createBoardViewTask();
     const random = new SeededRandom(1);
     let view = viewOf({ source: { settings: { mode }, actions: [] } })[0]!;
     for (let step = 0; step < 15; step++) {
@@ -14,7 +14,7 @@ test.each(['cp', 'ap', 'tunable', 'primary'] as const)(
       const kind = random.oneOf([...new Set(offers.actions.map((one) => one.kind))]);
       const action = random.oneOf(offers.actions.filter((one) => one.kind === kind));
       view = viewOf({ source: { settings, actions }, change: { kind: 'act', action } })[0]!;
-      const [anew] = createBoardViewer()({ source: { run: view.whole.run } });
+      const [anew] = createBoardViewTask()({ source: { run: view.whole.run } });
       expect(view.diagram).toEqual(anew!.diagram);
       const drawn = view.diagram.messages.map(({ id }) => id);
       expect(
@@ -34,7 +34,7 @@ test('a message that is delivered at an earlier step moves there, and the later 
     deliver('asha', 'vashi', 'write'),
   ]);
   const actions = steps.map(({ action }) => action);
-  const viewOf = createBoardViewer();
+  const viewOf = createBoardViewTask();
   const change = { kind: 'act', action: actions[4]! } as const;
   const [view] = viewOf({ source: { settings, actions }, step: 2, change });
   expect([view!.step, view!.actions.length, view!.skipped]).toEqual([3, 5, 0]);

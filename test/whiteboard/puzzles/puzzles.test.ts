@@ -5,14 +5,17 @@ import { emptyBoard, searchBoard } from '../../../src/whiteboard/model.ts';
 import type { Run } from '../../../src/engine/internal.ts';
 import { gradeAnswer } from '../../../src/course/homework/formats/grade.ts';
 import { puzzleTasks, readTask, taskAddress } from '../../../src/course/homework/formats/task.ts';
-import { linkTo } from '../../../src/formats/link/link-to.ts';
+import { linkFragmentForRun } from '../../../src/formats/link/link-to.ts';
 import { all, cut, press, read, set, staged, write } from '../model/staging.ts';
 import type { Press } from '../model/staging.ts';
 
 const startOf = (id: PuzzleId) => emptyBoard(PUZZLES[id].settings);
 
 const graded = (puzzle: PuzzleId, run: Run) =>
-  gradeAnswer({ task: { puzzle }, answer: `https://example.org/#${linkTo({ run, until: 0 })}` });
+  gradeAnswer({
+    task: { puzzle },
+    answer: `https://example.org/#${linkFragmentForRun({ run, until: 0 })}`,
+  });
 
 test.each(PUZZLE_IDS)('%s has the search’s par, and its solution is marked right', (id) => {
   const { par } = PUZZLES[id];

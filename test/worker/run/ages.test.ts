@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SECOND, runOf } from '../../engine/runs.ts';
 import { createSimulation } from '../../../src/library.ts';
 import { trainsScenario } from '../../../src/course/content/systems/trains/scenario.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 
 const looks = (at: number) =>
   ({ kind: 'invoke', at, client: 'kabir', request: { kind: 'check', key: 'expected' } }) as const;
@@ -19,7 +19,7 @@ function phonesUnder(strategy: string) {
   const simulation = createSimulation(run);
   return [16, 28, 39].map((at) => {
     simulation.runUntil(at * SECOND);
-    return takeSummary(simulation).phones.find(({ client }) => client === 'kabir')!;
+    return summarizeRun(simulation).phones.find(({ client }) => client === 'kabir')!;
   });
 }
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { createSimulation, operationId } from '../../../src/engine/internal.ts';
+import { createSimulation, packOperationId } from '../../../src/engine/internal.ts';
 import type { OperationRecord, Run } from '../../../src/engine/internal.ts';
 import { compareSimulations, differingOperations } from '../../../src/worker/run/differences.ts';
 import type { ComparedOutcome } from '../../../src/worker/shared/messages.ts';
@@ -64,7 +64,7 @@ const historyArbitrary = fc
     const operations = all
       .toSorted((a, b) => a.at - b.at)
       .map(({ client, at, reads, outcome, isLost }, ordinal): OperationRecord => {
-        const id = operationId(client, ordinal);
+        const id = packOperationId(client, ordinal);
         if (isLost && !reads) lostWriteIds.add(id);
         return {
           id,

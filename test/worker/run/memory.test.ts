@@ -6,7 +6,7 @@ import { Keyframes } from '../../../src/worker/run/keyframes.ts';
 import type { OpenWorkerChannel } from '../../../src/worker/client/channel.ts';
 import { NUMBERS_PER_RECORD } from '../../../src/worker/shared/packed.ts';
 import { SummaryReceiver, SummarySender } from '../../../src/worker/shared/summary-delta.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { ISLAND, ms, runOf, simulated } from '../../engine/runs.ts';
 import { checkpointAt, hostOf } from '../../playground/opening/opening-run.ts';
 
@@ -17,7 +17,7 @@ const RUN = runOf({
   interventions: [{ kind: 'cut', at: ms(2000), fibres: ISLAND }],
 });
 
-const sliceAt = (time: number, run = RUN) => takeSummary(simulated(run, time));
+const sliceAt = (time: number, run = RUN) => summarizeRun(simulated(run, time));
 
 test('operation records received from the worker keep their values, and share one copy of each repeated sub-object', () => {
   const sender = new SummarySender();

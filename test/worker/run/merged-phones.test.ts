@@ -4,7 +4,7 @@ import type { ChangeFields, Intervention, Run, Scenario } from '../../../src/eng
 import { mergingScenario } from '../../../src/course/content/systems/merging/scenario.ts';
 import { trainsScenario } from '../../../src/course/content/systems/trains/scenario.ts';
 import { captureFrame } from '../../../src/worker/run/picture.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 
 const APART = mergingScenario.cuts[0]!.fibres;
 
@@ -29,7 +29,7 @@ function at(scenario: Scenario, seconds: number, key: string, interventions: Int
     (id) => scenario.services[id]!.initial[key] !== undefined,
   )!;
   const shown = { ...simulation.scenario, shown: { service, key } };
-  const { phones } = takeSummary(simulation, shown);
+  const { phones } = summarizeRun(simulation, shown);
   const { replicas } = captureFrame(simulation, shown);
   return {
     phone: (client: string) => phones.find((phone) => phone.client === client)!,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { onLayout } from '../../engine/layouts.ts';
 import { SECOND, simulated } from '../../engine/runs.ts';
 
@@ -9,10 +9,10 @@ test.each([2, -60, 60])(
     const skew = { kind: 'skew', at: 4 * SECOND, host: 'bkc', offset: seconds * SECOND } as const;
     const run = onLayout(null, { mode: 'tunable', interventions: [skew] });
     const simulation = simulated(run, skew.at);
-    expect(takeSummary(simulation).safeguard).toBeUndefined();
+    expect(summarizeRun(simulation).safeguard).toBeUndefined();
     for (let second = 20; second < 30; second++) {
       simulation.runUntil(second * SECOND);
-      expect(takeSummary(simulation).safeguard?.id).toBe('raisedTimestamps');
+      expect(summarizeRun(simulation).safeguard?.id).toBe('raisedTimestamps');
     }
   },
 );

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createSimulation } from '../../../src/engine/internal.ts';
 import type { Mode } from '../../../src/engine/internal.ts';
 import { captureFrame } from '../../../src/worker/run/picture.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { ISLAND, pay, runOf, SECOND, simulated } from '../../engine/runs.ts';
 
 /** Returns the stale replicas at `seconds`, and for how long each client's value has been stale. */
@@ -18,7 +18,7 @@ function behind(mode: Mode, seconds: number) {
   });
   const simulation = simulated(run, seconds * SECOND);
   const { replicas } = captureFrame(simulation);
-  const { phones } = takeSummary(simulation);
+  const { phones } = summarizeRun(simulation);
   const ages = phones.map(({ client, staleFor: by }) => [
     client,
     by === null ? null : Math.round(by / SECOND),
@@ -70,7 +70,7 @@ test('after a repair, a side counts all of its lost writes, and gives three as e
       { kind: 'heal', at: 8 * SECOND, fibres: ISLAND },
     ],
   });
-  const { sides } = takeSummary(simulated(run, 20 * SECOND)).recentRepair!;
+  const { sides } = summarizeRun(simulated(run, 20 * SECOND)).recentRepair!;
   const lost = sides.filter(({ lostWriteCount }) => lostWriteCount > 0);
   expect(lost).toMatchObject([{ lostWriteCount: 4, exampleWrites: { length: 3 } }]);
 });

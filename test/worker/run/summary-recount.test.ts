@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Mode, OperationRecord, Simulation } from '../../../src/engine/internal.ts';
 import { LinearizabilityChecker } from '../../../src/engine/checker/linearizability.ts';
-import { eventsOf } from '../../../src/engine/history/recorder.ts';
+import { historyEventsOf } from '../../../src/engine/history/recorder.ts';
 import { ISLAND, runOf, SECOND, simulated } from '../../engine/runs.ts';
 
 const CUT_AT = 3 * SECOND;
@@ -107,7 +107,7 @@ for (const mode of ['cp', 'ap'] as const) {
     expect([measures.staleReads, measures.stale.reads]).toEqual([stale.reads, stale.reads]);
     expect(measures.stale.worstT).toBe(stale.worst);
     const checker = new LinearizabilityChecker();
-    const violations = eventsOf(history).flatMap((event) => checker.push(event) ?? []);
+    const violations = historyEventsOf(history).flatMap((event) => checker.push(event) ?? []);
     expect(measures.violations.map(({ blame }) => blame)).toEqual(violations.map((v) => v.blame));
     expect(measures.traffic).toMatchObject({
       sent: simulation.messages.sent,

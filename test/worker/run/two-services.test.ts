@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { builtIn } from '../../../src/engine/internal.ts';
 import type { Scenario, ServiceSettings } from '../../../src/engine/internal.ts';
 import { quorumSizesOf } from '../../../src/worker/shared/groups.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { runOf, simulated } from '../../engine/runs.ts';
 import { hostOf } from '../../playground/opening/opening-run.ts';
 
@@ -27,7 +27,7 @@ test('the run summary includes the clients and operations of a second wallet ser
     interventions: [{ kind: 'invoke', at: 1_500_000, client: 'zoya', request: pay }],
   });
   const simulation = simulated(run, 3_000_000);
-  const { phones, operations } = takeSummary(simulation);
+  const { phones, operations } = summarizeRun(simulation);
   expect(phones.map(({ client }) => client)).toEqual(['asha', 'ravi', 'zoya']);
   expect(phones.at(-1)).toMatchObject({ key: 'nest', balance: 700 });
   expect(operations).toMatchObject([{ service: 'savings', outcome: 'ok' }]);

@@ -12,7 +12,7 @@ import type {
 } from '../../../src/engine/internal.ts';
 import { createSimulation } from '../../../src/engine/run/create.ts';
 import type { PartitionSide } from '../../../src/worker/shared/summary-types.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { ms, pay, runOf, simulated } from '../../engine/runs.ts';
 import {
   currentPartitionSides,
@@ -51,7 +51,7 @@ test('the replica count on each side of a partition includes only the hosts that
     interventions: [{ kind: 'cut', at: 1, fibres: cut('island-city') }],
   });
   simulation.runUntil(10);
-  const { groups } = takeSummary(simulation);
+  const { groups } = summarizeRun(simulation);
   const { replicas } = quorumAnalysisOf(simulation.scenario, 'main', 'wallet');
   expect(replicas).toHaveLength(3);
   for (const { hosts, replicaCount: here, totalReplicas } of groups) {
@@ -151,7 +151,7 @@ test('under Raft, only the current voters count towards a partition side’s maj
     ],
   });
   simulation.runUntil(2_500_000);
-  expect(summarize(takeSummary(simulation).groups)).toEqual([
+  expect(summarize(summarizeRun(simulation).groups)).toEqual([
     ['south', 'cannot-decide', 2, { have: 2, total: 5 }],
     ['north', 'can-decide', 3, { have: 3, total: 5 }],
   ]);
@@ -331,7 +331,7 @@ test('for every consistency level, the predicted availability of a partition sid
           simulation.manualOperations.some(
             ({ client, outcome }) => clients[client]!.host === host && outcome === 'ok',
           );
-        const { groups } = takeSummary(simulation);
+        const { groups } = summarizeRun(simulation);
         for (const { hosts, ability } of groups) {
           const here = hosts.map(paid);
           if (ability === 'can-decide' || ability === 'answers-alone') {

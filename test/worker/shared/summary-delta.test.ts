@@ -19,7 +19,7 @@ import {
 import { SummaryReceiver, SummarySender } from '../../../src/worker/shared/summary-delta.ts';
 import type { SummaryDelta } from '../../../src/worker/shared/summary-delta.ts';
 import type { RunSummary } from '../../../src/worker/shared/summary-types.ts';
-import { takeSummary } from '../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { ISLAND, ms, runOf } from '../../engine/runs.ts';
 
 function record(id: number, finishedAt: number): OperationRecord {
@@ -144,7 +144,7 @@ test('the main thread rebuilds the full run summary from the deltas that the wor
   let sent = 0;
   const show = (simulation: Simulation, at: number): RunSummary => {
     simulation.runUntil(at);
-    const summary = takeSummary(simulation);
+    const summary = summarizeRun(simulation);
     const delta = structuredClone(sender.pack(summary));
     sent += itemsSent(delta);
     const unpacked = receiver.unpack(delta);

@@ -75,7 +75,7 @@ export const restartAt = (time: number, ...hosts: string[]): Intervention[] =>
   hosts.map((host) => ({ kind: 'restart', at: secondsToMicros(time), host }));
 
 /** Cuts or repairs all cables between `sites` and the other sites. */
-export const cutOrHealAround = (
+export const cutOrHealFibresAround = (
   kind: 'cut' | 'heal',
   time: number,
   ...sites: string[]

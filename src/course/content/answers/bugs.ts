@@ -6,12 +6,12 @@
 import type { ReadingCondition } from '../../../formats/lesson/types.ts';
 import { SECOND } from '../../../engine/model.ts';
 import { safeguardsToDisableForBug } from '../../../engine/safeguards/scripted-bugs.ts';
-import type { ScriptedBug } from '../../../engine/safeguards/scripted-bugs.ts';
+import type { TaughtBug } from '../../../engine/safeguards/scripted-bugs.ts';
 import {
   HOSTS,
   NARIMAN_POINT,
   SOUTH_HOSTS,
-  cutOrHealAround,
+  cutOrHealFibresAround,
   readBalanceAt,
   crashAt,
   cutOrHealCreekCables,
@@ -26,11 +26,11 @@ import {
   HAS_STALE_READ,
   NOT_LINEARIZABLE,
   writeHasCopies,
-  metricIs,
+  readingIs,
   hostIsLeader,
   lastWriteSucceeded,
   lastReadIs,
-  lastWriteUnanswered,
+  lastWriteFailedOrUnknown,
   writeIsPending,
 } from './claims.ts';
 import { PAYMENT_MISSED_BY_REPLICA } from './safeguards.ts';
@@ -58,7 +58,7 @@ export const BUG_SCENES = {
       // Vashi.
       mapOnlyStep(
         0.59,
-        [cutOrHealAround('cut', 0.4, 'andheri', 'vashi'), crashAt(0.55, 'bkc')],
+        [cutOrHealFibresAround('cut', 0.4, 'andheri', 'vashi'), crashAt(0.55, 'bkc')],
         hostIsLeader(NARIMAN_POINT),
       ),
       scriptStep(
@@ -72,15 +72,15 @@ export const BUG_SCENES = {
           },
           restartAt(1, 'bkc'),
         ],
-        metricIs('vashi.refusedVotes', 1),
-        metricIs('leaders', 1),
+        readingIs('vashi.refusedVotes', 1),
+        readingIs('leaders', 1),
       ),
       withBug(
         'raft.bug',
         'vote-not-persisted',
-        metricIs('leaders', 2),
-        metricIs('vashi.term', 1),
-        metricIs(`${NARIMAN_POINT}.term`, 1),
+        readingIs('leaders', 2),
+        readingIs('vashi.term', 1),
+        readingIs(`${NARIMAN_POINT}.term`, 1),
       ),
     ],
   },
@@ -99,7 +99,7 @@ export const BUG_SCENES = {
           restartAt(2.5, ...FOLLOWERS),
           readBalanceAt(3.5, 'ravi'),
         ],
-        lastWriteUnanswered('asha'),
+        lastWriteFailedOrUnknown('asha'),
         lastReadIs('ravi', 600),
       ),
       withBug(
@@ -139,14 +139,14 @@ export const BUG_SCENES = {
             payAt(0.7, 'asha'),
             crashAt(0.8, NARIMAN_POINT),
             // Cut off each of the next two leaders before its no-op entry reaches the followers.
-            cutOrHealAround('cut', 1.182, 'andheri'),
+            cutOrHealFibresAround('cut', 1.182, 'andheri'),
             crashAt(1.182, 'andheri'),
             cutOrHealCreekCables('heal', 1.3),
             restartAt(1.3, NARIMAN_POINT),
             cutOrHealCreekCables('cut', 2.029),
           ],
-          metricIs(`${NARIMAN_POINT}.term`, 3),
-          metricIs('bkc.lastIndex', 2),
+          readingIs(`${NARIMAN_POINT}.term`, 3),
+          readingIs('bkc.lastIndex', 2),
           writeIsPending('asha'),
         ),
         mechanism: { view: 'terms' },
@@ -154,12 +154,12 @@ export const BUG_SCENES = {
       scriptStep(
         3.5,
         [
-          cutOrHealAround('heal', 2.2, 'andheri'),
+          cutOrHealFibresAround('heal', 2.2, 'andheri'),
           restartAt(2.2, 'andheri'),
           readBalanceAt(3.4, 'ravi'),
         ],
         hostIsLeader('andheri'),
-        lastWriteUnanswered('asha'),
+        lastWriteFailedOrUnknown('asha'),
         lastReadIs('ravi', 600),
       ),
       withBug(
@@ -180,7 +180,7 @@ export const BUG_SCENES = {
       mapOnlyStep(
         2.9,
         [cutOrHealCreekCables('cut', 1.6)],
-        metricIs('leaders', 2),
+        readingIs('leaders', 2),
         hostIsLeader(NARIMAN_POINT),
       ),
       scriptStep(
@@ -197,7 +197,7 @@ export const BUG_SCENES = {
         lastWriteSucceeded('asha'),
         writeHasCopies('asha', 2),
         lastWriteSucceeded('ravi'),
-        metricIs('oversold', 100),
+        readingIs('oversold', 100),
       ),
     ],
   },
@@ -223,7 +223,7 @@ export const BUG_SCENES = {
     steps: [
       mapOnlyStep(
         4.3,
-        [cutOrHealAround('cut', 2, 'andheri')],
+        [cutOrHealFibresAround('cut', 2, 'andheri')],
         hostIsLeader('andheri'),
         hostIsLeader('bkc'),
       ),
@@ -259,19 +259,19 @@ export const BUG_SCENES = {
           makeAllVotersAt(2.01),
           restartAt(2.02, ...SOUTH_HOSTS),
         ],
-        metricIs('largestSide', 3),
+        readingIs('largestSide', 3),
       ),
       scriptStep(
         4.3,
         [payAt(3.5, 'asha', 400), payAt(4, 'ravi', 300)],
         lastWriteSucceeded('asha'),
-        lastWriteUnanswered('ravi'),
+        lastWriteFailedOrUnknown('ravi'),
       ),
       withBug(
         'raft.bug',
         'direct-switch',
-        metricIs('leaders', 2),
-        metricIs('paid', 2),
+        readingIs('leaders', 2),
+        readingIs('paid', 2),
         NOT_LINEARIZABLE,
       ),
     ],
@@ -285,9 +285,9 @@ export const BUG_SCENES = {
       scriptStep(
         3.6,
         [cutOrHealCreekCables('cut', 2), payAt(3, 'asha'), readBalanceAt(3.5, 'ravi')],
-        lastWriteUnanswered('asha'),
+        lastWriteFailedOrUnknown('asha'),
         lastReadIs('ravi', 600),
-        metricIs('stale', 0),
+        readingIs('stale', 0),
       ),
       withBug(
         'dynamo.bug',
@@ -313,4 +313,4 @@ export const BUG_SCENES = {
       withBug('dynamo.bug', 'first-answer-wins', lastReadIs('ravi', 600), HAS_STALE_READ),
     ],
   },
-} as const satisfies Readonly<Record<ScriptedBug, SceneScript>>;
+} as const satisfies Readonly<Record<TaughtBug, SceneScript>>;

@@ -5,19 +5,19 @@
  */
 import type { ReadingCondition, ReadingValue } from '../../../formats/lesson/types.ts';
 
-export { lastWriteSucceeded, lastWriteUnanswered } from '../../../formats/lesson/builders.ts';
+export { lastWriteSucceeded, lastWriteFailedOrUnknown } from '../../../formats/lesson/builders.ts';
 
-export const metricIs = (reading: string, value: ReadingValue): ReadingCondition => [
+export const readingIs = (reading: string, value: ReadingValue): ReadingCondition => [
   reading,
   'is',
   value,
 ];
-export const metricAtLeast = (reading: string, value: number): ReadingCondition => [
+export const readingAtLeast = (reading: string, value: number): ReadingCondition => [
   reading,
   '>=',
   value,
 ];
-export const metricAtMost = (reading: string, value: number): ReadingCondition => [
+export const readingAtMost = (reading: string, value: number): ReadingCondition => [
   reading,
   '<=',
   value,
@@ -27,15 +27,15 @@ export const metricAtMost = (reading: string, value: number): ReadingCondition =
  * Asserts that the client's last read returned `balance`. Pass null for a read that got no reply.
  */
 export const lastReadIs = (client: string, balance: number | null) =>
-  metricIs(`${client}.lastRead`, balance);
-export const hostIsLeader = (host: string) => metricIs(`${host}.leads`, true);
+  readingIs(`${client}.lastRead`, balance);
+export const hostIsLeader = (host: string) => readingIs(`${host}.leads`, true);
 /** Asserts that `count` replicas had stored the client's latest write when that write ended. */
 export const writeHasCopies = (client: string, count: number) =>
-  metricIs(`${client}.copies`, count);
+  readingIs(`${client}.copies`, count);
 /** Asserts that the client's latest write has no outcome yet. */
-export const writeIsPending = (client: string) => metricIs(`${client}.outcome`, null);
+export const writeIsPending = (client: string) => readingIs(`${client}.outcome`, null);
 
-export const LINEARIZABLE = metricIs('violations', 0);
-export const NOT_LINEARIZABLE = metricAtLeast('violations', 1);
-export const HAS_STALE_READ = metricAtLeast('stale', 1);
-export const HAS_LOST_WRITE = metricAtLeast('lost', 1);
+export const LINEARIZABLE = readingIs('violations', 0);
+export const NOT_LINEARIZABLE = readingAtLeast('violations', 1);
+export const HAS_STALE_READ = readingAtLeast('stale', 1);
+export const HAS_LOST_WRITE = readingAtLeast('lost', 1);

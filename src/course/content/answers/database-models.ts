@@ -17,10 +17,10 @@ import {
   LINEARIZABLE,
   HAS_LOST_WRITE,
   HAS_STALE_READ,
-  metricIs,
+  readingIs,
   lastWriteSucceeded,
   lastReadIs,
-  lastWriteUnanswered,
+  lastWriteFailedOrUnknown,
 } from './claims.ts';
 import { mapOnlyStep, scriptStep } from './script.ts';
 import type { SceneScript } from './script.ts';
@@ -48,18 +48,22 @@ interface DatabaseModel {
 
 const MAJORITY_HOST = 'bkc';
 
-const CUT = mapOnlyStep(2.9, [cutOrHealCreekCables('cut', 2)], metricIs('largestSide', 3));
+const CUT = mapOnlyStep(2.9, [cutOrHealCreekCables('cut', 2)], readingIs('largestSide', 3));
 /**
  * The requests during the partition. Ravi pays on the majority side. Then Asha, whose side has
  * missed that payment, reads and pays.
  */
 const REQUESTS = [payAt(3.5, 'ravi'), readBalanceAt(4, 'asha'), payAt(4.5, 'asha', 200)];
-const REFUSES = [lastWriteSucceeded('ravi'), lastReadIs('asha', null), lastWriteUnanswered('asha')];
+const REFUSES = [
+  lastWriteSucceeded('ravi'),
+  lastReadIs('asha', null),
+  lastWriteFailedOrUnknown('asha'),
+];
 const READS_ONLY = [
   lastWriteSucceeded('ravi'),
   lastReadIs('asha', 600),
   HAS_STALE_READ,
-  lastWriteUnanswered('asha'),
+  lastWriteFailedOrUnknown('asha'),
 ];
 
 const LEADER_CUT_OFF = { leader: NARIMAN_POINT, shows: [], deeper: 'refuse' } as const;
@@ -68,7 +72,7 @@ const cutOff = (...assertions: ReadingCondition[]) => [
   scriptStep(5.7, REQUESTS, ...assertions),
 ];
 const afterRace = (...assertions: ReadingCondition[]) => [
-  scriptStep(1.9, [payAt(1, 'asha', 50), payAt(1, 'ravi', 20)], metricIs('paid', 2)),
+  scriptStep(1.9, [payAt(1, 'asha', 50), payAt(1, 'ravi', 20)], readingIs('paid', 2)),
   scriptStep(4.8, [cutOrHealCreekCables('cut', 2), REQUESTS], ...REFUSES, ...assertions),
 ];
 
@@ -104,7 +108,7 @@ export const DATABASE_MODELS = {
           [REQUESTS, readBalanceAt(5.2, 'ravi')],
           lastReadIs('ravi', 500),
           lastReadIs('asha', null),
-          lastWriteUnanswered('asha'),
+          lastWriteFailedOrUnknown('asha'),
           LINEARIZABLE,
         ),
       ],
@@ -150,9 +154,9 @@ export const DATABASE_MODELS = {
         scriptStep(
           6.7,
           [FAILOVER, REQUESTS, cutOrHealCreekCables('heal', 5.5)],
-          metricIs('paid', 2),
+          readingIs('paid', 2),
           HAS_LOST_WRITE,
-          metricIs('worli.value', 500),
+          readingIs('worli.value', 500),
         ),
       ],
     },
@@ -178,8 +182,8 @@ export const DATABASE_MODELS = {
             payAt(6, 'asha', 50),
             cutOrHealCreekCables('heal', 6.5),
           ],
-          metricIs('asha.confirmed', 200),
-          lastWriteUnanswered('asha'),
+          readingIs('asha.confirmed', 200),
+          lastWriteFailedOrUnknown('asha'),
           HAS_LOST_WRITE,
         ),
       ],
@@ -198,9 +202,9 @@ export const DATABASE_MODELS = {
         scriptStep(
           6.7,
           [REQUESTS, cutOrHealCreekCables('heal', 5.5)],
-          metricIs('paid', 2),
+          readingIs('paid', 2),
           HAS_LOST_WRITE,
-          metricIs('andheri.value', 400),
+          readingIs('andheri.value', 400),
         ),
       ],
     },
@@ -209,7 +213,7 @@ export const DATABASE_MODELS = {
     cutOffSide: 'refuses',
     anomalies: 'lostUpdates',
     opens: 'race',
-    scene: { mode: 'tunable', shows: [], deeper: 'lock', steps: afterRace(metricIs('lost', 1)) },
+    scene: { mode: 'tunable', shows: [], deeper: 'lock', steps: afterRace(readingIs('lost', 1)) },
   },
   paxos: {
     cutOffSide: 'refuses',
@@ -220,7 +224,7 @@ export const DATABASE_MODELS = {
       service: { read: 'SERIAL', write: 'SERIAL' },
       shows: [],
       deeper: 'lock',
-      steps: afterRace(metricIs('lost', 0), LINEARIZABLE),
+      steps: afterRace(readingIs('lost', 0), LINEARIZABLE),
     },
   },
 } as const satisfies Readonly<Record<string, DatabaseModel>>;

@@ -5,7 +5,7 @@
 import {
   SOUTH_HOSTS,
   blockMessagesBetween,
-  cutOrHealAround,
+  cutOrHealFibresAround,
   crashAt,
   fixedElectionTimeouts,
   secondsToMicros,
@@ -14,13 +14,13 @@ import {
   slowDownDiskAt,
 } from './acts.ts';
 import {
-  metricAtLeast,
-  metricAtMost,
+  readingAtLeast,
+  readingAtMost,
   writeHasCopies,
-  metricIs,
+  readingIs,
   hostIsLeader,
   lastWriteSucceeded,
-  lastWriteUnanswered,
+  lastWriteFailedOrUnknown,
 } from './claims.ts';
 import { replayStep, mapOnlyStep, scriptStep } from './script.ts';
 import type { SceneScript } from './script.ts';
@@ -47,16 +47,16 @@ export const ELECTION_SCENES = {
       mapOnlyStep(
         2.15,
         [crashAt(2, 'bkc'), payAt(2.02, 'asha')],
-        metricIs('leaders', 0),
-        metricIs('paid', 0),
+        readingIs('leaders', 0),
+        readingIs('paid', 0),
       ),
       scriptStep(
         3.3,
         [payAt(3.1, 'ravi')],
-        lastWriteUnanswered('asha'),
+        lastWriteFailedOrUnknown('asha'),
         lastWriteSucceeded('ravi'),
-        metricAtLeast('electedAfterMs', 150),
-        metricAtMost('electedAfterMs', 1000),
+        readingAtLeast('electedAfterMs', 150),
+        readingAtMost('electedAfterMs', 1000),
       ),
     ],
   },
@@ -68,18 +68,18 @@ export const ELECTION_SCENES = {
       scriptStep(
         3,
         [crashAt(2, 'bkc')],
-        metricIs('leaders', 1),
-        metricAtMost('electedAfterMs', 600),
+        readingIs('leaders', 1),
+        readingAtMost('electedAfterMs', 600),
       ),
       replayStep(
         { service: timeouts(2), until: 4.5 },
-        metricIs('leaders', 1),
-        metricAtLeast('electedAfterMs', 1900),
+        readingIs('leaders', 1),
+        readingAtLeast('electedAfterMs', 1900),
       ),
       replayStep(
         { service: timeouts(0.01), interventions: [] },
-        metricIs('leaders', 0),
-        metricAtLeast('andheri.term', 10),
+        readingIs('leaders', 0),
+        readingAtLeast('andheri.term', 10),
       ),
     ],
   },
@@ -91,14 +91,14 @@ export const ELECTION_SCENES = {
       scriptStep(
         3.2,
         [crashAt(2, 'vashi'), payAt(2.1, 'asha')],
-        lastWriteUnanswered('asha'),
-        metricAtLeast('electedAfterMs', 150),
+        lastWriteFailedOrUnknown('asha'),
+        readingAtLeast('electedAfterMs', 150),
       ),
       replayStep(
         { interventions: [promoteAt('transfer', 2, 'bkc'), payAt(2.1, 'asha')] },
         hostIsLeader('bkc'),
         lastWriteSucceeded('asha'),
-        metricAtMost('electedAfterMs', 140),
+        readingAtMost('electedAfterMs', 140),
       ),
     ],
   },
@@ -111,9 +111,9 @@ export const ELECTION_SCENES = {
         1.3,
         [slowDownDiskAt(1, 'bkc', 2), payAt(1.1, 'asha')],
         hostIsLeader('bkc'),
-        metricIs('largestSide', 5),
+        readingIs('largestSide', 5),
       ),
-      scriptStep(1.8, [], hostIsLeader('andheri'), metricIs('largestSide', 5)),
+      scriptStep(1.8, [], hostIsLeader('andheri'), readingIs('largestSide', 5)),
     ],
   },
   'crashed-or-slow': {
@@ -121,11 +121,11 @@ export const ELECTION_SCENES = {
     shows: ['elections', 'times'],
     deeper: 'down',
     steps: [
-      scriptStep(1.6, [crashAt(1, 'bkc')], hostIsLeader('andheri'), metricIs('bkc.value', null)),
+      scriptStep(1.6, [crashAt(1, 'bkc')], hostIsLeader('andheri'), readingIs('bkc.value', null)),
       replayStep(
-        { interventions: [cutOrHealAround('cut', 1, 'bkc')] },
+        { interventions: [cutOrHealFibresAround('cut', 1, 'bkc')] },
         hostIsLeader('andheri'),
-        metricIs('bkc.value', 600),
+        readingIs('bkc.value', 600),
       ),
     ],
   },
@@ -138,7 +138,7 @@ export const ELECTION_SCENES = {
         2.7,
         [blockMessagesBetween(2, 'bkc', ...SOUTH_HOSTS)],
         hostIsLeader('bkc'),
-        metricAtLeast('worli.refusedVotes', 2),
+        readingAtLeast('worli.refusedVotes', 2),
       ),
       scriptStep(
         2.9,

@@ -16,12 +16,12 @@ import {
   LINEARIZABLE,
   HAS_LOST_WRITE,
   NOT_LINEARIZABLE,
-  metricAtLeast,
+  readingAtLeast,
   writeHasCopies,
-  metricIs,
+  readingIs,
   hostIsLeader,
   lastWriteSucceeded,
-  lastWriteUnanswered,
+  lastWriteFailedOrUnknown,
 } from './claims.ts';
 import { stepTiming } from './script.ts';
 
@@ -63,31 +63,31 @@ const BOTH = ['run1', 'run2'];
 
 const TWO_LEADERS = [
   2,
-  asserts(metricIs('leaders', 2), metricIs('worli.term', 1), metricIs('bkc.term', 2)),
+  asserts(readingIs('leaders', 2), readingIs('worli.term', 1), readingIs('bkc.term', 2)),
 ] as const;
 const ONE_COMMITS = [
   3,
   asserts(
-    metricIs('leaders', 2),
+    readingIs('leaders', 2),
     writeHasCopies('asha', 2),
     writeHasCopies('ravi', 3),
     lastWriteSucceeded('ravi'),
   ),
 ] as const;
-const BOTH_PAID = asserts(metricIs('paid', 2), NOT_LINEARIZABLE);
+const BOTH_PAID = asserts(readingIs('paid', 2), NOT_LINEARIZABLE);
 
 export const LESSON_EXCERPTS = {
   cutOff: {
     names: ['CP'],
     deeper: 'refuse',
     picks: [
-      [3, asserts(metricIs('largestSide', 4), metricIs('andheri.value', 'bkc.value'))],
+      [3, asserts(readingIs('largestSide', 4), readingIs('andheri.value', 'bkc.value'))],
       [
         4,
         {
           caption: 'aSide',
           ...events(['verdict']),
-          ...asserts(lastWriteUnanswered('ravi'), lastWriteSucceeded('asha'), LINEARIZABLE),
+          ...asserts(lastWriteFailedOrUnknown('ravi'), lastWriteSucceeded('asha'), LINEARIZABLE),
         },
       ],
     ],
@@ -95,21 +95,21 @@ export const LESSON_EXCERPTS = {
   fault: {
     deeper: 'refuse',
     picks: [
-      [1, asserts(metricIs('largestSide', 5))],
-      [3, asserts(metricIs('largestSide', 4), metricIs('andheri.value', 'bkc.value'))],
+      [1, asserts(readingIs('largestSide', 5))],
+      [3, asserts(readingIs('largestSide', 4), readingIs('andheri.value', 'bkc.value'))],
     ],
   },
   choice: {
     deeper: 'story',
     names: ['CP', 'AP'],
     picks: [
-      [2, asserts(metricIs('largestSide', 3))],
+      [2, asserts(readingIs('largestSide', 3))],
       [
         3,
         {
           caption: 'step2',
           ...events(['verdict']),
-          ...asserts(lastWriteUnanswered('asha'), lastWriteSucceeded('ravi'), LINEARIZABLE),
+          ...asserts(lastWriteFailedOrUnknown('asha'), lastWriteSucceeded('ravi'), LINEARIZABLE),
         },
       ],
       [4, { ...events(['verdict'], ...BOTH), ...BOTH_PAID }],
@@ -118,7 +118,7 @@ export const LESSON_EXCERPTS = {
   twoLeaders: {
     deeper: 'two-leaders',
     picks: [
-      [1, asserts(hostIsLeader('worli'), metricIs('largestSide', 3))],
+      [1, asserts(hostIsLeader('worli'), readingIs('largestSide', 3))],
       TWO_LEADERS,
       ONE_COMMITS,
     ],
@@ -131,10 +131,10 @@ export const LESSON_EXCERPTS = {
       [
         4,
         asserts(
-          metricIs('leaders', 1),
-          metricIs('worli.term', 2),
-          lastWriteUnanswered('asha'),
-          metricIs('agree', true),
+          readingIs('leaders', 1),
+          readingIs('worli.term', 2),
+          lastWriteFailedOrUnknown('asha'),
+          readingIs('agree', true),
         ),
       ],
     ],
@@ -142,13 +142,13 @@ export const LESSON_EXCERPTS = {
   splitVote: {
     deeper: 'split-vote',
     picks: [
-      [1, asserts(metricIs('andheri.term', 1), metricIs('worli.term', 1))],
+      [1, asserts(readingIs('andheri.term', 1), readingIs('worli.term', 1))],
       [
         2,
         asserts(
-          metricIs('leaders', 0),
-          metricAtLeast('andheri.refusedVotes', 1),
-          metricAtLeast('worli.refusedVotes', 1),
+          readingIs('leaders', 0),
+          readingAtLeast('andheri.refusedVotes', 1),
+          readingAtLeast('worli.refusedVotes', 1),
         ),
       ],
     ],
@@ -157,8 +157,8 @@ export const LESSON_EXCERPTS = {
     deeper: 'election',
     picks: [
       [1, asserts(hostIsLeader('bkc'))],
-      [2, asserts(metricIs('leaders', 0))],
-      [3, asserts(metricIs('leaders', 0), metricIs('vashi.term', 2))],
+      [2, asserts(readingIs('leaders', 0))],
+      [3, asserts(readingIs('leaders', 0), readingIs('vashi.term', 2))],
       [4, asserts(hostIsLeader('vashi'))],
     ],
   },
@@ -167,17 +167,21 @@ export const LESSON_EXCERPTS = {
     picks: [
       [
         1,
-        asserts(metricIs('S1.term', 2), metricIs('S2.lastIndex', 2), metricIs('S3.lastIndex', 1)),
+        asserts(
+          readingIs('S1.term', 2),
+          readingIs('S2.lastIndex', 2),
+          readingIs('S3.lastIndex', 1),
+        ),
       ],
-      [2, asserts(hostIsLeader('S5'), metricIs('S5.term', 3))],
-      [3, asserts(hostIsLeader('S1'), metricIs('S1.term', 4), metricIs('S3.lastIndex', 2))],
+      [2, asserts(hostIsLeader('S5'), readingIs('S5.term', 3))],
+      [3, asserts(hostIsLeader('S1'), readingIs('S1.term', 4), readingIs('S3.lastIndex', 2))],
       [
         6,
         asserts(
           hostIsLeader('S5'),
-          metricIs('S5.term', 5),
-          metricIs('S2.lastIndex', 3),
-          metricIs('S3.lastIndex', 3),
+          readingIs('S5.term', 5),
+          readingIs('S2.lastIndex', 3),
+          readingIs('S3.lastIndex', 3),
         ),
       ],
     ],
@@ -203,7 +207,7 @@ export const LESSON_EXCERPTS = {
   race: {
     deeper: 'lock',
     picks: [
-      [3, { figure: null, ...asserts(metricIs('paid', 2)) }],
+      [3, { figure: null, ...asserts(readingIs('paid', 2)) }],
       [5, { caption: 'noLock', ...events(['verdict']), ...BOTH_PAID }],
     ],
   },
@@ -216,7 +220,7 @@ export const LESSON_EXCERPTS = {
         6,
         {
           ...events(['verdict'], ...BOTH),
-          ...asserts(metricIs('paid', 1), metricIs('waiting', 0), LINEARIZABLE),
+          ...asserts(readingIs('paid', 1), readingIs('waiting', 0), LINEARIZABLE),
         },
       ],
     ],
@@ -225,13 +229,13 @@ export const LESSON_EXCERPTS = {
     deeper: 'always',
     names: ['Last write wins'],
     picks: [
-      [2, asserts(metricIs('paid', 2), metricIs('agree', false))],
+      [2, asserts(readingIs('paid', 2), readingIs('agree', false))],
       [
         4,
         {
           caption: 'step2',
           ...events(['stamps', 'end']),
-          ...asserts(HAS_LOST_WRITE, metricIs('worli.value', 200)),
+          ...asserts(HAS_LOST_WRITE, readingIs('worli.value', 200)),
         },
       ],
     ],
@@ -239,8 +243,8 @@ export const LESSON_EXCERPTS = {
   merged: {
     deeper: 'likes',
     picks: [
-      [1, { caption: 'step1', ...asserts(metricIs('agree', false)) }],
-      [3, { caption: 'keptApart', ...asserts(metricIs('agree', true), metricIs('lost', 0)) }],
+      [1, { caption: 'step1', ...asserts(readingIs('agree', false)) }],
+      [3, { caption: 'keptApart', ...asserts(readingIs('agree', true), readingIs('lost', 0)) }],
     ],
   },
   timedOut: {
@@ -251,7 +255,7 @@ export const LESSON_EXCERPTS = {
         {
           caption: 'notTaken',
           figure: { kind: 'tries', title: 'oneTap' },
-          ...asserts(lastWriteUnanswered('asha'), metricIs('ravi.lastRead', 600)),
+          ...asserts(lastWriteFailedOrUnknown('asha'), readingIs('ravi.lastRead', 600)),
         },
       ],
       [
@@ -259,9 +263,9 @@ export const LESSON_EXCERPTS = {
         {
           caption: 'step2',
           ...asserts(
-            lastWriteUnanswered('asha'),
-            metricIs('ravi.lastRead', 400),
-            metricIs('before.ravi.lastRead', 600),
+            lastWriteFailedOrUnknown('asha'),
+            readingIs('ravi.lastRead', 400),
+            readingIs('before.ravi.lastRead', 600),
           ),
         },
       ],

@@ -4,7 +4,7 @@
 import {
   NARIMAN_POINT,
   SOUTH_HOSTS,
-  cutOrHealAround,
+  cutOrHealFibresAround,
   readBalanceAt,
   crashAt,
   cutOrHealCreekCables,
@@ -18,14 +18,14 @@ import {
   LINEARIZABLE,
   HAS_LOST_WRITE,
   HAS_STALE_READ,
-  metricAtLeast,
-  metricAtMost,
+  readingAtLeast,
+  readingAtMost,
   writeHasCopies,
-  metricIs,
+  readingIs,
   hostIsLeader,
   lastWriteSucceeded,
   lastReadIs,
-  lastWriteUnanswered,
+  lastWriteFailedOrUnknown,
 } from './claims.ts';
 import { replayStep, mapOnlyStep, scriptStep } from './script.ts';
 import type { SceneScript } from './script.ts';
@@ -82,10 +82,10 @@ export const LEADER_SCENES = {
         ...scriptStep(
           1.78,
           [
-            cutOrHealAround('cut', 0.9, NARIMAN_POINT),
+            cutOrHealFibresAround('cut', 0.9, NARIMAN_POINT),
             [0.91, 0.93, 0.95].map((time) => payAt(time, 'asha')),
             crashAt(1, NARIMAN_POINT),
-            cutOrHealAround('heal', 1.5, NARIMAN_POINT),
+            cutOrHealFibresAround('heal', 1.5, NARIMAN_POINT),
             payAt(1.55, 'ravi'),
           ],
           hostIsLeader('bkc'),
@@ -95,12 +95,12 @@ export const LEADER_SCENES = {
       scriptStep(
         2.15,
         [crashAt(1.8, 'bkc'), restartAt(1.8, NARIMAN_POINT)],
-        metricIs(`${NARIMAN_POINT}.refusedVotes`, 3),
-        metricIs(`${NARIMAN_POINT}.lastIndex`, 4),
-        metricIs('andheri.lastIndex', 3),
-        metricIs('leaders', 0),
+        readingIs(`${NARIMAN_POINT}.refusedVotes`, 3),
+        readingIs(`${NARIMAN_POINT}.lastIndex`, 4),
+        readingIs('andheri.lastIndex', 3),
+        readingIs('leaders', 0),
       ),
-      scriptStep(2.45, [], hostIsLeader('andheri'), metricIs('lost', 0)),
+      scriptStep(2.45, [], hostIsLeader('andheri'), readingIs('lost', 0)),
     ],
   },
   latency: {
@@ -116,9 +116,9 @@ export const LEADER_SCENES = {
         2.2,
         [payAt(2, 'asha')],
         lastWriteSucceeded('asha'),
-        metricAtLeast('asha.waitedMs', 60),
+        readingAtLeast('asha.waitedMs', 60),
       ),
-      replayStep({ mode: 'ap' }, lastWriteSucceeded('asha'), metricAtMost('asha.waitedMs', 9)),
+      replayStep({ mode: 'ap' }, lastWriteSucceeded('asha'), readingAtMost('asha.waitedMs', 9)),
     ],
   },
   'committed-entry': {
@@ -133,8 +133,8 @@ export const LEADER_SCENES = {
           { kind: 'crash', at: secondsToMicros(1.05), host: NARIMAN_POINT, losesMessages: true },
         ],
         lastWriteSucceeded('asha'),
-        metricIs('andheri.value', 600),
-        metricIs('worli.value', 600),
+        readingIs('andheri.value', 600),
+        readingIs('worli.value', 600),
       ),
       scriptStep(
         1.95,
@@ -163,13 +163,13 @@ export const LEADER_SCENES = {
         2.2,
         [readBalanceAt(2.05, 'ravi')],
         hostIsLeader('worli'),
-        lastWriteUnanswered('asha'),
+        lastWriteFailedOrUnknown('asha'),
         lastReadIs('ravi', 500),
       ),
       replayStep(
         { service: fixedElectionTimeouts({ [NARIMAN_POINT]: 0.2, andheri: 0.4 }, 1) },
         hostIsLeader('andheri'),
-        lastWriteUnanswered('asha'),
+        lastWriteFailedOrUnknown('asha'),
         lastReadIs('ravi', 600),
       ),
     ],
@@ -189,8 +189,8 @@ export const LEADER_SCENES = {
       scriptStep(
         3.3,
         [crashAt(2.4, 'worli'), payAt(3.1, 'ravi')],
-        metricIs('largestSide', 2),
-        lastWriteUnanswered('ravi'),
+        readingIs('largestSide', 2),
+        lastWriteFailedOrUnknown('ravi'),
       ),
       replayStep(
         {
@@ -202,9 +202,9 @@ export const LEADER_SCENES = {
             payAt(3.1, 'ravi'),
           ],
         },
-        metricIs('paid', 1),
-        metricIs('largestSide', 1),
-        lastWriteUnanswered('ravi'),
+        readingIs('paid', 1),
+        readingIs('largestSide', 1),
+        lastWriteFailedOrUnknown('ravi'),
       ),
     ],
   },
@@ -217,8 +217,8 @@ export const LEADER_SCENES = {
       scriptStep(
         2.9,
         [crashAt(2, ...SOUTH_HOSTS), payAt(2.7, 'ravi')],
-        metricIs('largestSide', 2),
-        lastWriteUnanswered('ravi'),
+        readingIs('largestSide', 2),
+        lastWriteFailedOrUnknown('ravi'),
       ),
       replayStep(
         { settings: { replicas: 5 } },
@@ -238,12 +238,12 @@ export const LEADER_SCENES = {
         2.15,
         [payAt(2, 'asha')],
         lastWriteSucceeded('asha'),
-        metricAtLeast('asha.waitedMs', 48),
+        readingAtLeast('asha.waitedMs', 48),
       ),
       replayStep(
         { settings: { replicas: 5 } },
         lastWriteSucceeded('asha'),
-        metricAtMost('asha.waitedMs', 47),
+        readingAtMost('asha.waitedMs', 47),
       ),
     ],
   },
@@ -255,12 +255,12 @@ export const LEADER_SCENES = {
       scriptStep(
         2.8,
         [crashAt(2, 'bkc', 'vashi', 'worli'), payAt(2.6, 'asha'), readBalanceAt(2.6, 'ravi')],
-        lastWriteUnanswered('asha'),
+        lastWriteFailedOrUnknown('asha'),
         lastReadIs('ravi', null),
       ),
       replayStep(
         { service: { 'raft.reads': 'local' } },
-        lastWriteUnanswered('asha'),
+        lastWriteFailedOrUnknown('asha'),
         lastReadIs('ravi', 600),
       ),
     ],
@@ -283,7 +283,7 @@ export const LEADER_SCENES = {
           restartAt(2.4, 'andheri', 'vashi'),
           readBalanceAt(3, 'ravi'),
         ],
-        metricIs('leaders', 0),
+        readingIs('leaders', 0),
         lastReadIs('ravi', null),
       ),
       scriptStep(
@@ -302,7 +302,7 @@ export const LEADER_SCENES = {
     steps: [
       scriptStep(
         2.4,
-        [cutOrHealAround('cut', 2, NARIMAN_POINT), payAt(2.2, 'asha', 400)],
+        [cutOrHealFibresAround('cut', 2, NARIMAN_POINT), payAt(2.2, 'asha', 400)],
         lastWriteSucceeded('asha'),
         writeHasCopies('asha', 1),
       ),
@@ -310,13 +310,13 @@ export const LEADER_SCENES = {
         2.9,
         [promoteAt('takeover', 2.5, 'bkc')],
         hostIsLeader('bkc'),
-        metricIs('bkc.value', 600),
+        readingIs('bkc.value', 600),
       ),
       scriptStep(
         3.6,
-        [cutOrHealAround('heal', 3, NARIMAN_POINT)],
+        [cutOrHealFibresAround('heal', 3, NARIMAN_POINT)],
         HAS_LOST_WRITE,
-        metricIs(`${NARIMAN_POINT}.value`, 600),
+        readingIs(`${NARIMAN_POINT}.value`, 600),
       ),
     ],
   },
@@ -327,8 +327,12 @@ export const LEADER_SCENES = {
     steps: [
       scriptStep(
         3.4,
-        [cutOrHealAround('cut', 2, NARIMAN_POINT), payAt(2.8, 'asha'), readBalanceAt(3.2, 'ravi')],
-        lastWriteUnanswered('asha'),
+        [
+          cutOrHealFibresAround('cut', 2, NARIMAN_POINT),
+          payAt(2.8, 'asha'),
+          readBalanceAt(3.2, 'ravi'),
+        ],
+        lastWriteFailedOrUnknown('asha'),
         LINEARIZABLE,
       ),
       replayStep(
@@ -351,7 +355,7 @@ export const LEADER_SCENES = {
           [payAt(2, 'asha')],
           hostIsLeader('bkc'),
           writeHasCopies('asha', 1),
-          metricIs('paid', 0),
+          readingIs('paid', 0),
         ),
         mechanism: forwarding,
       },

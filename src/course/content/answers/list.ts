@@ -8,7 +8,7 @@ import type { Lesson } from '../../../formats/lesson/types.ts';
 import { SECOND } from '../../../engine/model.ts';
 import type { SafeguardId } from '../../../engine/safeguards/list.ts';
 import { BUG_SCENES } from './bugs.ts';
-import type { ScriptedBug } from '../../../engine/safeguards/scripted-bugs.ts';
+import type { TaughtBug } from '../../../engine/safeguards/scripted-bugs.ts';
 import { DATABASE_MODELS } from './database-models.ts';
 import type { DatabaseModelId } from './database-models.ts';
 import { DATABASES, DATABASE_IDS } from './databases.ts';
@@ -43,10 +43,10 @@ export type SceneId = keyof typeof SCENES;
 export type AnswerSubject =
   | { readonly question: QuestionId }
   | { readonly safeguard: SafeguardId }
-  | { readonly bug: ScriptedBug }
+  | { readonly bug: TaughtBug }
   | { readonly database: DatabaseId; readonly setting: string };
 
-export interface Answer {
+export interface ScriptedAnswer {
   /** The answer's id, which appears in URLs. */
   readonly id: string;
   readonly subject: AnswerSubject;
@@ -64,16 +64,16 @@ export function answerIdOf(subject: AnswerSubject): string {
   return parts.join('-').replaceAll(/[A-Z]/g, (capital) => `-${capital.toLowerCase()}`);
 }
 
-const answer = (subject: AnswerSubject, scene: Answer['scene']): Answer => ({
+const answer = (subject: AnswerSubject, scene: ScriptedAnswer['scene']): ScriptedAnswer => ({
   id: answerIdOf(subject),
   subject,
   scene,
 });
 
-export const ANSWERS: readonly Answer[] = [
+export const SCRIPTED_ANSWERS: readonly ScriptedAnswer[] = [
   ...QUESTION_IDS.map((question) => answer({ question }, SCENE_BY_QUESTION[question])),
   ...(Object.keys(SAFEGUARD_SCENES) as SafeguardId[]).map((id) => answer({ safeguard: id }, id)),
-  ...(Object.keys(BUG_SCENES) as ScriptedBug[]).map((bug) => answer({ bug }, bug)),
+  ...(Object.keys(BUG_SCENES) as TaughtBug[]).map((bug) => answer({ bug }, bug)),
   ...DATABASE_IDS.flatMap((database) =>
     Object.entries<DatabaseModelId | null>(DATABASES[database].settings).flatMap(
       ([setting, model]) => (model ? answer({ database, setting }, model) : []),
@@ -82,21 +82,21 @@ export const ANSWERS: readonly Answer[] = [
 ];
 
 /** Returns the definition of the scene that the answer plays. */
-export const sceneOfAnswer = ({ subject, scene }: Answer): SceneScript | LessonExcerpt =>
+export const sceneOfAnswer = ({ subject, scene }: ScriptedAnswer): SceneScript | LessonExcerpt =>
   'database' in subject
     ? DATABASE_MODELS[scene as DatabaseModelId].scene
     : SCENES[scene as SceneId];
 
-export const findAnswerById = (id: string): Answer | undefined =>
-  ANSWERS.find((candidate) => candidate.id === id);
+export const findAnswerById = (id: string): ScriptedAnswer | undefined =>
+  SCRIPTED_ANSWERS.find((candidate) => candidate.id === id);
 
-export const lessonIdOfAnswer = ({ id }: Answer): string => ANSWER_LESSON_ID_PREFIX + id;
+export const lessonIdOfAnswer = ({ id }: ScriptedAnswer): string => ANSWER_LESSON_ID_PREFIX + id;
 
 /**
  * Returns the answer that the lesson with this id plays, or undefined if the lesson is not an
  * answer.
  */
-export const findAnswerByLessonId = (lessonId: string): Answer | undefined =>
+export const findAnswerByLessonId = (lessonId: string): ScriptedAnswer | undefined =>
   lessonId.startsWith(ANSWER_LESSON_ID_PREFIX)
     ? findAnswerById(lessonId.slice(ANSWER_LESSON_ID_PREFIX.length))
     : undefined;
@@ -105,10 +105,10 @@ export const findAnswerByLessonId = (lessonId: string): Answer | undefined =>
  * Caches each answer's lesson. Built-in lessons are recognised by object identity, so a lesson must
  * be built only once.
  */
-const lessons = new Map<Answer, Lesson>();
+const lessons = new Map<ScriptedAnswer, Lesson>();
 
 /** Returns the lesson that plays the answer's scene. */
-export function lessonOfAnswer(source: Answer): Lesson {
+export function lessonOfAnswer(source: ScriptedAnswer): Lesson {
   const id = lessonIdOfAnswer(source);
   const scene = sceneOfAnswer(source);
   if (!lessons.has(source))

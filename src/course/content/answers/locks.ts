@@ -3,19 +3,19 @@
  * lock is modelled as paying the wallet's whole balance, which only one client should be able to
  * do.
  */
-import { NARIMAN_POINT, cutOrHealAround, secondsToMicros, payAt, promoteAt } from './acts.ts';
+import { NARIMAN_POINT, cutOrHealFibresAround, secondsToMicros, payAt, promoteAt } from './acts.ts';
 import {
   LINEARIZABLE,
-  metricIs,
+  readingIs,
   hostIsLeader,
   lastWriteSucceeded,
   writeHasCopies,
-  lastWriteUnanswered,
+  lastWriteFailedOrUnknown,
 } from './claims.ts';
 import { replayStep, scriptStep } from './script.ts';
 import type { SceneScript } from './script.ts';
 
-const ASHA_LOCKS = [cutOrHealAround('cut', 2, NARIMAN_POINT), payAt(2.2, 'asha', 600)];
+const ASHA_LOCKS = [cutOrHealFibresAround('cut', 2, NARIMAN_POINT), payAt(2.2, 'asha', 600)];
 const RAVI_LOCKS = payAt(3.7, 'ravi', 600);
 
 export const LOCK_SCENES = {
@@ -43,18 +43,18 @@ export const LOCK_SCENES = {
           interventions: [...ASHA_LOCKS, RAVI_LOCKS],
           until: 4,
         },
-        lastWriteUnanswered('asha'),
+        lastWriteFailedOrUnknown('asha'),
         lastWriteSucceeded('ravi'),
-        metricIs('leaders', 2),
+        readingIs('leaders', 2),
       ),
       {
         mechanism: { view: 'terms', moments: [secondsToMicros(4)] },
         ...scriptStep(
           4.5,
-          [cutOrHealAround('heal', 4.1, NARIMAN_POINT)],
-          metricIs('leaders', 1),
-          metricIs(`${NARIMAN_POINT}.leads`, false),
-          metricIs('paid', 1),
+          [cutOrHealFibresAround('heal', 4.1, NARIMAN_POINT)],
+          readingIs('leaders', 1),
+          readingIs(`${NARIMAN_POINT}.leads`, false),
+          readingIs('paid', 1),
           LINEARIZABLE,
         ),
       },

@@ -5,7 +5,7 @@
 import {
   HOSTS,
   SOUTH_HOSTS,
-  cutOrHealAround,
+  cutOrHealFibresAround,
   readBalanceAt,
   crashAt,
   cutOrHealCreekCables,
@@ -15,10 +15,10 @@ import {
 import {
   HAS_STALE_READ,
   writeHasCopies,
-  metricIs,
+  readingIs,
   lastWriteSucceeded,
   lastReadIs,
-  lastWriteUnanswered,
+  lastWriteFailedOrUnknown,
 } from './claims.ts';
 import { replayStep, scriptStep } from './script.ts';
 import type { SceneScript } from './script.ts';
@@ -30,7 +30,10 @@ const atLevel = (level: string) => ({ service: { read: level, write: level } });
  * it reads the balance from a quorum, and then writes the new balance. Andheri is cut off after the
  * read, but before the write reaches the other replicas.
  */
-export const PAYMENT_ON_ONE_REPLICA = [payAt(1, 'ravi'), cutOrHealAround('cut', 1.06, 'andheri')];
+export const PAYMENT_ON_ONE_REPLICA = [
+  payAt(1, 'ravi'),
+  cutOrHealFibresAround('cut', 1.06, 'andheri'),
+];
 
 export const QUORUM_SCENES = {
   'replicas-down': {
@@ -46,7 +49,7 @@ export const QUORUM_SCENES = {
         lastWriteSucceeded('asha'),
         writeHasCopies('asha', 3),
       ),
-      replayStep(atLevel('ALL'), lastWriteUnanswered('asha')),
+      replayStep(atLevel('ALL'), lastWriteFailedOrUnknown('asha')),
     ],
   },
   'failed-write': {
@@ -57,12 +60,12 @@ export const QUORUM_SCENES = {
       scriptStep(
         2.1,
         PAYMENT_ON_ONE_REPLICA,
-        lastWriteUnanswered('ravi'),
+        lastWriteFailedOrUnknown('ravi'),
         writeHasCopies('ravi', 1),
       ),
       scriptStep(
         3.2,
-        [cutOrHealAround('heal', 2.2, 'andheri'), readBalanceAt(3, 'ravi')],
+        [cutOrHealFibresAround('heal', 2.2, 'andheri'), readBalanceAt(3, 'ravi')],
         lastReadIs('ravi', 500),
       ),
     ],
@@ -77,7 +80,7 @@ export const QUORUM_SCENES = {
         2.1,
         [crashAt(1, 'andheri'), payAt(1.8, 'asha')],
         lastWriteSucceeded('asha'),
-        metricIs('andheri.value', null),
+        readingIs('andheri.value', null),
       ),
       scriptStep(
         2.3,
@@ -97,7 +100,7 @@ export const QUORUM_SCENES = {
     steps: [
       scriptStep(
         1.3,
-        [cutOrHealAround('cut', 1, 'andheri'), payAt(1.1, 'ravi')],
+        [cutOrHealFibresAround('cut', 1, 'andheri'), payAt(1.1, 'ravi')],
         lastWriteSucceeded('ravi'),
         writeHasCopies('ravi', 1),
       ),
@@ -106,11 +109,11 @@ export const QUORUM_SCENES = {
         [
           crashAt(1.4, 'andheri'),
           restartAt(1.7, 'andheri'),
-          cutOrHealAround('heal', 1.7, 'andheri'),
+          cutOrHealFibresAround('heal', 1.7, 'andheri'),
         ],
-        metricIs('lost', 1),
-        metricIs('andheri.value', 600),
-        metricIs('agree', true),
+        readingIs('lost', 1),
+        readingIs('andheri.value', 600),
+        readingIs('agree', true),
       ),
     ],
   },
@@ -129,11 +132,11 @@ export const QUORUM_SCENES = {
         lastWriteSucceeded('asha'),
         lastWriteSucceeded('ravi'),
       ),
-      replayStep(atLevel('QUORUM'), lastWriteUnanswered('asha'), lastWriteSucceeded('ravi')),
+      replayStep(atLevel('QUORUM'), lastWriteFailedOrUnknown('asha'), lastWriteSucceeded('ravi')),
       replayStep(
         { service: { write: 'EACH_QUORUM' } },
-        lastWriteUnanswered('asha'),
-        lastWriteUnanswered('ravi'),
+        lastWriteFailedOrUnknown('asha'),
+        lastWriteFailedOrUnknown('ravi'),
       ),
     ],
   },

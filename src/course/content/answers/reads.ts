@@ -2,7 +2,7 @@
 import { SECOND } from '../../../engine/model.ts';
 import {
   NARIMAN_POINT,
-  cutOrHealAround,
+  cutOrHealFibresAround,
   readBalanceAt,
   fixedElectionTimeouts,
   moveClientAt,
@@ -11,7 +11,7 @@ import {
 import {
   LINEARIZABLE,
   HAS_STALE_READ,
-  metricIs,
+  readingIs,
   lastWriteSucceeded,
   lastReadIs,
 } from './claims.ts';
@@ -28,14 +28,14 @@ export const READ_SCENES = {
         1.3,
         [readBalanceAt(1, 'ravi'), payAt(1.15, 'asha')],
         lastWriteSucceeded('asha'),
-        metricIs('bkc.lastIndex', 2),
+        readingIs('bkc.lastIndex', 2),
       ),
       scriptStep(
         1.7,
         [readBalanceAt(1.35, 'ravi'), readBalanceAt(1.5, 'asha')],
         lastReadIs('ravi', 500),
         lastReadIs('asha', 500),
-        metricIs('bkc.lastIndex', 2),
+        readingIs('bkc.lastIndex', 2),
       ),
     ],
   },
@@ -47,14 +47,18 @@ export const READ_SCENES = {
     steps: [
       scriptStep(
         1.125,
-        [cutOrHealAround('cut', 0.99, 'andheri'), payAt(1, 'asha'), readBalanceAt(1.1, 'asha')],
+        [
+          cutOrHealFibresAround('cut', 0.99, 'andheri'),
+          payAt(1, 'asha'),
+          readBalanceAt(1.1, 'asha'),
+        ],
         lastWriteSucceeded('asha'),
         lastReadIs('asha', 500),
       ),
       scriptStep(
         1.3,
         [
-          cutOrHealAround('heal', 1.13, 'andheri'),
+          cutOrHealFibresAround('heal', 1.13, 'andheri'),
           moveClientAt(1.13, 'asha', 'andheri'),
           readBalanceAt(1.135, 'asha'),
         ],
@@ -72,7 +76,11 @@ export const READ_SCENES = {
     steps: [
       scriptStep(
         2.6,
-        [cutOrHealAround('cut', 2, 'andheri'), payAt(2.2, 'asha'), readBalanceAt(2.5, 'ravi')],
+        [
+          cutOrHealFibresAround('cut', 2, 'andheri'),
+          payAt(2.2, 'asha'),
+          readBalanceAt(2.5, 'ravi'),
+        ],
         lastWriteSucceeded('asha'),
         lastReadIs('ravi', 600),
         HAS_STALE_READ,

@@ -7,7 +7,7 @@ import { SECOND } from '../../../engine/model.ts';
 import type { SafeguardId } from '../../../engine/safeguards/list.ts';
 import {
   HOSTS,
-  cutOrHealAround,
+  cutOrHealFibresAround,
   blockMessagesTo,
   readBalanceAt,
   crashAt,
@@ -18,12 +18,12 @@ import {
   HAS_LOST_WRITE,
   HAS_STALE_READ,
   NOT_LINEARIZABLE,
-  metricAtLeast,
-  metricIs,
+  readingAtLeast,
+  readingIs,
   hostIsLeader,
   lastWriteSucceeded,
   lastReadIs,
-  lastWriteUnanswered,
+  lastWriteFailedOrUnknown,
 } from './claims.ts';
 import { PAYMENT_ON_ONE_REPLICA } from './quorums.ts';
 import { replayStep, scriptStep } from './script.ts';
@@ -31,9 +31,9 @@ import type { SceneScript } from './script.ts';
 
 /** A payment that the replica at Andheri misses, because it is cut off at the time. */
 export const PAYMENT_MISSED_BY_REPLICA = [
-  cutOrHealAround('cut', 2, 'andheri'),
+  cutOrHealFibresAround('cut', 2, 'andheri'),
   payAt(3, 'asha'),
-  cutOrHealAround('heal', 4, 'andheri'),
+  cutOrHealFibresAround('heal', 4, 'andheri'),
 ];
 
 const without = (id: SafeguardId, ...assertions: ReadingCondition[]) =>
@@ -49,13 +49,13 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
         2.4,
         [blockMessagesTo(2, 'vashi')],
         hostIsLeader('bkc'),
-        metricAtLeast('vashi.refusedVotes', 3),
-        metricIs('vashi.term', 'bkc.term'),
+        readingAtLeast('vashi.refusedVotes', 3),
+        readingIs('vashi.term', 'bkc.term'),
       ),
       // Show that the leader BKC was deposed by checking that its term has risen. A leader's term
       // rises only after it steps down. Checking who leads would not work, because on some seeds
       // BKC is elected again.
-      without('preVote', metricAtLeast('bkc.term', 3)),
+      without('preVote', readingAtLeast('bkc.term', 3)),
     ],
   },
   checkQuorum: {
@@ -66,10 +66,10 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
       scriptStep(
         4.6,
         [blockMessagesTo(2, 'bkc'), payAt(3.5, 'asha')],
-        metricIs('bkc.leads', false),
+        readingIs('bkc.leads', false),
         lastWriteSucceeded('asha'),
       ),
-      without('checkQuorum', hostIsLeader('bkc'), lastWriteUnanswered('asha')),
+      without('checkQuorum', hostIsLeader('bkc'), lastWriteFailedOrUnknown('asha')),
     ],
   },
   readIndex: {
@@ -80,8 +80,8 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
     steps: [
       scriptStep(
         4.6,
-        [cutOrHealAround('cut', 2, 'andheri'), payAt(3, 'asha'), readBalanceAt(3.5, 'ravi')],
-        metricIs('leaders', 2),
+        [cutOrHealFibresAround('cut', 2, 'andheri'), payAt(3, 'asha'), readBalanceAt(3.5, 'ravi')],
+        readingIs('leaders', 2),
         lastWriteSucceeded('asha'),
         lastReadIs('ravi', null),
       ),
@@ -96,8 +96,8 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
     shows: ['elections', 'defeats'],
     deeper: 'split-vote',
     steps: [
-      scriptStep(3.5, [crashAt(2, 'bkc')], metricIs('leaders', 1)),
-      without('randomTimeouts', metricIs('leaders', 0), metricAtLeast('andheri.term', 5)),
+      scriptStep(3.5, [crashAt(2, 'bkc')], readingIs('leaders', 1)),
+      without('randomTimeouts', readingIs('leaders', 0), readingAtLeast('andheri.term', 5)),
     ],
   },
   raisedTimestamps: {
@@ -112,15 +112,15 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
           payAt(2, 'ravi'),
           payAt(3, 'asha', 200),
         ],
-        metricIs('paid', 2),
-        metricIs('lost', 0),
-        metricIs('andheri.value', 300),
+        readingIs('paid', 2),
+        readingIs('lost', 0),
+        readingIs('andheri.value', 300),
       ),
       without(
         'raisedTimestamps',
-        metricIs('paid', 2),
-        metricIs('lostToClock', 1),
-        metricIs('andheri.value', 500),
+        readingIs('paid', 2),
+        readingIs('lostToClock', 1),
+        readingIs('andheri.value', 500),
       ),
     ],
   },
@@ -134,7 +134,7 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
         3.7,
         [
           PAYMENT_ON_ONE_REPLICA,
-          cutOrHealAround('heal', 2.5, 'andheri'),
+          cutOrHealFibresAround('heal', 2.5, 'andheri'),
           readBalanceAt(3.2, 'ravi'),
           readBalanceAt(3.5, 'asha'),
         ],
@@ -181,7 +181,7 @@ export const SAFEGUARD_SCENES: Readonly<Record<SafeguardId, SceneScript>> = {
     deeper: 'quorum',
     steps: [
       scriptStep(3.2, [crashAt(2, 'worli'), readBalanceAt(2.1, 'asha')], lastReadIs('asha', 600)),
-      without('hedgedRequests', lastReadIs('asha', null), metricIs('largestSide', 4)),
+      without('hedgedRequests', lastReadIs('asha', null), readingIs('largestSide', 4)),
     ],
   },
   syncBeforeAck: {

@@ -1,6 +1,6 @@
 /** Two short lessons on Raft's leader election, after Ongaro and Ousterhout (2014), section 5.2. */
 import { ms } from '../../../engine/scenario/common.ts';
-import { LESSON_SEED, afterMs } from '../../../formats/lesson/builders.ts';
+import { LESSON_SEED, interventionAfterMs } from '../../../formats/lesson/builders.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
 import {
   HOSTS_NORTH_TO_SOUTH,
@@ -34,7 +34,7 @@ export const electionLesson: Lesson = {
     { caption: 'heartbeats', mechanism: votes(1000, 360), ...playbackTiming(100, 3) },
     {
       caption: 'crash',
-      interventions: [afterMs(0, { kind: 'crash', host: 'bkc' })],
+      interventions: [interventionAfterMs(0, { kind: 'crash', host: 'bkc' })],
       ...playbackTiming(170, 4),
     },
     { caption: 'candidate', ...playbackTiming(33, 3) },

@@ -5,7 +5,7 @@
  */
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
-import { LESSON_SEED, afterMs } from '../../../formats/lesson/builders.ts';
+import { LESSON_SEED, interventionAfterMs } from '../../../formats/lesson/builders.ts';
 import type { Lesson, LessonIntervention } from '../../../formats/lesson/types.ts';
 import {
   ORIGINAL_RAFT_SETTINGS,
@@ -85,38 +85,38 @@ export const raftFigure8Lesson: Lesson = {
       caption: 'a',
       mechanism: { view: 'terms', moments: [ms(330), ms(630), ms(1125)] },
       interventions: [
-        afterMs(35, block('S1', 'S3', 'S4', 'S5')),
-        afterMs(65, unblock('S1', 'S3', 'S4', 'S5')),
+        interventionAfterMs(35, block('S1', 'S3', 'S4', 'S5')),
+        interventionAfterMs(65, unblock('S1', 'S3', 'S4', 'S5')),
       ],
       ...playbackTiming(70, 3),
     },
     {
       caption: 'b',
       interventions: [
-        afterMs(0, crash('S1')),
-        afterMs(275, block('S5', 'S2', 'S3', 'S4')),
-        afterMs(295, unblock('S5', 'S2', 'S3', 'S4')),
+        interventionAfterMs(0, crash('S1')),
+        interventionAfterMs(275, block('S5', 'S2', 'S3', 'S4')),
+        interventionAfterMs(295, unblock('S5', 'S2', 'S3', 'S4')),
       ],
       ...playbackTiming(300, 4),
     },
     {
       caption: 'c',
       interventions: [
-        afterMs(0, crash('S5')),
-        afterMs(10, restart('S1')),
-        afterMs(425, block('S1', 'S2', 'S4')),
-        afterMs(465, block('S1', 'S3')),
-        afterMs(485, unblock('S1', 'S2', 'S4')),
-        afterMs(494, unblock('S1', 'S3')),
+        interventionAfterMs(0, crash('S5')),
+        interventionAfterMs(10, restart('S1')),
+        interventionAfterMs(425, block('S1', 'S2', 'S4')),
+        interventionAfterMs(465, block('S1', 'S3')),
+        interventionAfterMs(485, unblock('S1', 'S2', 'S4')),
+        interventionAfterMs(494, unblock('S1', 'S3')),
       ],
       ...playbackTiming(495, 5),
     },
     {
       caption: 'd',
       interventions: [
-        afterMs(0, crash('S1')),
-        afterMs(10, restart('S5')),
-        afterMs(625, restart('S1')),
+        interventionAfterMs(0, crash('S1')),
+        interventionAfterMs(10, restart('S5')),
+        interventionAfterMs(625, restart('S1')),
       ],
       ...playbackTiming(665, 6),
       decisive: true,

@@ -93,7 +93,7 @@ export const GUIDED_SCENES: readonly Lesson[] = CLASSIC_SCENES.filter(({ id }) =
  * Returns the course item for a lesson. The guided version of a scene maps to the same item as the
  * original scene.
  */
-export const itemOfLesson = ({ id }: Lesson): CourseItem => ({
+export const courseItemOfLesson = ({ id }: Lesson): CourseItem => ({
   kind: 'lesson',
   id: id.replace(SUFFIX, ''),
 });

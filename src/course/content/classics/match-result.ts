@@ -4,7 +4,7 @@
  */
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
-import { LESSON_SEED, afterMs } from '../../../formats/lesson/builders.ts';
+import { LESSON_SEED, interventionAfterMs } from '../../../formats/lesson/builders.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
 import {
   clientOfRegister,
@@ -65,8 +65,12 @@ export const matchResultLesson: Lesson = {
         rows: ['referee', ...HOSTS, 'alice', 'bob'],
       },
       interventions: [
-        afterMs(0, { kind: 'set', path: 'fibres.replica-1-replica-3.extra', value: ms(300) }),
-        afterMs(20, writeToRegister('referee', ONE_NIL)),
+        interventionAfterMs(0, {
+          kind: 'set',
+          path: 'fibres.replica-1-replica-3.extra',
+          value: ms(300),
+        }),
+        interventionAfterMs(20, writeToRegister('referee', ONE_NIL)),
       ],
       ...playbackTiming(115, 4),
       assertions: [
@@ -77,13 +81,13 @@ export const matchResultLesson: Lesson = {
     },
     {
       caption: 'alice',
-      interventions: [afterMs(20, readFromRegister('alice'))],
+      interventions: [interventionAfterMs(20, readFromRegister('alice'))],
       ...playbackTiming(75, 2.5),
       assertions: [['alice.lastRead', 'is', ONE_NIL]],
     },
     {
       caption: 'bob',
-      interventions: [afterMs(20, readFromRegister('bob'))],
+      interventions: [interventionAfterMs(20, readFromRegister('bob'))],
       ...playbackTiming(80, 2.5),
       decisive: true,
       assertions: [

@@ -4,7 +4,7 @@
  */
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
-import { LESSON_SEED, afterMs, cutFibres } from '../../../formats/lesson/builders.ts';
+import { LESSON_SEED, interventionAfterMs, cutFibres } from '../../../formats/lesson/builders.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
 import {
   clientOfRegister,
@@ -45,12 +45,12 @@ export const capProofLesson: Lesson = {
         rows: ['writer', 'G1', 'G2', 'bob'],
         without: 'writer',
       },
-      interventions: [afterMs(0, cutFibres(['G1-G2']))],
+      interventions: [interventionAfterMs(0, cutFibres(['G1-G2']))],
       ...playbackTiming(20, 1),
     },
     {
       caption: 'write',
-      interventions: [afterMs(5, writeToRegister('writer', 1))],
+      interventions: [interventionAfterMs(5, writeToRegister('writer', 1))],
       ...playbackTiming(65, 3),
       assertions: [
         ['writer.outcome', 'is', 'ok'],
@@ -59,7 +59,7 @@ export const capProofLesson: Lesson = {
     },
     {
       caption: 'read',
-      interventions: [afterMs(15, readFromRegister('bob'))],
+      interventions: [interventionAfterMs(15, readFromRegister('bob'))],
       ...playbackTiming(85, 3),
       decisive: true,
       assertions: [

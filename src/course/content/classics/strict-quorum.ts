@@ -4,7 +4,7 @@
  */
 import { ms } from '../../../engine/scenario/common.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
-import { LESSON_SEED, afterMs } from '../../../formats/lesson/builders.ts';
+import { LESSON_SEED, interventionAfterMs } from '../../../formats/lesson/builders.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
 import {
   clientOfRegister,
@@ -63,9 +63,9 @@ const scenario: Scenario = {
  */
 const slowWrite = [
   ...REPLICAS.slice(1).map((replica) =>
-    afterMs(0, { kind: 'set', path: `fibres.writer-${replica}.extra`, value: ms(430) }),
+    interventionAfterMs(0, { kind: 'set', path: `fibres.writer-${replica}.extra`, value: ms(430) }),
   ),
-  afterMs(15, writeToRegister('writer', 1)),
+  interventionAfterMs(15, writeToRegister('writer', 1)),
 ];
 
 export const strictQuorumLesson: Lesson = {
@@ -93,13 +93,13 @@ export const strictQuorumLesson: Lesson = {
     },
     {
       caption: 'alice',
-      interventions: [afterMs(10, readFromRegister('alice'))],
+      interventions: [interventionAfterMs(10, readFromRegister('alice'))],
       ...playbackTiming(100, 3),
       assertions: [['alice.lastRead', 'is', 1]],
     },
     {
       caption: 'bob',
-      interventions: [afterMs(20, readFromRegister('bob'))],
+      interventions: [interventionAfterMs(20, readFromRegister('bob'))],
       ...playbackTiming(120, 3),
       decisive: true,
       assertions: [
@@ -111,7 +111,7 @@ export const strictQuorumLesson: Lesson = {
       caption: 'writeBack',
       restart: true,
       run: { settings: [{ path: 'services.main.readRepair', value: 'blocking' }] },
-      interventions: [...slowWrite, afterMs(70, readFromRegister('alice'))],
+      interventions: [...slowWrite, interventionAfterMs(70, readFromRegister('alice'))],
       ...playbackTiming(160, 5),
       assertions: [
         ['alice.lastRead', 'is', 1],
@@ -120,7 +120,7 @@ export const strictQuorumLesson: Lesson = {
     },
     {
       caption: 'bobAgain',
-      interventions: [afterMs(20, readFromRegister('bob'))],
+      interventions: [interventionAfterMs(20, readFromRegister('bob'))],
       ...playbackTiming(120, 3),
       decisive: true,
       assertions: [

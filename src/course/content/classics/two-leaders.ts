@@ -6,7 +6,7 @@ import { ms } from '../../../engine/scenario/common.ts';
 import {
   ISLAND_FIBRES,
   LESSON_SEED,
-  afterMs,
+  interventionAfterMs,
   cutFibres,
   healFibres,
   lessonPayment,
@@ -34,7 +34,7 @@ export const twoLeadersLesson: Lesson = {
     {
       caption: 'cut',
       mechanism: null,
-      interventions: [afterMs(0, cutFibres(ISLAND_FIBRES))],
+      interventions: [interventionAfterMs(0, cutFibres(ISLAND_FIBRES))],
       ...playbackTiming(100, 2),
       figure: { kind: 'leaders', title: 'oneLeader' },
     },
@@ -46,8 +46,8 @@ export const twoLeadersLesson: Lesson = {
     {
       caption: 'writes',
       interventions: [
-        afterMs(0, lessonPayment('asha', 400)),
-        afterMs(20, lessonPayment('ravi', 300)),
+        interventionAfterMs(0, lessonPayment('asha', 400)),
+        interventionAfterMs(20, lessonPayment('ravi', 300)),
       ],
       ...playbackTiming(250, 5),
       figure: { kind: 'leaders', title: 'oneCommits' },
@@ -56,7 +56,7 @@ export const twoLeadersLesson: Lesson = {
     },
     {
       caption: 'replaced',
-      interventions: [afterMs(0, healFibres(ISLAND_FIBRES))],
+      interventions: [interventionAfterMs(0, healFibres(ISLAND_FIBRES))],
       ...playbackTiming(500, 5),
       figure: { kind: 'leaders', title: 'repaired' },
       decisive: true,

@@ -7,7 +7,7 @@ import {
   ISLAND_FIBRES,
   LESSON_SEED,
   LESSON_START_TIME,
-  afterMs,
+  interventionAfterMs,
   cutFibres,
   healFibres,
   lessonPayment,
@@ -73,7 +73,7 @@ function readAfterPayment(
   millis: number,
   earliest: (paid: DialResult) => number = () => 0,
 ): DialRun {
-  const payment = afterMs(0, RAVI_PAYS);
+  const payment = interventionAfterMs(0, RAVI_PAYS);
   const paid = simulateDialRun(buildRun(millis / 2, payment));
   const after = Math.max(paid.requests[0]!.end + 1, earliest(paid));
   return buildRun(millis, payment, { ...ASHA_READS, after });
@@ -93,39 +93,41 @@ const RUNS: { [Id in DialId]: (position: DialPosition<Id>) => DialRun[] } = {
   'one-copy': ({ readAt }) => [
     runBuilder(ONE_REPLICA_SCENARIO, 'cp')(
       240,
-      afterMs(62, RAVI_PAYS),
-      afterMs(readAt, ASHA_READS),
+      interventionAfterMs(62, RAVI_PAYS),
+      interventionAfterMs(readAt, ASHA_READS),
     ),
   ],
 
   'stale-read': ({ mode, readAt }) => [
     runBuilder(THREE_REPLICA_SCENARIO, mode)(
       240,
-      afterMs(36, RAVI_PAYS),
-      afterMs(readAt, ASHA_READS),
+      interventionAfterMs(36, RAVI_PAYS),
+      interventionAfterMs(readAt, ASHA_READS),
     ),
   ],
 
   payments({ mode, cables, ravi, asha }) {
     const buildRun = runBuilder('mumbai', mode);
     const interventions = [
-      afterMs(0, cutFibres(ISLAND_FIBRES)),
-      afterMs(600, paysOrReads('ravi', ravi)),
-      afterMs(800, paysOrReads('asha', asha)),
+      interventionAfterMs(0, cutFibres(ISLAND_FIBRES)),
+      interventionAfterMs(600, paysOrReads('ravi', ravi)),
+      interventionAfterMs(800, paysOrReads('asha', asha)),
     ];
     return [
       cables === 'cut'
         ? buildRun(1000, ...interventions)
-        : buildRun(2000, ...interventions, afterMs(1100, healFibres(ISLAND_FIBRES))),
+        : buildRun(2000, ...interventions, interventionAfterMs(1100, healFibres(ISLAND_FIBRES))),
     ];
   },
 
   proof({ reply }) {
     const answer = typeof reply === 'number' && { replyValue: reply };
     const interventions = [
-      afterMs(0, cutFibres([TWO_REPLICA_SCENARIO.fibres[0]!.id])),
-      ...(reply === 'none' ? [] : [afterMs(70, { kind: 'answer', client: 'asha', ...answer })]),
-      afterMs(70, ASHA_READS),
+      interventionAfterMs(0, cutFibres([TWO_REPLICA_SCENARIO.fibres[0]!.id])),
+      ...(reply === 'none'
+        ? []
+        : [interventionAfterMs(70, { kind: 'answer', client: 'asha', ...answer })]),
+      interventionAfterMs(70, ASHA_READS),
     ];
     // `reply` is the replica's answer to Asha's read, which the user chooses. If there is no choice
     // yet, stop both runs just before the read arrives.
@@ -133,7 +135,7 @@ const RUNS: { [Id in DialId]: (position: DialPosition<Id>) => DialRun[] } = {
     const buildRun = runBuilder(TWO_REPLICA_SCENARIO, 'ap');
     return [
       buildRun(end, ...interventions),
-      buildRun(end, ...interventions, afterMs(36, RAVI_PAYS)),
+      buildRun(end, ...interventions, interventionAfterMs(36, RAVI_PAYS)),
     ];
   },
 
@@ -144,13 +146,13 @@ const RUNS: { [Id in DialId]: (position: DialPosition<Id>) => DialRun[] } = {
       ...(way === 'follower' && { 'raft.reads': 'local' }),
     })(
       3500,
-      afterMs(0, cutFibres(ISLAND_FIBRES)),
-      afterMs(600, lessonPayment('ravi', 400)),
+      interventionAfterMs(0, cutFibres(ISLAND_FIBRES)),
+      interventionAfterMs(600, lessonPayment('ravi', 400)),
       ...(way === 'promote'
-        ? [afterMs(800, { kind: 'takeover', service: 'main', host: 'nariman-point' })]
+        ? [interventionAfterMs(800, { kind: 'takeover', service: 'main', host: 'nariman-point' })]
         : []),
-      afterMs(1200, ASHA_READS),
-      afterMs(2300, lessonPayment('asha', 300)),
+      interventionAfterMs(1200, ASHA_READS),
+      interventionAfterMs(2300, lessonPayment('asha', 300)),
     ),
   ],
 
@@ -164,18 +166,18 @@ const RUNS: { [Id in DialId]: (position: DialPosition<Id>) => DialRun[] } = {
   'second-read': ({ readRepair, readAt }) => [
     runBuilder(STRICT_QUORUM_SCENARIO, 'tunable', { readRepair })(
       280,
-      afterMs(14, RAVI_PAYS),
+      interventionAfterMs(14, RAVI_PAYS),
       // A payment first reads the balance and then writes it. Slow down two fibres (network
       // connections) between these phases, so that only the write is delayed.
       ...['bkc', 'nariman-point'].flatMap((host) => {
         const path = `fibres.vashi-${host}.extra`;
         return [
-          afterMs(28, { kind: 'set', path, value: ms(160) }),
-          afterMs(32, { kind: 'set', path, value: 0 }),
+          interventionAfterMs(28, { kind: 'set', path, value: ms(160) }),
+          interventionAfterMs(32, { kind: 'set', path, value: 0 }),
         ];
       }),
-      afterMs(54, ASHA_READS),
-      afterMs(readAt, lessonRead('meera')),
+      interventionAfterMs(54, ASHA_READS),
+      interventionAfterMs(readAt, lessonRead('meera')),
     ),
   ],
 

@@ -8,13 +8,13 @@ import type { Lesson } from '../../../formats/lesson/types.ts';
 import {
   LESSON_SEED,
   VALUES_VIEW,
-  afterMs,
+  interventionAfterMs,
   lessonRead,
   cutFibres,
   healFibres,
 } from '../../../formats/lesson/builders.ts';
 
-const INTERCITY_CABLES = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
+const INTERCITY_FIBRE_IDS = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
 const SEATS = 'services.seats.keys.seats.kind';
 /**
  * Returns settings that make clients start or stop sending requests at `millis`. They apply to the
@@ -62,7 +62,7 @@ export const likesLesson: Lesson = {
       mechanism: null,
       shown: { service: 'likes', key: 'likes' },
       gate: 'press',
-      interventions: [afterMs(0, cutFibres(INTERCITY_CABLES))],
+      interventions: [interventionAfterMs(0, cutFibres(INTERCITY_FIBRE_IDS))],
       duration: ms(4000),
     },
     {
@@ -76,7 +76,7 @@ export const likesLesson: Lesson = {
       caption: 'repaired',
       result: 'converged',
       gate: 'press',
-      interventions: [afterMs(0, healFibres(INTERCITY_CABLES))],
+      interventions: [interventionAfterMs(0, healFibres(INTERCITY_FIBRE_IDS))],
       duration: ms(3000),
       assertions: [['agree', 'is', true]],
       figure: { kind: 'sum', title: 'sum' },
@@ -106,7 +106,7 @@ export const likesLesson: Lesson = {
       startsAt: ms(11_500),
       run: { settings: [{ path: SEATS, value: 'counter' }] },
       shown: { service: 'seats', key: 'seats' },
-      interventions: [afterMs(0, cutFibres(INTERCITY_CABLES))],
+      interventions: [interventionAfterMs(0, cutFibres(INTERCITY_FIBRE_IDS))],
       duration: ms(2000),
       exercise: {
         goal: ALL_SELL_SAFELY,
@@ -134,7 +134,7 @@ export const likesLesson: Lesson = {
       startsAt: ms(17_000),
       run: {
         settings: SHARES,
-        interventions: [{ kind: 'heal', at: ms(14_000), fibres: INTERCITY_CABLES }],
+        interventions: [{ kind: 'heal', at: ms(14_000), fibres: INTERCITY_FIBRE_IDS }],
       },
       assertions: ALL_SELL_SAFELY,
     },
@@ -145,8 +145,8 @@ export const likesLesson: Lesson = {
       run: { settings: [...SHARES, ...UNEVEN_DEMAND], interventions: [] },
       gate: 'press',
       interventions: [
-        afterMs(0, cutFibres(INTERCITY_CABLES)),
-        afterMs(2500, healFibres(INTERCITY_CABLES)),
+        interventionAfterMs(0, cutFibres(INTERCITY_FIBRE_IDS)),
+        interventionAfterMs(2500, healFibres(INTERCITY_FIBRE_IDS)),
       ],
       duration: ms(5500),
     },
@@ -183,7 +183,10 @@ export const departureBoardsLesson: Lesson = {
       caption: 'line',
       mechanism: null,
       gate: 'press',
-      interventions: [afterMs(0, cutFibres(NORTH)), afterMs(600, kabirLooks)],
+      interventions: [
+        interventionAfterMs(0, cutFibres(NORTH)),
+        interventionAfterMs(600, kabirLooks),
+      ],
       duration: ms(7000),
     },
     { caption: 'waits', assertions: [['borivali.value', 'is', null]], figure: NEWEST },
@@ -201,7 +204,7 @@ export const departureBoardsLesson: Lesson = {
       restart: true,
       run: { settings: strategy('wait') },
       gate: 'press',
-      interventions: [afterMs(0, cutFibres(['mumbai-central-dadar']))],
+      interventions: [interventionAfterMs(0, cutFibres(['mumbai-central-dadar']))],
       duration: ms(7000),
       figure: NEWEST,
       bet: {

@@ -10,13 +10,13 @@ import {
   LANES_VIEW,
   LESSON_START_TIME,
   VALUES_VIEW,
-  afterMs,
+  interventionAfterMs,
   cutFibres,
   healFibres,
   mumbaiLessonRun,
   lastWriteSucceeded,
   lessonPayment,
-  lastWriteUnanswered,
+  lastWriteFailedOrUnknown,
 } from '../../../formats/lesson/builders.ts';
 import { finishedRunStep } from './replayed.ts';
 import { DOUBLE_SPEND } from '../../../playground/opening/double-spend.ts';
@@ -28,10 +28,10 @@ const REACH = { kind: 'reach', title: 'reach' } as const;
 
 const THREE_SIDES = {
   interventions: [
-    afterMs(0, cutFibres(ISLAND_FIBRES)),
-    afterMs(500, cutFibres(ANDHERI)),
-    afterMs(1700, lessonPayment('asha', 100)),
-    afterMs(1800, lessonPayment('ravi', 300)),
+    interventionAfterMs(0, cutFibres(ISLAND_FIBRES)),
+    interventionAfterMs(500, cutFibres(ANDHERI)),
+    interventionAfterMs(1700, lessonPayment('asha', 100)),
+    interventionAfterMs(1800, lessonPayment('ravi', 300)),
   ],
   duration: ms(2100),
 };
@@ -46,22 +46,22 @@ export const refuseRequestsLesson: Lesson = {
       caption: 'five',
       mechanism: null,
       gate: 'press',
-      interventions: [afterMs(0, lessonPayment('asha', 100))],
+      interventions: [interventionAfterMs(0, lessonPayment('asha', 100))],
       duration: ms(200),
       assertions: [lastWriteSucceeded('asha')],
     },
     { caption: 'agreed', assertions: [lastWriteSucceeded('asha')], figure: REACH },
     {
       caption: 'cutOff',
-      interventions: [afterMs(0, cutFibres(ANDHERI))],
+      interventions: [interventionAfterMs(0, cutFibres(ANDHERI))],
       duration: ms(1200),
       assertions: [['largestSide', 'is', 4]],
     },
     {
       caption: 'bothTry',
       interventions: [
-        afterMs(0, lessonPayment('ravi', 300)),
-        afterMs(100, lessonPayment('asha', 100)),
+        interventionAfterMs(0, lessonPayment('ravi', 300)),
+        interventionAfterMs(100, lessonPayment('asha', 100)),
       ],
       duration: ms(400),
       figure: REACH,
@@ -70,7 +70,7 @@ export const refuseRequestsLesson: Lesson = {
         options: [
           {
             label: 'ashaOnly',
-            if: [lastWriteSucceeded('asha'), lastWriteUnanswered('ravi')],
+            if: [lastWriteSucceeded('asha'), lastWriteFailedOrUnknown('ravi')],
             explanation: 'aSide',
           },
           {
@@ -80,7 +80,7 @@ export const refuseRequestsLesson: Lesson = {
           },
           {
             label: 'nobody',
-            if: [lastWriteUnanswered('asha'), lastWriteUnanswered('ravi')],
+            if: [lastWriteFailedOrUnknown('asha'), lastWriteFailedOrUnknown('ravi')],
             feedback: 'aSide',
           },
         ],
@@ -104,8 +104,8 @@ export const refuseRequestsLesson: Lesson = {
       ...finishedRunStep(THREE_SIDES),
       assertions: [
         ['largestSide', '<=', 2],
-        lastWriteUnanswered('asha'),
-        lastWriteUnanswered('ravi'),
+        lastWriteFailedOrUnknown('asha'),
+        lastWriteFailedOrUnknown('ravi'),
       ],
       figure: REACH,
     },
@@ -121,13 +121,13 @@ const shows = (rupees: number) =>
   ] as const;
 
 const PAY_AND_REPAIR = [
-  afterMs(500, lessonPayment('asha', 400)),
-  afterMs(900, lessonPayment('ravi', 300)),
-  afterMs(1500, healFibres(ISLAND_FIBRES)),
+  interventionAfterMs(500, lessonPayment('asha', 400)),
+  interventionAfterMs(900, lessonPayment('ravi', 300)),
+  interventionAfterMs(1500, healFibres(ISLAND_FIBRES)),
 ];
 const BOTH_PAY = [lessonPayment('asha', 400), lessonPayment('ravi', 300)];
 const LOST_PAYMENT = {
-  interventions: [afterMs(0, cutFibres(ISLAND_FIBRES)), ...PAY_AND_REPAIR],
+  interventions: [interventionAfterMs(0, cutFibres(ISLAND_FIBRES)), ...PAY_AND_REPAIR],
   duration: ms(4500),
 };
 const CLOCK_AHEAD = { kind: 'skew', host: 'nariman-point', offset: ms(120_000) } as const;
@@ -156,7 +156,7 @@ export const alwaysAnswerLesson: Lesson = {
       caption: 'otherRule',
       mechanism: null,
       gate: 'press',
-      interventions: [afterMs(0, cutFibres(ISLAND_FIBRES))],
+      interventions: [interventionAfterMs(0, cutFibres(ISLAND_FIBRES))],
       duration: ms(500),
     },
     {
@@ -164,8 +164,8 @@ export const alwaysAnswerLesson: Lesson = {
       mechanism: VALUES_VIEW,
       gate: 'press',
       interventions: [
-        afterMs(0, lessonPayment('asha', 400)),
-        afterMs(50, lessonPayment('ravi', 300)),
+        interventionAfterMs(0, lessonPayment('asha', 400)),
+        interventionAfterMs(50, lessonPayment('ravi', 300)),
       ],
       duration: ms(200),
     },
@@ -176,7 +176,7 @@ export const alwaysAnswerLesson: Lesson = {
     {
       caption: 'repaired',
       gate: 'press',
-      interventions: [afterMs(0, healFibres(ISLAND_FIBRES))],
+      interventions: [interventionAfterMs(0, healFibres(ISLAND_FIBRES))],
       duration: ms(3000),
       bet: {
         question: 'whatIsLeft',
@@ -222,8 +222,8 @@ export const alwaysAnswerLesson: Lesson = {
         hint: 'quickly',
         solution: {
           interventions: [
-            afterMs(0, lessonPayment('asha', 400)),
-            afterMs(10, lessonPayment('ravi', 300)),
+            interventionAfterMs(0, lessonPayment('asha', 400)),
+            interventionAfterMs(10, lessonPayment('ravi', 300)),
           ],
           duration: ms(500),
         },
@@ -237,14 +237,14 @@ export const alwaysAnswerLesson: Lesson = {
       caption: 'earlierWins',
       mechanism: VALUES_VIEW,
       restart: true,
-      interventions: [afterMs(0, cutFibres(ISLAND_FIBRES))],
+      interventions: [interventionAfterMs(0, cutFibres(ISLAND_FIBRES))],
       duration: ms(300),
       exercise: {
         goal: [['lostToClock', '>=', 1]],
         allowed: ['cut', 'heal', 'skew', 'asha', 'ravi'],
         hint: 'clockAhead',
         solution: {
-          interventions: [afterMs(0, CLOCK_AHEAD), ...PAY_AND_REPAIR],
+          interventions: [interventionAfterMs(0, CLOCK_AHEAD), ...PAY_AND_REPAIR],
           duration: ms(4500),
         },
         notes: [{ if: [['lostToClock', '>=', 1]], caption: 'lookedNewer' }],
@@ -285,7 +285,7 @@ export const introLesson: Lesson = {
     {
       caption: 'southOff',
       gate: 'press',
-      interventions: [afterMs(0, cutFibres(DOUBLE_SPEND.cutFibres))],
+      interventions: [interventionAfterMs(0, cutFibres(DOUBLE_SPEND.cutFibres))],
       duration: ms(1200),
       bet: {
         question: 'whoCanPay',
@@ -300,8 +300,8 @@ export const introLesson: Lesson = {
       caption: 'shePays',
       gate: 'press',
       interventions: [
-        afterMs(0, DOUBLE_SPEND.minorityPays),
-        afterMs(100, DOUBLE_SPEND.majorityPays),
+        interventionAfterMs(0, DOUBLE_SPEND.minorityPays),
+        interventionAfterMs(100, DOUBLE_SPEND.majorityPays),
       ],
       duration: ms(400),
       figure: REACH,
@@ -323,7 +323,7 @@ export const introLesson: Lesson = {
     {
       caption: 'repaired',
       gate: 'press',
-      interventions: [afterMs(0, healFibres(DOUBLE_SPEND.cutFibres))],
+      interventions: [interventionAfterMs(0, healFibres(DOUBLE_SPEND.cutFibres))],
       duration: ms(3000),
       bet: {
         question: 'whatIsLeft',

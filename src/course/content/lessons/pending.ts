@@ -5,30 +5,30 @@ import type { Lesson, LessonStep } from '../../../formats/lesson/types.ts';
 import {
   ISLAND_FIBRES,
   LESSON_START_TIME,
-  afterMs,
+  interventionAfterMs,
   lessonRead,
   cutFibres,
   healFibres,
   mumbaiLessonRun,
   lastWriteSucceeded,
   lessonPayment,
-  lastWriteUnanswered,
+  lastWriteFailedOrUnknown,
 } from '../../../formats/lesson/builders.ts';
 import { finishedRunStep } from './replayed.ts';
 
 const cutAfter = (millis: number) => [
-  afterMs(0, lessonPayment('asha', 200)),
-  afterMs(millis, cutFibres(ISLAND_FIBRES)),
-  afterMs(1200, lessonRead('ravi')),
+  interventionAfterMs(0, lessonPayment('asha', 200)),
+  interventionAfterMs(millis, cutFibres(ISLAND_FIBRES)),
+  interventionAfterMs(1200, lessonRead('ravi')),
 ];
 const PENDING = ['asha.outcome', 'is', 'unknown'] as const;
 
 const PAYS_TWICE = {
   interventions: [
-    afterMs(0, lessonPayment('asha', 200)),
-    afterMs(40, cutFibres(ISLAND_FIBRES)),
-    afterMs(1500, healFibres(ISLAND_FIBRES)),
-    afterMs(3000, lessonPayment('asha', 200)),
+    interventionAfterMs(0, lessonPayment('asha', 200)),
+    interventionAfterMs(40, cutFibres(ISLAND_FIBRES)),
+    interventionAfterMs(1500, healFibres(ISLAND_FIBRES)),
+    interventionAfterMs(3000, lessonPayment('asha', 200)),
   ],
   duration: ms(3500),
 };
@@ -129,7 +129,7 @@ export const pendingPaymentLesson: Lesson = {
           { if: [['ravi.debited', '>=', 1]], caption: 'raviPaid', ends: true },
           { if: [['asha.outcome', 'is', null]], caption: 'payFirst', ends: true },
           {
-            if: [lastWriteUnanswered('asha'), ['asha.debited', 'is', 0]],
+            if: [lastWriteFailedOrUnknown('asha'), ['asha.debited', 'is', 0]],
             caption: 'tooEarly',
             ends: true,
           },

@@ -10,13 +10,13 @@ import {
   ISLAND_FIBRES,
   LESSON_SEED,
   LESSON_START_TIME,
-  afterMs,
+  interventionAfterMs,
   lessonRead,
   cutFibres,
   mumbaiLessonRun,
   lastWriteSucceeded,
   lessonPayment,
-  lastWriteUnanswered,
+  lastWriteFailedOrUnknown,
 } from '../../../formats/lesson/builders.ts';
 import { finishedRunStep } from './replayed.ts';
 
@@ -27,13 +27,18 @@ const MAJORITY = ['worli', 'bkc', 'vashi'];
 const ASHAS_HOST_IS_DOWN = [`${ASHAS_HOST}.value`, 'is', null] as const;
 
 /** All cables that end at BKC, the site of the leader. */
-const LEADERS_CABLES = ['mahim-causeway', 'dadar-sion-rail', 'western-line', 'sion-panvel-bridge'];
+const LEADERS_FIBRE_IDS = [
+  'mahim-causeway',
+  'dadar-sion-rail',
+  'western-line',
+  'sion-panvel-bridge',
+];
 
 const BOTH_SIDES_PAY = {
   interventions: [
-    afterMs(0, cutFibres(ISLAND_FIBRES)),
-    afterMs(1500, lessonPayment('asha', 400)),
-    afterMs(1700, lessonPayment('ravi', 500)),
+    interventionAfterMs(0, cutFibres(ISLAND_FIBRES)),
+    interventionAfterMs(1500, lessonPayment('asha', 400)),
+    interventionAfterMs(1700, lessonPayment('ravi', 500)),
   ],
   duration: ms(2000),
 };
@@ -51,8 +56,8 @@ export const crashOrPartitionLesson: Lesson = {
       mechanism: null,
       gate: 'press',
       interventions: [
-        afterMs(0, { kind: 'crash', host: 'bkc' }),
-        afterMs(1200, lessonPayment('asha', 100)),
+        interventionAfterMs(0, { kind: 'crash', host: 'bkc' }),
+        interventionAfterMs(1200, lessonPayment('asha', 100)),
       ],
       duration: ms(1500),
     },
@@ -62,8 +67,8 @@ export const crashOrPartitionLesson: Lesson = {
       restart: true,
       gate: 'press',
       interventions: [
-        afterMs(0, cutFibres(LEADERS_CABLES)),
-        afterMs(1200, lessonPayment('asha', 100)),
+        interventionAfterMs(0, cutFibres(LEADERS_FIBRE_IDS)),
+        interventionAfterMs(1200, lessonPayment('asha', 100)),
       ],
       duration: ms(1500),
       assertions: [lastWriteSucceeded('asha')],
@@ -74,8 +79,8 @@ export const crashOrPartitionLesson: Lesson = {
       restart: true,
       gate: 'press',
       interventions: [
-        afterMs(0, { kind: 'block', pairs: OTHERS.map((host) => [host, ASHAS_HOST]) }),
-        afterMs(1200, lessonPayment('asha', 100)),
+        interventionAfterMs(0, { kind: 'block', pairs: OTHERS.map((host) => [host, ASHAS_HOST]) }),
+        interventionAfterMs(1200, lessonPayment('asha', 100)),
       ],
       duration: ms(1500),
     },
@@ -89,8 +94,8 @@ export const crashOrPartitionLesson: Lesson = {
       restart: true,
       gate: 'press',
       interventions: [
-        afterMs(0, { kind: 'block', pairs: OTHERS.map((host) => [ASHAS_HOST, host]) }),
-        afterMs(1200, lessonPayment('asha', 100)),
+        interventionAfterMs(0, { kind: 'block', pairs: OTHERS.map((host) => [ASHAS_HOST, host]) }),
+        interventionAfterMs(1200, lessonPayment('asha', 100)),
       ],
       duration: ms(2300),
       figure: { kind: 'paths', title: 'oneWay', runs: ['cannotHear', 'notHeard'] },
@@ -107,22 +112,30 @@ export const crashOrPartitionLesson: Lesson = {
       caption: 'stopThem',
       restart: true,
       exercise: {
-        goal: [['largestSide', '<=', 2], lastWriteUnanswered('asha')],
+        goal: [['largestSide', '<=', 2], lastWriteFailedOrUnknown('asha')],
         allowed: ['crash', 'restart', 'asha', 'ravi'],
         hint: 'twoNoHarm',
         solution: {
           interventions: [
-            ...MAJORITY.map((host, index) => afterMs(300 * index, { kind: 'crash', host })),
-            afterMs(1800, lessonPayment('asha', 100)),
+            ...MAJORITY.map((host, index) =>
+              interventionAfterMs(300 * index, { kind: 'crash', host }),
+            ),
+            interventionAfterMs(1800, lessonPayment('asha', 100)),
           ],
           duration: ms(2100),
         },
         notes: [
-          { if: [['largestSide', '<=', 2], lastWriteUnanswered('asha')], caption: 'noMajority' },
+          {
+            if: [['largestSide', '<=', 2], lastWriteFailedOrUnknown('asha')],
+            caption: 'noMajority',
+          },
         ],
         misses: [
           { if: [['largestSide', '>=', 3], ASHAS_HOST_IS_DOWN], caption: 'ownReplica' },
-          { if: [['largestSide', '>=', 3], lastWriteUnanswered('asha')], caption: 'noLeaderYet' },
+          {
+            if: [['largestSide', '>=', 3], lastWriteFailedOrUnknown('asha')],
+            caption: 'noLeaderYet',
+          },
           { if: [['largestSide', '>=', 3]], caption: 'stillMajority' },
           { if: [['largestSide', '<=', 2]], caption: 'nowPay' },
         ],
@@ -146,8 +159,8 @@ export const crashOrPartitionLesson: Lesson = {
         })),
       },
       interventions: [
-        afterMs(0, lessonPayment('asha', 100)),
-        afterMs(200, lessonPayment('ravi', 300)),
+        interventionAfterMs(0, lessonPayment('asha', 100)),
+        interventionAfterMs(200, lessonPayment('ravi', 300)),
       ],
       duration: ms(500),
       exercise: {
@@ -158,15 +171,15 @@ export const crashOrPartitionLesson: Lesson = {
         notes: [
           { if: [lastWriteSucceeded('asha'), lastWriteSucceeded('ravi')], caption: 'atAPrice' },
         ],
-        misses: [{ if: [lastWriteUnanswered('asha')], caption: 'needsMore' }],
+        misses: [{ if: [lastWriteFailedOrUnknown('asha')], caption: 'needsMore' }],
       },
     },
     {
       caption: 'onlyCutOff',
       ...finishedRunStep({
         interventions: [
-          afterMs(0, cutFibres(ISLAND_FIBRES)),
-          afterMs(1500, lessonPayment('asha', 100)),
+          interventionAfterMs(0, cutFibres(ISLAND_FIBRES)),
+          interventionAfterMs(1500, lessonPayment('asha', 100)),
         ],
         duration: ms(2000),
       }),
@@ -232,7 +245,7 @@ export const beatTheTheoremLesson: Lesson = {
       caption: 'twoMachines',
       mechanism: null,
       gate: 'press',
-      interventions: [afterMs(0, cutFibres(CABLE))],
+      interventions: [interventionAfterMs(0, cutFibres(CABLE))],
       duration: ms(100),
     },
     {
@@ -240,14 +253,20 @@ export const beatTheTheoremLesson: Lesson = {
       result: 'toldOld',
       assertions: [lastWriteSucceeded('asha'), ['ravi.lastRead', 'is', 500]],
       gate: 'press',
-      interventions: [afterMs(0, lessonPayment('asha', 400)), afterMs(100, lessonRead('ravi'))],
+      interventions: [
+        interventionAfterMs(0, lessonPayment('asha', 400)),
+        interventionAfterMs(100, lessonRead('ravi')),
+      ],
       duration: ms(200),
     },
     {
       caption: 'secondWorld',
       result: 'sheDoesNot',
       restart: true,
-      interventions: [afterMs(0, cutFibres(CABLE)), afterMs(200, lessonRead('ravi'))],
+      interventions: [
+        interventionAfterMs(0, cutFibres(CABLE)),
+        interventionAfterMs(200, lessonRead('ravi')),
+      ],
       duration: ms(300),
       assertions: [['delhi.value', 'is', 'before.delhi.value']],
       figure: WORLDS,
@@ -277,9 +296,9 @@ export const beatTheTheoremLesson: Lesson = {
       caption: 'afterwards',
       ...finishedRunStep({
         interventions: [
-          afterMs(0, cutFibres(CABLE)),
-          afterMs(100, lessonPayment('asha', 400)),
-          afterMs(200, lessonRead('ravi')),
+          interventionAfterMs(0, cutFibres(CABLE)),
+          interventionAfterMs(100, lessonPayment('asha', 400)),
+          interventionAfterMs(200, lessonRead('ravi')),
         ],
         duration: ms(300),
       }),

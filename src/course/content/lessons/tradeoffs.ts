@@ -10,13 +10,13 @@ import {
   LANES_VIEW,
   LESSON_SEED,
   LESSON_START_TIME,
-  afterMs,
+  interventionAfterMs,
   lessonRead,
   cutFibres,
   mumbaiLessonRun,
   lastWriteSucceeded,
   lessonPayment,
-  lastWriteUnanswered,
+  lastWriteFailedOrUnknown,
 } from '../../../formats/lesson/builders.ts';
 import { finishedRunStep } from './replayed.ts';
 
@@ -102,8 +102,8 @@ export const latencyCostLesson: Lesson = {
         ],
         solution: {
           interventions: [
-            afterMs(0, { kind: 'move', client: 'asha', host: 'bkc' }),
-            afterMs(300, lessonPayment('asha', 400)),
+            interventionAfterMs(0, { kind: 'move', client: 'asha', host: 'bkc' }),
+            interventionAfterMs(300, lessonPayment('asha', 400)),
           ],
           duration: ms(600),
         },
@@ -137,7 +137,7 @@ const W_AND_R = [
   { label: 'r', path: READ, values: QUORUM_SIZES },
 ];
 
-const OUT_OF_REACH = { if: [lastWriteUnanswered('asha')], caption: 'outOfReach' };
+const OUT_OF_REACH = { if: [lastWriteFailedOrUnknown('asha')], caption: 'outOfReach' };
 
 export const quorumLesson: Lesson = {
   version: 1,
@@ -149,21 +149,21 @@ export const quorumLesson: Lesson = {
       caption: 'wAndR',
       mechanism: null,
       gate: 'press',
-      interventions: [afterMs(0, cutFibres(ISLAND_FIBRES))],
+      interventions: [interventionAfterMs(0, cutFibres(ISLAND_FIBRES))],
       duration: ms(1200),
     },
     {
       caption: 'threeAndThree',
       gate: 'press',
       interventions: [
-        afterMs(0, lessonPayment('asha', 400)),
-        afterMs(150, lessonPayment('ravi', 300)),
+        interventionAfterMs(0, lessonPayment('asha', 400)),
+        interventionAfterMs(150, lessonPayment('ravi', 300)),
       ],
       duration: ms(400),
     },
     {
       caption: 'southRefused',
-      assertions: [lastWriteUnanswered('asha'), lastWriteSucceeded('ravi')],
+      assertions: [lastWriteFailedOrUnknown('asha'), lastWriteSucceeded('ravi')],
       figure: { kind: 'reach', title: 'reachThree' },
     },
     {
@@ -175,8 +175,8 @@ export const quorumLesson: Lesson = {
         interventions: [{ kind: 'cut', at: LESSON_START_TIME, fibres: ISLAND_FIBRES }],
       },
       interventions: [
-        afterMs(0, lessonPayment('asha', 400)),
-        afterMs(150, lessonPayment('ravi', 300)),
+        interventionAfterMs(0, lessonPayment('asha', 400)),
+        interventionAfterMs(150, lessonPayment('ravi', 300)),
       ],
       duration: ms(400),
       figure: { kind: 'reach', title: 'reachFive' },
@@ -185,12 +185,12 @@ export const quorumLesson: Lesson = {
         options: [
           {
             label: 'nobody',
-            if: [lastWriteUnanswered('asha'), lastWriteUnanswered('ravi')],
+            if: [lastWriteFailedOrUnknown('asha'), lastWriteFailedOrUnknown('ravi')],
             explanation: 'mostNotAll',
           },
           {
             label: 'north',
-            if: [lastWriteUnanswered('asha'), lastWriteSucceeded('ravi')],
+            if: [lastWriteFailedOrUnknown('asha'), lastWriteSucceeded('ravi')],
             feedback: 'mostNotAll',
           },
           {
@@ -238,8 +238,8 @@ export const quorumLesson: Lesson = {
 };
 
 const CONCURRENT_PAYMENTS = [
-  afterMs(0, lessonPayment('asha', 400)),
-  afterMs(0, lessonPayment('ravi', 300)),
+  interventionAfterMs(0, lessonPayment('asha', 400)),
+  interventionAfterMs(0, lessonPayment('ravi', 300)),
 ];
 
 /** Settings for Paxos (SERIAL). Client deadlines are raised, because the proposer that loses the race must retry. */
@@ -258,7 +258,10 @@ export const quorumIsNotLockLesson: Lesson = {
       caption: 'overlap',
       mechanism: null,
       gate: 'press',
-      interventions: [afterMs(0, lessonPayment('asha', 100)), afterMs(120, lessonRead('ravi'))],
+      interventions: [
+        interventionAfterMs(0, lessonPayment('asha', 100)),
+        interventionAfterMs(120, lessonRead('ravi')),
+      ],
       duration: ms(300),
       figure: { kind: 'quorums', title: 'inTurn' },
     },

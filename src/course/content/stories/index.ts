@@ -7,8 +7,8 @@ import { SECOND } from '../../../engine/model.ts';
 import {
   STEP_MICROS,
   INCREMENT_REQUEST,
-  readRequest,
-  writeRequest,
+  newReadRequest,
+  newWriteRequest,
 } from '../../../whiteboard/model.ts';
 import { requestMove, deliveryMove, lessonOfStory, storyMove } from './script.ts';
 import type { StoryScript } from './script.ts';
@@ -39,7 +39,7 @@ const cutFrom = (...others: string[]) =>
  * directly, as clients do in the tunable consistency mode.
  */
 const deliveredTo = (kind: 'copy' | 'request', client: string, ...replicas: string[]) => [
-  requestMove(client, kind === 'copy' ? writeRequest() : readRequest()),
+  requestMove(client, kind === 'copy' ? newWriteRequest() : newReadRequest()),
   ...replicas.map((replica) => deliveryMove(kind, [client, replica], client)),
 ];
 
@@ -48,11 +48,11 @@ const SCRIPTS = {
     settings: { replicas: 2, clients: 2 },
     steps: {
       write: [
-        [cutFrom('bkc', 'ravi'), requestMove('asha', writeRequest())],
+        [cutFrom('bkc', 'ravi'), requestMove('asha', newWriteRequest())],
         confirmed('asha'),
         holds('bkc', 0),
       ],
-      read: [[requestMove('ravi', readRequest(), 'bkc')], sees('ravi', 0), VIOLATION],
+      read: [[requestMove('ravi', newReadRequest(), 'bkc')], sees('ravi', 0), VIOLATION],
     },
   },
   'board-quorum-read': {
@@ -67,53 +67,53 @@ const SCRIPTS = {
     settings: { mode: 'primary' },
     steps: {
       write: [
-        [requestMove('asha', writeRequest()), deliveryMove('copy', ['worli', 'bkc'], 'asha')],
+        [requestMove('asha', newWriteRequest()), deliveryMove('copy', ['worli', 'bkc'], 'asha')],
         confirmed('asha'),
         holds('bkc', 1),
         holds('vashi', 0),
       ],
-      ravi: [[requestMove('ravi', readRequest(), 'bkc')], sees('ravi', 1), LINEARIZABLE],
-      meera: [[requestMove('meera', readRequest(), 'vashi')], sees('meera', 0), VIOLATION],
+      ravi: [[requestMove('ravi', newReadRequest(), 'bkc')], sees('ravi', 1), LINEARIZABLE],
+      meera: [[requestMove('meera', newReadRequest(), 'vashi')], sees('meera', 0), VIOLATION],
     },
   },
   'board-own-write': {
     settings: { mode: 'primary', clients: 1 },
     steps: {
       write: [
-        [requestMove('asha', writeRequest())],
+        [requestMove('asha', newWriteRequest())],
         confirmed('asha'),
         holds('bkc', 0),
         holds('vashi', 0),
       ],
-      missed: [[requestMove('asha', readRequest(), 'bkc')], sees('asha', 0), VIOLATION],
+      missed: [[requestMove('asha', newReadRequest(), 'bkc')], sees('asha', 0), VIOLATION],
       seen: [
-        [deliveryMove('copy', ['worli', 'bkc'], 'asha'), requestMove('asha', readRequest())],
+        [deliveryMove('copy', ['worli', 'bkc'], 'asha'), requestMove('asha', newReadRequest())],
         sees('asha', 1),
       ],
-      gone: [[requestMove('asha', readRequest(), 'vashi')], sees('asha', 0)],
+      gone: [[requestMove('asha', newReadRequest(), 'vashi')], sees('asha', 0)],
     },
   },
   'board-answer-first': {
     settings: {},
     steps: {
       question: [
-        [requestMove('asha', writeRequest()), deliveryMove('copy', ['worli', 'bkc'], 'asha')],
+        [requestMove('asha', newWriteRequest()), deliveryMove('copy', ['worli', 'bkc'], 'asha')],
         holds('bkc', 1),
         holds('vashi', 0),
       ],
       answer: [
-        [requestMove('ravi', readRequest(), 'bkc'), requestMove('ravi', writeRequest('y'))],
+        [requestMove('ravi', newReadRequest(), 'bkc'), requestMove('ravi', newWriteRequest('y'))],
         sees('ravi', 1),
         confirmed('ravi'),
       ],
       overtakes: [
         [
           deliveryMove('copy', ['bkc', 'vashi'], 'ravi', 1),
-          requestMove('meera', readRequest('y'), 'vashi'),
+          requestMove('meera', newReadRequest('y'), 'vashi'),
         ],
         sees('meera', 1),
       ],
-      missed: [[requestMove('meera', readRequest())], sees('meera', 0), VIOLATION],
+      missed: [[requestMove('meera', newReadRequest())], sees('meera', 0), VIOLATION],
     },
   },
   'board-read-repair': {
@@ -145,7 +145,7 @@ const SCRIPTS = {
         holds('worli', 2),
         confirmed('asha'),
       ],
-      twice: [[requestMove('ravi', readRequest('counter'))], sees('ravi', 2), VIOLATION],
+      twice: [[requestMove('ravi', newReadRequest('counter'))], sees('ravi', 2), VIOLATION],
     },
   },
   'board-deposed-leader': {
@@ -166,13 +166,13 @@ const SCRIPTS = {
       ],
       write: [
         [
-          requestMove('ravi', writeRequest(), 'bkc'),
+          requestMove('ravi', newWriteRequest(), 'bkc'),
           deliveryMove('copy', ['bkc', 'vashi'], 'ravi'),
         ],
         confirmed('ravi'),
         holds('worli', 0),
       ],
-      stale: [[requestMove('asha', readRequest())], sees('asha', 0), VIOLATION],
+      stale: [[requestMove('asha', newReadRequest())], sees('asha', 0), VIOLATION],
     },
   },
 } satisfies Readonly<Record<string, StoryScript>>;
@@ -188,7 +188,7 @@ export const WHITEBOARD_STORIES: readonly Lesson[] = Object.entries<StoryScript>
  * reproduces a well-known figure. To avoid duplicates, the Learn page and the search list the scene
  * but not its story.
  */
-export const STORY_OF_SCENE: Readonly<Record<string, StoryId>> = {
+export const STORY_BY_CLASSIC_SCENE: Readonly<Record<string, StoryId>> = {
   proof: 'board-proof',
   'strict-quorum': 'board-quorum-read',
   'match-result': 'board-match-result',
@@ -196,14 +196,14 @@ export const STORY_OF_SCENE: Readonly<Record<string, StoryId>> = {
 
 /** The stories that do not duplicate a classic scene. */
 export const STANDALONE_STORIES = WHITEBOARD_STORIES.filter(
-  ({ id }) => !Object.values<string>(STORY_OF_SCENE).includes(id),
+  ({ id }) => !Object.values<string>(STORY_BY_CLASSIC_SCENE).includes(id),
 );
 
 /**
  * Maps the id of a scene (a short scripted run that answers a common question) to a matching story.
  * A scene is listed only if its answer depends on the order of messages.
  */
-export const STORY_OF_ANSWER: Readonly<Record<string, StoryId>> = {
+export const STORY_BY_ANSWER_SCENE: Readonly<Record<string, StoryId>> = {
   staleFollower: 'board-match-result',
   catchesUp: 'board-match-result',
   backInTime: 'board-quorum-read',

@@ -24,8 +24,8 @@ import type { Language } from '../../../ui/text/load.ts';
 import { ESSAY_FILE_NAMES } from '../files.ts';
 import { loadEssayText } from '../text/load.ts';
 import { PrecomputedDial } from '../../figure/dial/dial-figure.tsx';
-import { Figure, loadFigureHost } from '../../figure/figure.tsx';
-import type { FigureHost } from '../../figure/figure.tsx';
+import { Figure, loadFigureServices } from '../../figure/figure.tsx';
+import type { FigureServices } from '../../figure/figure.tsx';
 import { QueryRunner } from '../../../worker/run/queries.ts';
 import { createRunHandler } from '../../../worker/run/serve.ts';
 import { isFigureDrawn } from './drawn.ts';
@@ -105,7 +105,7 @@ function stripInteractivity(box: Element): void {
   }
 }
 
-async function renderStill(host: FigureHost, address: string) {
+async function renderStill(host: FigureServices, address: string) {
   const box = document.body.appendChild(document.createElement('div'));
   const root = createRoot(box);
   root.render(<Figure host={host} address={address} />);
@@ -121,7 +121,7 @@ async function renderStill(host: FigureHost, address: string) {
  * Renders a static picture of a map for each width in `SIZES`. One picture is not enough, because a
  * map is laid out by JavaScript rather than CSS.
  */
-async function mapStills(host: FigureHost, address: string) {
+async function mapStills(host: FigureServices, address: string) {
   const stills: ReactNode[] = [];
   for (const [width, size] of Object.entries(SIZES)) {
     Object.assign(fakeElementSize, size);
@@ -146,7 +146,7 @@ const tables: Partial<Record<DialId, DialResultTable>> = {};
  * the dial's initial position. If the dial names a different position for printing, a second still
  * shows that one. It is used on paper, and for readers without JavaScript.
  */
-function dialStills(host: FigureHost, id: DialId) {
+function dialStills(host: FigureServices, id: DialId) {
   const table = (tables[id] ??= simulateAllDialPositions(id));
   return [...new Set([DIALS[id].printed, 0])].map((stop) => (
     <div key={stop} className={stop === 0 ? 'essay-still' : 'essay-printed'}>
@@ -159,7 +159,7 @@ function dialStills(host: FigureHost, id: DialId) {
 
 async function renderPage(language: Language) {
   const text = await loadEssayText(language);
-  const host = await loadFigureHost(language, ports, '../');
+  const host = await loadFigureServices(language, ports, '../');
   const stills = new Map<string, ReactNode>();
   for (const [id, figure] of Object.entries(essayFigures()))
     if ('dial' in figure) stills.set(id, dialStills(host, figure.dial));

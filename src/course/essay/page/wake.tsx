@@ -11,8 +11,8 @@ import { browserFigurePorts } from '../../figure/run/browser-ports.ts';
 import type { EssayFigure } from '../../figure/run/essay-runs.ts';
 import type { Language } from '../../../ui/text/load.ts';
 import { LiveFigure } from '../live-figure.tsx';
-import { loadFigureHost } from '../../figure/figure.tsx';
-import type { FigureHost } from '../../figure/figure.tsx';
+import { loadFigureServices } from '../../figure/figure.tsx';
+import type { FigureServices } from '../../figure/figure.tsx';
 import { observeNearViewport } from '../../figure/when-near.ts';
 import { isFigureDrawn } from './drawn.ts';
 import { attachAnnouncer } from '../../../ui/shell/access/announcer.ts';
@@ -49,7 +49,7 @@ function replaceStills(figure: HTMLElement, live: HTMLElement): void {
     if (after && order > 0) replayInput(after, before);
 }
 
-function mountLiveFigure(live: HTMLElement, shown: EssayFigure, host: FigureHost): void {
+function mountLiveFigure(live: HTMLElement, shown: EssayFigure, host: FigureServices): void {
   // Replace the still only once the live figure is drawn. If the simulation fails, the figure keeps
   // showing its static picture.
   const drawing = new MutationObserver(() => {
@@ -80,7 +80,7 @@ async function loadStyles(): Promise<void> {
 export async function activateEssayFigures(): Promise<void> {
   const language = document.documentElement.lang as Language;
   const [host] = await Promise.all([
-    loadFigureHost(language, browserFigurePorts(), '../'),
+    loadFigureServices(language, browserFigurePorts(), '../'),
     loadStyles(),
   ]);
   attachAnnouncer();

@@ -11,7 +11,7 @@ import type { DialResultTable } from '../../content/dials/runs.ts';
 import { retryWithBackoff } from '../../../ui/kit/retry.ts';
 import type { Dial, DialViewProps } from './dial.ts';
 import { DistanceDial } from './distance-view.tsx';
-import type { DialHost } from './host.ts';
+import type { DialServices } from './host.ts';
 import { OverlapDial } from './overlap-view.tsx';
 import { ProofDial } from './proof-view.tsx';
 import { OneCopyDial, SecondReadDial, StaleReadDial } from './read-views.tsx';
@@ -33,7 +33,7 @@ const VIEWS: { readonly [Id in DialId]: ComponentType<DialViewProps<Id>> } = {
 };
 
 interface Props {
-  readonly host: DialHost;
+  readonly host: DialServices;
   /**
    * The dial to show. If it can change, the caller must also change the component's `key` to reset
    * the state.

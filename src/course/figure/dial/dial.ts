@@ -6,7 +6,7 @@
 import type { AnyDialPosition, DialId, DialPosition } from '../../content/dials/dials.ts';
 import type { DialResult } from '../../model.ts';
 import type { MetricGrade } from '../../../ui/wording/figures.ts';
-import type { DialHost } from './host.ts';
+import type { DialServices } from './host.ts';
 
 /**
  * The state of a dial (an interactive figure): its parameter values (`position`) and their
@@ -14,7 +14,7 @@ import type { DialHost } from './host.ts';
  */
 export interface Dial {
   readonly id: DialId;
-  readonly host: DialHost;
+  readonly host: DialServices;
   readonly position: AnyDialPosition;
   readonly results: readonly DialResult[];
   /** Returns the results at the position that `change` would lead to, without moving the dial. */

@@ -4,7 +4,7 @@
  */
 import type { ReactNode } from 'react';
 import type { DialResult } from '../../model.ts';
-import { runFragment } from '../run/essay-runs.ts';
+import { encodeRunFragment } from '../run/essay-runs.ts';
 import { GradeMark } from '../../../ui/meters/grade-mark.tsx';
 import { OpenInAppLink } from '../open-link.tsx';
 import type { Dial, DialOutcome } from './dial.ts';
@@ -26,7 +26,7 @@ export function OpenDialRunLink({
   readonly dial: Dial;
   readonly result: DialResult;
 }) {
-  return <OpenInAppLink host={dial.host} fragment={runFragment(result.run, result.until)} />;
+  return <OpenInAppLink host={dial.host} fragment={encodeRunFragment(result.run, result.until)} />;
 }
 
 /**

@@ -21,7 +21,7 @@ export async function loadDialTexts(language: Language) {
 }
 
 /** The texts and services that an interactive figure (a dial) needs from its page. */
-export interface DialHost extends Awaited<ReturnType<typeof loadDialTexts>> {
+export interface DialServices extends Awaited<ReturnType<typeof loadDialTexts>> {
   /** The base URL of the app. The _Open_ link appends the run's URL fragment to it. */
   readonly siteUrl: string;
   readonly tables: DialTableLoader;

@@ -6,7 +6,7 @@ import type { DialRequest, DialResult } from '../../model.ts';
 import { rupees } from '../../../ui/text/format.ts';
 import { resultName } from '../../../ui/text/scoreboard.ts';
 import type { DialOutcome } from './dial.ts';
-import type { DialHost } from './host.ts';
+import type { DialServices } from './host.ts';
 
 type Replica = DialResult['replicas'][number];
 
@@ -17,14 +17,15 @@ export const balanceAt = ({ values }: Replica, time = Infinity): number =>
   values.findLast(({ at }) => at <= time)!.balance;
 
 /** Returns the wallet's balance at the start of the run. */
-export const openingBalance = ({ replicas }: DialResult): number => replicas[0]!.values[0]!.balance;
+export const initialBalanceOf = ({ replicas }: DialResult): number =>
+  replicas[0]!.values[0]!.balance;
 
 /** Formats the balance that a request's reply reported, or returns "?" if it reported none. */
 export const replyBalanceText = ({ seen }: DialRequest): string =>
   seen === null ? '?' : rupees(seen);
 
 export function requestOutcomeLabel(
-  { words, text, dialText }: DialHost,
+  { words, text, dialText }: DialServices,
   request: DialRequest,
 ): DialOutcome {
   const { amount, result, isViolation } = request;
@@ -41,7 +42,7 @@ export function requestOutcomeLabel(
  * run is graded as good (green) only if the settings guarantee linearizability in every run.
  */
 export const consistencyVerdict = (
-  { words }: DialHost,
+  { words }: DialServices,
   { isLinearizable, promisesLinearizability }: DialResult,
 ): DialOutcome =>
   isLinearizable
@@ -51,14 +52,20 @@ export const consistencyVerdict = (
       }
     : { grade: 'bad', text: words.outcomes.verdict.notLinearizable };
 
-export const availabilityVerdict = ({ text }: DialHost, { isAvailable }: DialResult): DialOutcome =>
+export const availabilityVerdict = (
+  { text }: DialServices,
+  { isAvailable }: DialResult,
+): DialOutcome =>
   isAvailable ? { grade: 'good', text: text.available } : { grade: 'bad', text: text.notAvailable };
 
 /**
  * Returns a verdict on C (consistency) and A (availability). It names each property that any of the
  * runs violated. If both properties held, the verdict is "C, A".
  */
-export function capVerdict({ dialText }: DialHost, results: readonly DialResult[]): DialOutcome {
+export function capVerdict(
+  { dialText }: DialServices,
+  results: readonly DialResult[],
+): DialOutcome {
   const letters = [
     ...(results.every((result) => result.isLinearizable) ? [] : ['C']),
     ...(results.every((result) => result.isAvailable) ? [] : ['A']),

@@ -11,7 +11,7 @@ import type { DialViewProps } from './dial.ts';
 import { DialFrame } from './frame.tsx';
 import {
   balanceAt,
-  openingBalance,
+  initialBalanceOf,
   requestOutcomeLabel,
   firstRequestOfClient,
   replyBalanceText,
@@ -81,7 +81,7 @@ export function OverlapDial({ dial }: DialViewProps<'overlap'>) {
           <p className="dial-replicas">
             {result.replicas.map((replica) => {
               const balance = balanceAt(replica, read.start);
-              const isNew = balance !== openingBalance(result);
+              const isNew = balance !== initialBalanceOf(result);
               const isAsked = read.answeredBy.includes(replica.id);
               return (
                 <span

@@ -12,7 +12,7 @@ import type { Dial, DialViewProps } from './dial.ts';
 import { DialFrame } from './frame.tsx';
 import {
   consistencyVerdict,
-  openingBalance,
+  initialBalanceOf,
   requestOutcomeLabel,
   firstRequestOfClient,
   replyBalanceText,
@@ -60,7 +60,7 @@ function DraggedRead(props: {
             <small>
               {announcing.amount === 0 &&
                 `${text.overlap.told({ value: replyBalanceText(announcing) })}: `}
-              {text.tooOld({ value: rupees(openingBalance(result)) })}
+              {text.tooOld({ value: rupees(initialBalanceOf(result)) })}
             </small>
           </div>
           <small className="dial-axis">{text.time}</small>
@@ -81,7 +81,7 @@ export function OneCopyDial({ dial }: DialViewProps<'one-copy'>) {
   return (
     <DialFrame
       dial={dial}
-      line={text[read.seen === openingBalance(result) ? 'readFirst' : 'paidFirst']({
+      line={text[read.seen === initialBalanceOf(result) ? 'readFirst' : 'paidFirst']({
         value: replyBalanceText(read),
       })}
       verdicts={[consistencyVerdict(dial.host, result)]}

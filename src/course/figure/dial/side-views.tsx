@@ -5,13 +5,13 @@ import { personName } from '../../../ui/text/names.ts';
 import { DialChoice } from './choice.tsx';
 import type { Dial, DialViewProps } from './dial.ts';
 import { DialFrame } from './frame.tsx';
-import type { DialHost } from './host.ts';
+import type { DialServices } from './host.ts';
 import {
   availabilityVerdict,
   balanceAt,
   consistencyVerdict,
   capVerdict,
-  openingBalance,
+  initialBalanceOf,
   requestOutcomeLabel,
   firstRequestOfClient,
   replyBalanceText,
@@ -25,7 +25,7 @@ const verdictsOf = ({ host, results: [result] }: Dial) => [
 ];
 
 function paymentsLine(
-  { dialText: { payments: text }, words }: DialHost,
+  { dialText: { payments: text }, words }: DialServices,
   result: DialResult,
 ): string {
   const lost = result.requests.find((request) => request.result === 'lost');
@@ -104,7 +104,7 @@ export function SingleLeaderDial({ dial }: DialViewProps<'single-leader'>) {
   const line = text[dial.position.way]({
     value: replyBalanceText(firstRequestOfClient(result, 'asha')),
     paid: rupees(totalConfirmedPayments(result)),
-    amount: rupees(openingBalance(result)),
+    amount: rupees(initialBalanceOf(result)),
   });
   return (
     <DialFrame

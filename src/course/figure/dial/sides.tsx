@@ -9,7 +9,7 @@ import { sideNameForTitle, personName } from '../../../ui/text/names.ts';
 import { cssPercent } from './dial.ts';
 import type { Dial } from './dial.ts';
 import { OutcomeBadge } from './frame.tsx';
-import { balanceAt, openingBalance, requestOutcomeLabel } from './outcomes.ts';
+import { balanceAt, initialBalanceOf, requestOutcomeLabel } from './outcomes.ts';
 
 const SIDES = [
   { side: 'north', client: 'ravi', hosts: ['andheri', 'bkc', 'vashi'] },
@@ -30,7 +30,7 @@ export const totalConfirmedPayments = (result: DialResult): number =>
 
 function Account({ dial: { host, results } }: { readonly dial: Dial }) {
   const result = results[0]!;
-  const opening = openingBalance(result);
+  const opening = initialBalanceOf(result);
   const left = opening - totalConfirmedPayments(result);
   const isShown = result.replicas.some((replica) => balanceAt(replica) === left);
   const balance = host.balanceText[left < 0 ? 'overspent' : 'shouldBe']({

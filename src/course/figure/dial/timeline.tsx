@@ -11,10 +11,10 @@ import { LaneNames, DiagramSentenceList } from '../../../ui/diagram/diagram.tsx'
 import { diagramLabels } from '../../../ui/diagram/labels.ts';
 import { layOutDiagram } from '../../../ui/diagram/layout.ts';
 import { DiagramPlot } from '../../../ui/diagram/plot.tsx';
-import type { DialHost } from './host.ts';
+import type { DialServices } from './host.ts';
 
 interface Props {
-  readonly host: DialHost;
+  readonly host: DialServices;
   readonly result: DialResult;
   /** The id of the replica whose reply the reader chooses. Its row is labelled "You". */
   readonly reader?: string;

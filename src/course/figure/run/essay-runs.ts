@@ -7,7 +7,7 @@ import type { DialId } from '../../content/dials/dials.ts';
 import type { Intervention, Micros, Mode, Run } from '../../../engine/internal.ts';
 import { encodeLink } from '../../../formats/link/link.ts';
 import {
-  PLAYBACK_START_TIME,
+  DEFAULT_PLAYBACK_START_TIME,
   OPENING_SEED,
   SCENARIO_START_TIME,
 } from '../../../app/run/first-run.ts';
@@ -25,7 +25,7 @@ const reads = (client: string) =>
   ({ kind: 'invoke', client, request: { kind: 'check', key: 'wallet' } }) as const;
 
 const { fibres, where } = mumbai.cuts[0]!;
-const CUT: Intervention = { kind: 'cut', at: PLAYBACK_START_TIME, fibres, where: where! };
+const CUT: Intervention = { kind: 'cut', at: DEFAULT_PLAYBACK_START_TIME, fibres, where: where! };
 
 const runOf = (
   mode: Mode | null,
@@ -41,7 +41,7 @@ const runOf = (
 });
 
 /** Encodes a run and a time in it as the URL fragment of a share link. Throws if that fails. */
-export function runFragment(run: Run, playhead: Micros): string {
+export function encodeRunFragment(run: Run, playhead: Micros): string {
   const encoded = encodeLink({ run, playhead });
   if (!encoded.ok) throw new Error(`a figure's link is ${encoded.problem.kind}`);
   return encoded.value;
@@ -61,7 +61,7 @@ export const essayFigures = () =>
     'one-copy': { dial: 'one-copy' },
     copies: { dial: 'stale-read' },
     'the-cut': {
-      address: `${figureQuery('map', 'pay:ravi:100,read:asha,repair')}#${runFragment(IN_THE_CUT, ms(3250))}`,
+      address: `${figureQuery('map', 'pay:ravi:100,read:asha,repair')}#${encodeRunFragment(IN_THE_CUT, ms(3250))}`,
     },
     'refuse-or-answer': { dial: 'payments' },
     proof: { dial: 'proof' },
@@ -72,5 +72,5 @@ export const essayFigures = () =>
   }) satisfies Record<string, EssayFigure>;
 
 /** Returns the URL fragment that opens the built-in system with the given name. */
-export const systemFragment = (name: string): string =>
-  runFragment(runOf(null, [], name), SCENARIO_START_TIME);
+export const encodeSystemFragment = (name: string): string =>
+  encodeRunFragment(runOf(null, [], name), SCENARIO_START_TIME);

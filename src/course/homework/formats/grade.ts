@@ -30,7 +30,7 @@ import { decodeLink, encodeLink } from '../../../formats/link/link.ts';
 import type { LinkContent } from '../../../formats/link/link.ts';
 import type { GradeBatch } from './batches.ts';
 import { findLinkFragments } from './submissions.ts';
-import { omittedTestPart, resolveLesson, taskAddress, exerciseTaskAt } from './task.ts';
+import { omittedChallengeCheck, resolveLesson, taskAddress, exerciseTaskAt } from './task.ts';
 import type { ExerciseTask, HomeworkTask, PuzzleTask } from './task.ts';
 
 export type GradeReason =
@@ -90,7 +90,7 @@ function testCode(input: ChallengeInput): Grade {
   if (result.kind === 'failed')
     return { reason: 'testFailed', failure: result.counterexample.kind };
   if (result.kind !== 'passed') return { reason: 'codeError' };
-  if (!omittedTestPart(input)) return { reason: 'testsPassed' };
+  if (!omittedChallengeCheck(input)) return { reason: 'testsPassed' };
   // This task asks only for a reduced test, which the code has passed. Incorrect code can pass a
   // reduced test, so also run the full test. If that fails, the student has still done what was
   // asked, so report `failsFullTest` and let the teacher decide on the grade.

@@ -22,11 +22,13 @@ const words = (pattern: string): RegExp =>
 const STUDENT = `students?|candidate|participant|learner|applicant|pupil|child|trainee|attendee|respondent|vidyarthi|chh?atra
   |छात्रा?|विद्यार्थी|परीक्षार्थी|अभ्यर्थी`;
 /** Matches a word for "name" in a column's heading. */
-export const NAME = words('(?:first|last|full|sur|student)?names?|naam|नाम|उपनाम|सरनेम');
+export const NAME_HEADING_PATTERN = words(
+  '(?:first|last|full|sur|student)?names?|naam|नाम|उपनाम|सरनेम',
+);
 /**
  * Matches a word for "student", or for an identifier such as a roll number, in a column's heading.
  */
-export const IDENTITY = words(
+export const IDENTITY_HEADING_PATTERN = words(
   `${STUDENT}|roll|e-?mail|user ?name|(?<!\\.)id|identifier|रोल|अनुक्रमांक|क्रमांक|ईमेल`,
 );
 const OF_STUDENT = words(STUDENT);
@@ -72,7 +74,7 @@ const OF_WRITER = words(`${STUDENT}|your|aapka|apna|आपका|अपना`);
 /** Words that can appear in a heading without suggesting that the name is somebody else's. */
 const NEUTRAL = new RegExp(
   words(
-    `${STUDENT}|${NAME.source}|first|given|middle|last|family|full|recipient|your|what|is|please|enter|write|type|the|of|s
+    `${STUDENT}|${NAME_HEADING_PATTERN.source}|first|given|middle|last|family|full|recipient|your|what|is|please|enter|write|type|the|of|s
     |k[ai]|aapka|apna|poora|pura|pehla|का|की|आपका|अपना|पूरा|पहला|प्रथम|मध्य|अंतिम|कुल|क्या|है|लिखें|लिखिए`,
   ),
   'giu',
@@ -121,12 +123,14 @@ export function findNameColumns(header: readonly string[], linkColumn: number): 
     const owner = OWNER.exec(heading)?.slice(1).join('') ?? '';
     return !isNeutral(owner) && !OF_STUDENT.test(owner);
   };
-  const identity = lacking(OTHER_PERSON, having(IDENTITY, all));
+  const identity = lacking(OTHER_PERSON, having(IDENTITY_HEADING_PATTERN, all));
 
   // Also accept a heading such as "Student", which lacks the word "name". The learning platform
   // Canvas uses that heading for its column of names.
   const named = all.filter(
-    (column) => NAME.test(column.heading) || (OF_STUDENT.test(column.heading) && isPlain(column)),
+    (column) =>
+      NAME_HEADING_PATTERN.test(column.heading) ||
+      (OF_STUDENT.test(column.heading) && isPlain(column)),
   );
   // A sheet may have a second "First name" or "Last name" column for a parent, so keep only the
   // first column with such a heading.

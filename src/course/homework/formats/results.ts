@@ -67,7 +67,7 @@ export const verdictsShownInSummary = (rows: readonly GradedRow[]): HomeworkVerd
  * Returns sentences that explain how the class list was parsed: which line is its header, which
  * lines were skipped, and which columns the names came from.
  */
-export function listParsingNotes(
+export function classListParsingNotes(
   { links }: HomeworkMessages,
   { header, skippedLines, nameColumns }: Submissions,
 ): string[] {

@@ -10,7 +10,7 @@
 import { parseCsvRows } from '../../../formats/scenario/csv-rows.ts';
 import { decodeFileText } from '../../../formats/scenario/decode.ts';
 import { detectDelimiter } from './delimited.ts';
-import { IDENTITY, NAME, findNameColumns } from './name-columns.ts';
+import { IDENTITY_HEADING_PATTERN, NAME_HEADING_PATTERN, findNameColumns } from './name-columns.ts';
 
 export const SUBMISSION_LIMITS = {
   rows: 2000,
@@ -118,7 +118,9 @@ function rowsOf(text: string, delimiter: string): Row[] {
 }
 
 const headingCountOf = (cells: readonly string[]): number =>
-  cells.filter((cell) => [NAME, IDENTITY, OTHER_HEADING].some((word) => word.test(cell))).length;
+  cells.filter((cell) =>
+    [NAME_HEADING_PATTERN, IDENTITY_HEADING_PATTERN, OTHER_HEADING].some((word) => word.test(cell)),
+  ).length;
 
 /**
  * Returns the header row if it contains a link, and null otherwise. Normally the first row with a
@@ -233,7 +235,9 @@ function isNoStudent(row: Row, linkColumn: number): boolean {
   if (cells.some(hasAddress)) return false;
   const isHeader =
     OTHER_HEADING.test(cells[linkColumn] ?? '') &&
-    cells.some((cell, at) => at !== linkColumn && NAME.test(cell) && /^\D{1,30}$/.test(cell)) &&
+    cells.some(
+      (cell, at) => at !== linkColumn && NAME_HEADING_PATTERN.test(cell) && /^\D{1,30}$/.test(cell),
+    ) &&
     !cells.some((cell) => /\d|@/.test(cell));
   return isHeader || isImportIds(row) || NO_STUDENT.test(cells.find(Boolean)!);
 }

@@ -73,7 +73,7 @@ const searchLevelOf = (task: ChallengeInput): number =>
   !task.search ? 0 : testsLiveness(task) && !task.search.safetyOnly ? 2 : 1;
 
 /** Returns the part of the full test that a task omits, or null if it omits nothing. */
-export const omittedTestPart = ({ search }: ChallengeInput) =>
+export const omittedChallengeCheck = ({ search }: ChallengeInput) =>
   search ? (search.safetyOnly ? 'liveness' : null) : 'search';
 
 /**

@@ -13,7 +13,7 @@ import {
   courseItemKey,
 } from '../../content/chapters.ts';
 import type { ChapterItem, CourseItem } from '../../content/chapters.ts';
-import { hasEnded, isFinished, nextCourseItem, readResumeIndex } from '../../path/marks.ts';
+import { hasReachedEnd, isFinished, nextCourseItem, readResumeIndex } from '../../path/marks.ts';
 import { readProgressMark, writeProgressMark } from '../../../app/persistence/marks.ts';
 import { openCourseItem } from '../../path/navigation.ts';
 import { openPuzzle } from '../../../app/state/open-puzzle.ts';
@@ -30,7 +30,7 @@ import type { CourseMessages } from '../../path/text/en.ts';
 import { useLessonController } from '../../lesson/views/kit.ts';
 import type { LessonTextProps } from '../../lesson/views/kit.ts';
 import { lessonTitle } from '../../lesson/views/lesson-text.ts';
-import { ShareLink } from '../../../ui/share/share-link.tsx';
+import { ShareLinkControls } from '../../../ui/share/share-link.tsx';
 import { GoalStatusIcon } from '../../lesson/views/tick.tsx';
 import { InterviewQuestion } from '../interview-page.tsx';
 import { SearchField } from '../search-field.tsx';
@@ -61,16 +61,16 @@ export function CourseOverview({ text, textContext }: CourseProps) {
   };
   const linked = chapterFromQuery(location.search, 'learn');
   const latest = nextCourseItem(app.storage);
-  const open = linked?.items.filter((item) => !hasEnded(app.storage, item)) ?? [];
+  const open = linked?.items.filter((item) => !hasReachedEnd(app.storage, item)) ?? [];
   const next = open.find((item) => item === latest) ?? open[0] ?? latest;
   const parts: readonly CourseSection[] = isWeek ? ONE_WEEK_PLAN : CHAPTERS;
   const current = next && parts.find(({ items }) => items.includes(next));
   const done = COURSE_PATH.filter((item) => isFinished(app.storage, item)).length;
   const hasBegun = COURSE_PATH.some(
-    (item) => hasEnded(app.storage, item) || readResumeIndex(app.storage, item) > 0,
+    (item) => hasReachedEnd(app.storage, item) || readResumeIndex(app.storage, item) > 0,
   );
   const invitation = (item: CourseItem): string => {
-    if (hasEnded(app.storage, item)) return text.finishOff;
+    if (hasReachedEnd(app.storage, item)) return text.finishOff;
     return `${hasBegun ? text.resume : text.start} · ${text.minutes({ minutes: MINUTES_PER_ITEM[item.kind] })}`;
   };
   return (
@@ -147,12 +147,12 @@ function Chapter(props: ChapterProps) {
    */
   const unfinishedNote = (item: ChapterItem): string | null => {
     const { kind, id } = item;
-    if (kind === 'puzzle' || !hasEnded(app.storage, item)) return null;
+    if (kind === 'puzzle' || !hasReachedEnd(app.storage, item)) return null;
     if (kind === 'lesson') return finished.isSolved(builtInLesson(id)!) ? null : text.unsolved;
     if (isDone(item)) return null;
     return kind === 'scene' ? text.unsolved : text.left[kind];
   };
-  const isLeftOpen = done < total && part.items.every((item) => hasEnded(app.storage, item));
+  const isLeftOpen = done < total && part.items.every((item) => hasReachedEnd(app.storage, item));
   return (
     <details open={props.isOpen}>
       <summary>
@@ -215,7 +215,12 @@ function Chapter(props: ChapterProps) {
           </LinkButton>
         )}
         {!isWeek && isShared && share && (
-          <ShareLink text={share} query={`?learn=chapter-${number}`} fragment="" title={title} />
+          <ShareLinkControls
+            text={share}
+            query={`?learn=chapter-${number}`}
+            fragment=""
+            title={title}
+          />
         )}
       </div>
     </details>

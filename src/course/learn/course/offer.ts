@@ -8,7 +8,7 @@ import { loadCourseItemTitle } from './titles.ts';
  * Shows a toast over the playground that offers the next item of the course. The toast disappears
  * when the user does something else.
  */
-export async function offerNextStep(app: App): Promise<void> {
+export async function offerNextCourseItem(app: App): Promise<void> {
   const { store, storage } = app;
   const next = nextCourseItem(storage);
   if (!next) return;

@@ -8,7 +8,7 @@
  */
 import { useEffect, useRef } from 'react';
 import { REAL_DATABASES_ITEM } from '../../content/chapters.ts';
-import { isLastOpenedItem, markEnded } from '../../path/marks.ts';
+import { isLastOpenedItem, markReachedEnd } from '../../path/marks.ts';
 import { continueCourse } from '../../path/navigation.ts';
 import { DATABASES } from '../../content/answers/databases.ts';
 import { list } from '../../../ui/text/format.ts';
@@ -154,7 +154,7 @@ function ContinueCourseButton() {
     <div className="databases-onward">
       <Button
         onClick={() => {
-          markEnded(app.storage, REAL_DATABASES_ITEM, false);
+          markReachedEnd(app.storage, REAL_DATABASES_ITEM, false);
           continueCourse(app, REAL_DATABASES_ITEM);
         }}
       >

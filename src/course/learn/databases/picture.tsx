@@ -21,7 +21,7 @@ import {
   settingLabel,
   answeredPercent,
   shortResultText,
-  resultColourKey,
+  colourKeyOfResult,
 } from './sentences.ts';
 import type { RecordingWords } from './text/load.ts';
 import './picture.css';
@@ -114,7 +114,7 @@ function Row(
       ) : (
         name
       )}
-      <b className="recorded-finding" data-finding={resultColourKey(recording)}>
+      <b className="recorded-finding" data-finding={colourKeyOfResult(recording)}>
         {finding}
       </b>
       <small className="recorded-gloss">{resultNote(words, recording)}</small>

@@ -68,7 +68,7 @@ export function useDatabasesNavigation(): DatabasesNavigation {
  * Returns a ref for the heading of a view that replaces the whole page. On mount, it scrolls to the
  * top and focuses the heading.
  */
-export function useHeadingInView() {
+export function useScrollToHeading() {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     heading.current?.closest('main')?.scrollTo(0, 0);

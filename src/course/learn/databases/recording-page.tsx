@@ -10,7 +10,7 @@ import { findFeatureService } from '../../../ui/kit/registry.ts';
 import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { HistoryLanes } from '../../../ui/lanes/lanes.tsx';
 import { openAnswer } from '../../questions/open.ts';
-import { LeaderSideChoice, DatabasesViewLink, useHeadingInView } from './place-controls.tsx';
+import { LeaderSideChoice, DatabasesViewLink, useScrollToHeading } from './place-controls.tsx';
 import type { DatabasesNavigation } from './place-controls.tsx';
 import { RecordingDetails } from './recording-details.tsx';
 import {
@@ -29,7 +29,7 @@ import {
   settingLabel,
   formatMedianLatencies,
   describeRepetitions,
-  resultColourKey,
+  colourKeyOfResult,
 } from './sentences.ts';
 import type { RecordingWords } from './text/load.ts';
 
@@ -43,7 +43,7 @@ export function RecordingPage(props: RecordingProps) {
   const { words, place, recording } = props;
   const { text } = words;
   const { database, setting, leader, lanes, server } = recording;
-  const heading = useHeadingInView();
+  const heading = useScrollToHeading();
   const sides = Object.fromEntries(
     PARTITION_SIDES.map((side) => [
       side,
@@ -85,7 +85,7 @@ export function RecordingPage(props: RecordingProps) {
       <HistoryLanes text={words.lanes} lanes={lanes} sides={sides} />
       <p
         className="recording-headline"
-        data-finding={resultColourKey(recording)}
+        data-finding={colourKeyOfResult(recording)}
         {...ANNOUNCED_PROPS}
       >
         {recordingHeadline(words, recording)}

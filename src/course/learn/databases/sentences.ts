@@ -36,7 +36,7 @@ export const recordingResult = (recording: Recording) =>
  * Returns the key that selects the colour of a recording's result. A recording without anomalies is
  * green only if the database's documentation also promises linearizability.
  */
-export const resultColourKey = (recording: Recording) =>
+export const colourKeyOfResult = (recording: Recording) =>
   recordingResult(recording) === 'none' && !isPromisedLinearizable(recording)
     ? 'unpromised'
     : recordingResult(recording);
@@ -75,7 +75,7 @@ export function resultNote(words: RecordingWords, recording: Recording): string 
   const caveats: Partial<Record<string, string>> = text.caveats;
   return (
     caveats[`${recording.database}-${recording.setting}`] ??
-    text.glosses[resultColourKey(recording)]
+    text.glosses[colourKeyOfResult(recording)]
   );
 }
 

@@ -8,7 +8,7 @@ import { QuietButton } from '../../../ui/kit/buttons.tsx';
 import { useShell } from '../../../ui/kit/context.ts';
 import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { openAnswer } from '../../questions/open.ts';
-import { DatabasesViewLink, useHeadingInView } from './place-controls.tsx';
+import { DatabasesViewLink, useScrollToHeading } from './place-controls.tsx';
 import type { DatabasesNavigation } from './place-controls.tsx';
 import {
   ALWAYS_LINEARIZABLE_SETTINGS,
@@ -41,7 +41,7 @@ export function WalletAdvice(props: WalletProps) {
         <span aria-hidden="true">‹ </span>
         {text.back}
       </DatabasesViewLink>
-      <h3 ref={useHeadingInView()} tabIndex={-1}>
+      <h3 ref={useScrollToHeading()} tabIndex={-1}>
         {wallet.title}
       </h3>
       <p>{linkGlossaryTerms(wallet.advice)}</p>

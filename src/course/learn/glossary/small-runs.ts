@@ -5,7 +5,11 @@ import { encodeLink } from '../../../formats/link/link.ts';
 import type { LinkBranch } from '../../../formats/link/link.ts';
 import type { App } from '../../../app/state/app.ts';
 import type { PanelId } from '../../../app/state/state.ts';
-import { PLAYBACK_START_TIME, OPENING_SCENARIO, OPENING_SEED } from '../../../app/run/first-run.ts';
+import {
+  DEFAULT_PLAYBACK_START_TIME,
+  OPENING_SCENARIO,
+  OPENING_SEED,
+} from '../../../app/run/first-run.ts';
 
 export interface ExampleRun {
   readonly run: Run;
@@ -49,7 +53,7 @@ export const readBalanceAt = (at: number, client: string): Intervention => ({
 
 /** Plays a short example run with `caption` over the map. Adds a history entry, so Back returns to the previous run. */
 export function openExampleRun({ actions }: App, small: ExampleRun, caption: string): void {
-  const { run, from = PLAYBACK_START_TIME, panel, branches = [] } = small;
+  const { run, from = DEFAULT_PLAYBACK_START_TIME, panel, branches = [] } = small;
   const link = encodeLink({ run, playhead: from, branches });
   if (!link.ok) throw new Error('a small run must fit into a link');
   actions.openLink(link.value, caption, panel);

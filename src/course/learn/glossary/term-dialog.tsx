@@ -6,7 +6,7 @@ import { enterOverlay, leaveOverlay } from '../../../ui/kit/back.ts';
 import { useShell } from '../../../ui/kit/context.ts';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
 import { LinkButton, ToolButton } from '../../../ui/kit/buttons.tsx';
-import { usePopup } from '../../../ui/kit/popup/use-popup.ts';
+import { usePopupDismissal } from '../../../ui/kit/popup/use-popup.ts';
 import { GlossaryEntry, GlossaryTermName } from './entry.tsx';
 import type { GlossaryEntryProps } from './entry.tsx';
 
@@ -20,7 +20,7 @@ function TermDialog({ text, term }: GlossaryEntryProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const heading = `term-${term}`;
   const onClose = (): void => screen.setState({ glossaryTerm: null });
-  const close = usePopup(dialog, { onClose });
+  const close = usePopupDismissal(dialog, { onClose });
   const onBack = useEffectEvent(close);
   useEffect(() => {
     // Stop all keys from reaching the page's shortcuts, a lesson or the panel underneath.

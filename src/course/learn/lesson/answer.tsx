@@ -2,7 +2,7 @@
  * Some lessons answer a common question. They have two extra elements, which are defined here: the
  * short answer under the title, and a link to a full lesson on the topic.
  */
-import { answerPlayedBy, builtInLesson } from '../../lesson/talks.ts';
+import { scriptedAnswerOf, builtInLesson } from '../../lesson/talks.ts';
 import { sceneOfAnswer } from '../../content/answers/list.ts';
 import { ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 import { LinkButton } from '../../../ui/kit/buttons.tsx';
@@ -27,7 +27,7 @@ export function AnswerText({ textContext, progress, lesson }: LessonStepProps) {
 
 export function FullLessonLink({ textContext, lesson }: LessonStepProps) {
   const lessons = useLessonController();
-  const deeper = builtInLesson(sceneOfAnswer(answerPlayedBy(lesson)!).deeper)!;
+  const deeper = builtInLesson(sceneOfAnswer(scriptedAnswerOf(lesson)!).deeper)!;
   return (
     <p className="lesson-deeper" data-slide="omit">
       <LinkButton onClick={() => lessons.start({ lesson: deeper, stepIndex: 0 })}>

@@ -1,6 +1,6 @@
 import { showsDiagram } from '../../lesson/lesson-steps.ts';
 import { dialForStep } from '../../lesson/lesson-dials.ts';
-import { answerPlayedBy, builtInLesson } from '../../lesson/talks.ts';
+import { scriptedAnswerOf, builtInLesson } from '../../lesson/talks.ts';
 import { displayedDataOf } from '../../../app/run/focus.ts';
 import { currentMode, isTunableMode } from '../../../app/run/main-service.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
@@ -48,7 +48,7 @@ export function LessonHeading(props: LessonStepProps) {
   // - A lesson that answers a common question names its runs in its diagram.
   const hasMode =
     !system &&
-    !answerPlayedBy(lesson) &&
+    !scriptedAnswerOf(lesson) &&
     !step.exercise?.capProof &&
     !showsDiagram(lesson, progress.stepIndex) &&
     !dialForStep(lesson, progress.stepIndex);
@@ -80,7 +80,7 @@ export function LessonHeading(props: LessonStepProps) {
       }
     >
       <h2>{title}</h2>
-      {answerPlayedBy(lesson) && <AnswerText {...props} />}
+      {scriptedAnswerOf(lesson) && <AnswerText {...props} />}
     </StageHeading>
   );
 }

@@ -33,7 +33,7 @@ import { LessonExercise } from './task.tsx';
 import { TryOnWhiteboardLink } from './try-link.tsx';
 import { ViewUnderMap } from './under-map.tsx';
 import { useSimplifiedLessonMap } from './use-story-map.ts';
-import { TALK_END_STEP_ID, answerPlayedBy, builtInLesson } from '../../lesson/talks.ts';
+import { TALK_END_STEP_ID, scriptedAnswerOf, builtInLesson } from '../../lesson/talks.ts';
 import { RECORDINGS_LESSON } from '../../content/lessons/recordings.ts';
 import { LectureRecordingsChart } from '../databases/talk-picture.tsx';
 import { LectureSummarySlide } from './talk-end.tsx';
@@ -131,7 +131,7 @@ function Step(props: LessonStepProps) {
       {progress.phase === 'done' && !step.exercise && !step.figure && !stepShowsDiagram(props) && (
         <StaleReplicaNote textContext={textContext} />
       )}
-      {answerPlayedBy(props.lesson) && step.decisive && <FullLessonLink {...props} />}
+      {scriptedAnswerOf(props.lesson) && step.decisive && <FullLessonLink {...props} />}
       <TryOnWhiteboardLink {...props} />
       {credit && <p className="lesson-credit">{credit}</p>}
     </>
@@ -152,7 +152,7 @@ function LessonMeters(props: LessonStepProps) {
     step.figure?.kind === 'latency' ||
     step.exercise?.capProof === true;
   return hasRequests &&
-    !answerPlayedBy(props.lesson) &&
+    !scriptedAnswerOf(props.lesson) &&
     !comparesRuns &&
     !stepShowsDiagram(props) ? (
     <StoryMeters />

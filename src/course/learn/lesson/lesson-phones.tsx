@@ -7,7 +7,7 @@ import { ClientBadge, PhoneResultIcon, usePhoneDisplay } from '../../../ui/phone
 import { Phones } from '../../../ui/phones/phones.tsx';
 import type { LessonTextProps } from '../../lesson/views/kit.ts';
 import { hasFlows } from '../../../ui/wording/has-flows.ts';
-import { isPhoneButton } from './step.ts';
+import { isShownOnPhone } from './step.ts';
 import type { LessonStepProps } from './step.ts';
 import { NOT_ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 
@@ -35,7 +35,7 @@ export function LessonPhones({
     offers.flatMap((offer) =>
       offer.kind === 'invoke' &&
       offer.client === client &&
-      isPhoneButton(lesson, offer) &&
+      isShownOnPhone(lesson, offer) &&
       offer.request.kind === 'change' &&
       offer.request.change.kind === 'pay'
         ? offer.request.change.amount

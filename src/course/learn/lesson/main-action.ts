@@ -14,9 +14,9 @@ import { useLessonController, useLessonProgress } from '../../lesson/views/kit.t
 import { stepActionLabel } from '../../lesson/views/lesson-text.ts';
 import type { LessonTextContext } from '../../lesson/views/lesson-text.ts';
 import type { CourseItem } from '../../content/chapters.ts';
-import { itemOfLesson } from '../../content/classics/guided.ts';
+import { courseItemOfLesson } from '../../content/classics/guided.ts';
 import { useNextItemLabel } from '../../path/use-onward-label.ts';
-import type { MainButtonAction } from '../../../ui/story/main-button.tsx';
+import type { AdvanceButtonAction } from '../../../ui/story/main-button.tsx';
 
 /**
  * Returns the label of the lesson's main button in the current state, and whether pressing the
@@ -28,7 +28,7 @@ function mainButtonLabel(
   scenario: Scenario,
   isSolutionPlaying: boolean,
   onward: ((ending: CourseItem) => string) | null,
-): Pick<MainButtonAction, 'label' | 'isSkip'> {
+): Pick<AdvanceButtonAction, 'label' | 'isSkip'> {
   const { text, words } = context;
   const { lesson, phase, chosenOption } = progress;
   const step = currentLessonStep(progress);
@@ -53,7 +53,7 @@ function mainButtonLabel(
   );
   if (next?.lesson === lesson) return { label: words.buttons.next };
   if (endsWithTryItYourself(lesson)) return { label: text.lesson.tryIt };
-  if (onward) return { label: onward(itemOfLesson(lesson)) };
+  if (onward) return { label: onward(courseItemOfLesson(lesson)) };
   if (next)
     return { label: CLASSIC_SCENES.includes(lesson) ? text.lesson.nextScene : text.lesson.next };
   return { label: progress.talkMinutes > 0 ? text.card.theorem : text.lesson.finish };
@@ -62,7 +62,7 @@ function mainButtonLabel(
 /** Returns the label and the action of the lesson's main button, or null if no lesson is open. */
 export function useLessonMainAction(
   textContext: LessonTextContext | null,
-): MainButtonAction | null {
+): AdvanceButtonAction | null {
   const { player } = useShell().app;
   const progress = useLessonProgress();
   const scenario = useApp((state) => state.scenario);

@@ -5,7 +5,7 @@ import { dialForStep } from '../../lesson/lesson-dials.ts';
 import { mechanismViewAtStep, showsDiagram } from '../../lesson/lesson-steps.ts';
 import type { LessonProgress } from '../../lesson/progress.ts';
 import {
-  answerPlayedBy,
+  scriptedAnswerOf,
   builtInLesson,
   indexOfLessonStep,
   stepsOfTalk,
@@ -40,7 +40,7 @@ export function sideColumnContentKind({
  */
 export function isNewRun({ lesson, scenes, stepIndex }: LessonProgress): boolean {
   if (!lesson?.steps[stepIndex]?.restart) return false;
-  return !answerPlayedBy(lesson) || scenes[stepIndex]!.from < (scenes[stepIndex - 1]?.until ?? 0);
+  return !scriptedAnswerOf(lesson) || scenes[stepIndex]!.from < (scenes[stepIndex - 1]?.until ?? 0);
 }
 
 /** Returns the view of the protocol's internals that the current step shows under the map. */
@@ -52,7 +52,7 @@ export const currentMechanismView = ({ lesson, progress }: LessonStepProps) =>
  * belongs on a client's phone. This applies to payments in built-in lessons, where each phone is a
  * compact row with only those buttons.
  */
-export const isPhoneButton = (lesson: Lesson, offer: LessonIntervention): boolean =>
+export const isShownOnPhone = (lesson: Lesson, offer: LessonIntervention): boolean =>
   builtInLesson(lesson.id) === lesson && offer.kind === 'invoke';
 
 /**

@@ -29,7 +29,7 @@ import {
   readingValueText,
   requiredValueText,
 } from '../../lesson/views/lesson-text.ts';
-import { isPhoneButton, useFocusOnMount } from './step.ts';
+import { isShownOnPhone, useFocusOnMount } from './step.ts';
 import type { LessonStepProps } from './step.ts';
 import { ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 import { isTunableMode } from '../../../app/run/main-service.ts';
@@ -61,7 +61,7 @@ export function LessonExercise(props: LessonStepProps) {
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);
   const { goal, allowed, maxInterventions, pauses, settings = [] } = step.exercise!;
-  const offers = (step.exercise!.buttons ?? []).filter((button) => !isPhoneButton(lesson, button));
+  const offers = (step.exercise!.buttons ?? []).filter((button) => !isShownOnPhone(lesson, button));
   const downHosts = useApp(({ summary }) => summary.downHosts);
   const cuts = offers.filter((offer) => offer.kind === 'cut');
   const isCut = useApp(

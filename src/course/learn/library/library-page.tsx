@@ -4,7 +4,7 @@
  */
 import { hasPanel } from '../../../app/state/panels.ts';
 import { useShell } from '../../../ui/kit/context.ts';
-import { LEARN_KINDS } from '../../../ui/kit/search-entry.ts';
+import { LEARN_ENTRY_KINDS } from '../../../ui/kit/search-entry.ts';
 import type { LearnEntry } from '../../../ui/kit/search-entry.ts';
 import { QuietButton } from '../../../ui/kit/buttons.tsx';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
@@ -45,7 +45,7 @@ export function LibraryPage() {
     <LearnPageLayout title={panelTitle('library', language)}>
       <div className="learn course-lists">
         <SearchField prompt={text.search} />
-        {LEARN_KINDS.map((kind) => (
+        {LEARN_ENTRY_KINDS.map((kind) => (
           <Shelf
             key={kind}
             kind={kind}

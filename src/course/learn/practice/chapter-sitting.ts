@@ -5,11 +5,11 @@
  */
 import { practiceItem } from '../../content/chapters.ts';
 import type { CourseChapter } from '../../content/chapters.ts';
-import { markEnded, resumeIndexStorageKey } from '../../path/marks.ts';
+import { markReachedEnd, resumeIndexStorageKey } from '../../path/marks.ts';
 import { readProgressMark, writeProgressMark } from '../../../app/persistence/marks.ts';
 import { tryOrNull } from '../../../app/my-work/library.ts';
 import type { Storage } from '../../../app/state/storage.ts';
-import { drawChapterSet, newSetNumber } from './set.ts';
+import { generateChapterSet, newSetNumber } from './set.ts';
 import type { ChapterTopics } from './set.ts';
 import { createQuizController, withAnswer } from './sitting.ts';
 import type { QuizAnswer, QuizController } from './sitting.ts';
@@ -55,7 +55,7 @@ function sittingAt(storage: Storage, chapter: CourseChapter, saved: SavedSitting
   const topics = (edition === undefined && FIRST_EDITION[chapter.id]) || chapter.questions;
   const item = practiceItem(chapter.id);
   const control = createQuizController(storage);
-  control.start(drawChapterSet({ questions: topics }, seed), null);
+  control.start(generateChapterSet({ questions: topics }, seed), null);
   control.store.setState(saved.answers.reduce(withAnswer, control.store.getState()!));
   control.next();
   control.choose(saved.chosen);
@@ -70,7 +70,7 @@ function sittingAt(storage: Storage, chapter: CourseChapter, saved: SavedSitting
     // wrong first try appends another question as a second try, so all later answers are second
     // tries.
     const isEarned = answers.slice(size).every(({ isRight }) => isRight);
-    if (answers.length === questions.length) markEnded(storage, item, isEarned);
+    if (answers.length === questions.length) markReachedEnd(storage, item, isEarned);
   });
   return control;
 }

@@ -4,7 +4,7 @@ import { useLessonTextContext, useLessonController } from '../../lesson/views/ki
 import { lessonTitle } from '../../lesson/views/lesson-text.ts';
 import type { PracticeMessages } from './text/en.ts';
 import { useShell } from '../../../ui/kit/context.ts';
-import { hasEnded } from '../../path/marks.ts';
+import { hasReachedEnd } from '../../path/marks.ts';
 import { chapterNumberOf } from '../../content/chapters.ts';
 
 const chapterOf = (id: string): number => chapterNumberOf({ kind: 'lesson', id });
@@ -16,7 +16,7 @@ const chapterOf = (id: string): number => chapterNumberOf({ kind: 'lesson', id }
 export function useKnownLessonIds(): string[] {
   const { storage } = useShell().app;
   const ids = SELF_STUDY_LESSONS.map(({ id }) => id);
-  return ids.filter((id) => chapterOf(id) === 1 || hasEnded(storage, { kind: 'lesson', id }));
+  return ids.filter((id) => chapterOf(id) === 1 || hasReachedEnd(storage, { kind: 'lesson', id }));
 }
 
 /** Shows a note if a question is based on a lesson that the learner has not reached yet. */

@@ -7,12 +7,12 @@ import { loadWords } from '../../../ui/text/load.ts';
 import type { Language } from '../../../ui/text/load.ts';
 import { loadShareMessages } from '../../../ui/share/text/load.ts';
 import { Button, LinkButton, QuietButton } from '../../../ui/kit/buttons.tsx';
-import { Shell, useShell } from '../../../ui/kit/context.ts';
+import { ShellProvider, useShell } from '../../../ui/kit/context.ts';
 import type { ShareablePageContent } from '../../../ui/kit/feature.ts';
 import { useLazy, usePanelChunk } from '../../../ui/kit/lazy.ts';
 import { PageSection } from '../../../ui/kit/page.tsx';
 import { mapOverlaysModule } from '../../../ui/map/components/lazy-parts.tsx';
-import { ShareLink } from '../../../ui/share/share-link.tsx';
+import { ShareLinkControls } from '../../../ui/share/share-link.tsx';
 import { LearnPageLayout } from '../learn-page.tsx';
 import { CP_SETTING, readBy } from './kinds/parts.ts';
 import { useKnownLessonIds } from './lesson-link.tsx';
@@ -25,7 +25,7 @@ import {
   QUESTIONS_PER_SET,
   drawNumberedSet,
   drawQuestion,
-  drawSetForLessons,
+  generateSetForLessons,
   drawSet,
   newSetNumber,
   findQuestionOnTopic,
@@ -69,9 +69,9 @@ export function PracticePage() {
   return (
     text &&
     shell && (
-      <Shell value={shell}>
+      <ShellProvider value={shell}>
         <Practice text={text} />
-      </Shell>
+      </ShellProvider>
     )
   );
 }
@@ -107,7 +107,7 @@ function Practice({ text }: { readonly text: PracticeMessages }) {
     const missed = QUESTION_KINDS.filter((kind) => due.includes(kind)).map((kind) =>
       asMissed({ kind, seed }),
     );
-    start(drawSetForLessons(seed, missed, lessonsHad), null);
+    start(generateSetForLessons(seed, missed, lessonsHad), null);
   };
   const isLimited = typeof linked !== 'number' && lessonsHad.length < SELF_STUDY_LESSONS.length;
   const startSet = (number: number) => start(drawNumberedSet(number), number);
@@ -206,7 +206,12 @@ function ForClass(props: {
         </QuietButton>
       </div>
       {number && share && (
-        <ShareLink text={share} query={queryOf(number)} fragment="" title={end.set({ number })} />
+        <ShareLinkControls
+          text={share}
+          query={queryOf(number)}
+          fragment=""
+          title={end.set({ number })}
+        />
       )}
     </PageSection>
   );

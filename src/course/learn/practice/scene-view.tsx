@@ -9,7 +9,7 @@ import { browserFigurePorts } from '../../figure/run/browser-ports.ts';
 import type { State } from '../../../app/state/state.ts';
 import { rupees } from '../../../ui/text/format.ts';
 import { personName } from '../../../ui/text/names.ts';
-import { Shell, useApp, useShell } from '../../../ui/kit/context.ts';
+import { ShellProvider, useApp, useShell } from '../../../ui/kit/context.ts';
 import { createScreen } from '../../../ui/kit/screen.ts';
 import type { MapStageProps } from '../../../ui/map/components/map-stage.tsx';
 import { storyTagLayers } from '../../../ui/map/components/map-tags.tsx';
@@ -77,13 +77,13 @@ export function QuestionSceneView({
       : `${setting.mode.toUpperCase()}: ${modes[setting.mode]}`;
   return (
     <div className="practice-scene">
-      <Shell value={shell}>
+      <ShellProvider value={shell}>
         <b className="practice-mode">
           {open ? modes[open] : mode} {'read' in setting && <small>{modes.letters}</small>}
         </b>
         <SceneMap {...props} />
         <People {...props} />
-      </Shell>
+      </ShellProvider>
     </div>
   );
 }

@@ -23,7 +23,7 @@ export type Person = (typeof PRACTICE_CLIENTS)[number];
 export const HOSTS = mumbai.hosts.map(({ id }) => id);
 export const MAJORITY_SIZE = majorityThreshold(HOSTS.length);
 
-export type ConsistencySetting =
+export type PracticeConsistencySetting =
   | { readonly mode: 'cp' | 'ap' }
   | { readonly mode: 'tunable'; readonly read: number; readonly write: number };
 
@@ -52,7 +52,7 @@ export type SceneRequest =
  * clients' requests.
  */
 export interface PracticeScene {
-  readonly setting: ConsistencySetting;
+  readonly setting: PracticeConsistencySetting;
   readonly layout: PartitionLayout;
   readonly initial: number;
   /** The kind of data that is stored. If it is absent, the value is a wallet's balance. */

@@ -237,7 +237,7 @@ export function followUpQuestion(missed: QuestionRef, asked: readonly QuestionRe
 export type ChapterTopics = readonly (readonly [kind: QuestionKind, topic: string])[];
 
 /** Generates the questions that end a chapter, one for each of the chapter's topics. */
-export const drawChapterSet = (
+export const generateChapterSet = (
   { questions }: { readonly questions: ChapterTopics },
   seed: number,
 ): QuestionRef[] =>
@@ -261,7 +261,7 @@ const situationOf = (ref: QuestionRef): string =>
  * given `lessons`. A kind of question may occur more than once, in different situations, because
  * the course's first lessons have fewer than ten kinds in total.
  */
-export function drawSetForLessons(
+export function generateSetForLessons(
   seed: number,
   missed: readonly QuestionRef[],
   lessons: readonly string[],

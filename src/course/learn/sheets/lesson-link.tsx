@@ -1,10 +1,10 @@
 import { loadShareMessages } from '../../../ui/share/text/load.ts';
 import { useLazy } from '../../../ui/kit/lazy.ts';
-import { ShareLink } from '../../../ui/share/share-link.tsx';
+import { ShareLinkControls } from '../../../ui/share/share-link.tsx';
 import '../../../ui/share/share.css';
 
 /** A lesson's share link. Renders nothing if the lesson is too large for a link (`fragment` is empty). */
 export function LessonShareLink(props: { readonly fragment: string; readonly title: string }) {
   const text = useLazy(loadShareMessages);
-  return text && props.fragment !== '' && <ShareLink text={text} {...props} />;
+  return text && props.fragment !== '' && <ShareLinkControls text={text} {...props} />;
 }

@@ -5,7 +5,7 @@ import { count, duration, simTimeToHundredths, rupees } from '../../../ui/text/f
 import { personName, shortPlaceName } from '../../../ui/text/names.ts';
 import { builtInLesson } from '../talks.ts';
 import { useApp } from '../../../ui/kit/context.ts';
-import { replicaLabelValueText } from '../../../ui/kit/value-text.ts';
+import { signValueText } from '../../../ui/kit/value-text.ts';
 import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { slowedCablesText } from '../../../ui/wording/latency.ts';
 import { EventsFigure } from './figures/events.tsx';
@@ -72,9 +72,7 @@ function Box({
   const text = (): string => {
     if (value === null) return is === 'replica' ? words.map.wait : '–';
     if (typeof value === 'string') return outcomeText(textContext, value);
-    return is === 'site'
-      ? count(value.data)
-      : replicaLabelValueText(words, value.shown, value.data);
+    return is === 'site' ? count(value.data) : signValueText(words, value.shown, value.data);
   };
   return (
     <>

@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { lessonControllerOf } from '../lessons.ts';
 import type { LessonProgress } from '../progress.ts';
-import { isPlayingAnswer } from '../../../app/player/guided.ts';
+import { isPlayingScriptedAnswer } from '../../../app/player/guided.ts';
 import { loadLessonText, loadLessonTextWithAnswers } from './text/load.ts';
 import { useShell, useApp } from '../../../ui/kit/context.ts';
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
@@ -17,7 +17,7 @@ export interface LessonTextProps {
 /** Returns what is needed to render lesson text in the current language, or null until its messages have loaded. */
 export function useLessonTextContext(): LessonTextContext | null {
   const { words, language } = useShell();
-  const isAnswer = useApp(isPlayingAnswer);
+  const isAnswer = useApp(isPlayingScriptedAnswer);
   // Lessons that answer common questions have extra texts. Load them when such a lesson plays, and
   // keep them from then on. The lesson's run stays on screen until the next lesson has rendered,
   // and needs its captions until then.

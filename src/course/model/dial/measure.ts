@@ -3,7 +3,7 @@
  * dial's pictures need.
  */
 import { diagramOf } from '../../../engine/diagram/diagram.ts';
-import { replayFromStart } from '../../../engine/diagram/recording.ts';
+import { createReplayFromStart } from '../../../engine/diagram/recording.ts';
 import type { Diagram } from '../../../engine/diagram/types.ts';
 import { violatingOperationIds, isUnanswered } from '../../../engine/mechanism/source.ts';
 import type { Micros } from '../../../engine/model.ts';
@@ -66,7 +66,7 @@ export interface DialResult extends DialRun {
 const WALLET = { service: 'main', key: 'wallet' };
 
 export function simulateDialRun({ run, from, until }: DialRun): DialResult {
-  const replay = replayFromStart(run);
+  const replay = createReplayFromStart(run);
   const simulation = replay.simulationAt(until);
   const { clients, services } = simulation.scenario;
   const { hosts } = services[WALLET.service]!;

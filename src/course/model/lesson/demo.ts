@@ -6,12 +6,12 @@ import * as v from 'valibot';
 import { migrateDemo } from '../../../engine/migrations/index.ts';
 import type { Micros } from '../../../engine/model.ts';
 import { parseScenario } from '../../../engine/scenario/schema.ts';
-import type { ShownData } from '../../../engine/scenario/types.ts';
+import type { DisplayedScope } from '../../../engine/scenario/types.ts';
 import { resolveScenario } from '../../../engine/run/resolve.ts';
 import { integerInRange, listSchema } from '../../../engine/validation/fields.ts';
 import { LIMITS } from '../../../engine/validation/limits.ts';
 import { parseShape } from '../../../engine/validation/shape.ts';
-import { shownDataSchema } from '../../../engine/validation/shown.ts';
+import { displayedScopeSchema } from '../../../engine/validation/shown.ts';
 import { parseReadingName } from './reading-names.ts';
 import { scenesOf } from '../../../formats/lesson/scenes.ts';
 import type { Scene } from '../../../formats/lesson/scenes.ts';
@@ -50,7 +50,7 @@ export interface RecordedStep {
 export interface RecordedDemo {
   readonly run: LessonRun;
   readonly startsAt: Micros;
-  readonly shown?: ShownData;
+  readonly shown?: DisplayedScope;
   /** The demo's steps. The first step has no action, and its caption is the demo's title. */
   readonly steps: readonly RecordedStep[];
 }
@@ -166,7 +166,7 @@ const step = v.strictObject({
 const demoSchema = v.object({
   run: v.strictObject(LESSON_FIELD_SCHEMAS.run),
   startsAt: time,
-  shown: optional(shownDataSchema),
+  shown: optional(displayedScopeSchema),
   steps: listSchema(step, MAX_DRAFT_STEPS, 1),
 });
 

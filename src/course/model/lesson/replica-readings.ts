@@ -4,7 +4,7 @@
  */
 import { replicasByHost } from '../../../engine/mechanism/source.ts';
 import type { RaftNote } from '../../../engine/protocol/raft/messages.ts';
-import { restartSimulation } from './figures/replay.ts';
+import { freshSimulationOf } from './figures/replay.ts';
 import type { ReadingKind } from './reading-names.ts';
 import type { ObservedRun } from './short-forms.ts';
 import type { ReadingValue } from '../../../formats/lesson/types.ts';
@@ -51,7 +51,7 @@ function candidaciesOf(seen: ObservedRun) {
     else if (note.kind === 'refused-vote') last.refusers.add(host);
     else if (note.kind === 'granted-vote') last.refusers.delete(host);
   };
-  restartSimulation(seen, {}, { noted }).runUntil(simulation.now);
+  freshSimulationOf(seen, {}, { noted }).runUntil(simulation.now);
   return all;
 }
 
@@ -79,7 +79,7 @@ function copiesOf(seen: ObservedRun, client: string): number | null {
     ({ at, kind }) => at > invokedAt && ENDS_A_FAULT.includes(kind),
   );
   const limit = change && (outcome === null || outcome === 'unknown') ? change.at - 1 : Infinity;
-  const past = restartSimulation(seen);
+  const past = freshSimulationOf(seen);
   past.runUntil(Math.min(limit, outcome ? finishedAt : simulation.now));
   const { writes } = past;
   return [...replicasByHost(past, service).values()].filter((replica) => {

@@ -22,7 +22,7 @@ import { LIMITS } from '../../../engine/validation/limits.ts';
 import { validationSuccess } from '../../../engine/validation/problem.ts';
 import type { Parsed } from '../../../engine/validation/problem.ts';
 import { parseShape } from '../../../engine/validation/shape.ts';
-import { shownDataSchema } from '../../../engine/validation/shown.ts';
+import { displayedScopeSchema } from '../../../engine/validation/shown.ts';
 import {
   interventionSchema,
   modeSchema,
@@ -30,13 +30,13 @@ import {
   settingSchema,
 } from '../../../engine/scenario/schema.ts';
 import type { Intervention } from '../../../engine/scenario/types.ts';
-import { OUTCOMES } from '../../../engine/reading/conditions.ts';
+import { OUTCOME_LITERALS } from '../../../engine/reading/conditions.ts';
 import { mechanismSchema } from '../../../engine/mechanism/schema.ts';
 import { migrateLesson } from '../../../engine/migrations/index.ts';
 import { scenesOf } from '../../../formats/lesson/scenes.ts';
 import { EVENT_DETAILS, FIGURE_KINDS, LESSON_LIMITS } from '../../../formats/lesson/types.ts';
 import type { Lesson } from '../../../formats/lesson/types.ts';
-import { checkStep, failureUnderPath } from './step-checks.ts';
+import { checkStep, withPathPrefix } from './step-checks.ts';
 
 const optional = v.exactOptional;
 const time = microsInRange(0, LIMITS.played);
@@ -49,7 +49,7 @@ const value = v.union([
 
 const among = v.union([
   v.pipe(v.number(), v.finite('number')),
-  v.picklist(OUTCOMES),
+  v.picklist(OUTCOME_LITERALS),
   v.boolean(),
   v.null(),
 ]);
@@ -159,7 +159,7 @@ const step = v.strictObject({
   restart: optional(v.literal(true)),
   run: optional(runChange),
   startsAt: optional(time),
-  shown: optional(shownDataSchema),
+  shown: optional(displayedScopeSchema),
   gate: optional(v.literal('press')),
   interventions: timedInterventions,
   duration: optional(time),
@@ -213,7 +213,7 @@ function parseNestedParts(shape: v.InferOutput<typeof lessonSchema>): Parsed<Les
     if (typeof written?.scenario !== 'object') continue;
     const scenario = parseScenario(written.scenario);
     const path = index === 0 ? 'run.scenario' : `steps.${index - 1}.run.scenario`;
-    if (!scenario.ok) return failureUnderPath(path, scenario.problem);
+    if (!scenario.ok) return withPathPrefix(path, scenario.problem);
     written.scenario = { ...scenario.value };
   }
   const lists = shape.steps.flatMap((lessonStep, index) => [
@@ -226,7 +226,7 @@ function parseNestedParts(shape: v.InferOutput<typeof lessonSchema>): Parsed<Les
   for (const { path, interventions = [] } of lists) {
     for (const [position, { after, ...fields }] of interventions.entries()) {
       const read = parseShape(untimedIntervention, fields);
-      if (!read.ok) return failureUnderPath(`${path}.interventions.${position}`, read.problem);
+      if (!read.ok) return withPathPrefix(`${path}.interventions.${position}`, read.problem);
       interventions[position] = { after, ...read.value };
     }
   }
@@ -241,7 +241,7 @@ export function parseLesson(data: unknown): Parsed<Lesson> {
   const scenes = scenesOf(lesson.value);
   for (const index of scenes.keys()) {
     const unfit = checkStep(lesson.value, index, scenes);
-    if (unfit) return failureUnderPath(`steps.${index}`, unfit.problem);
+    if (unfit) return withPathPrefix(`steps.${index}`, unfit.problem);
   }
   return lesson;
 }

@@ -16,7 +16,7 @@ import { readingSubjectExists, parseReadingName } from './reading-names.ts';
 import {
   checkExerciseRules,
   settingCombinations,
-  permissionFor,
+  permissionRequiredFor,
   withSettings,
 } from '../../../formats/lesson/exercise-rules.ts';
 import { solutionScene } from '../../../formats/lesson/scenes.ts';
@@ -32,7 +32,7 @@ const ALLOWABLE_KINDS = plainInterventionSchema.options
   .filter((kind) => kind !== 'invoke');
 
 /** Returns `problem` as a failure, with `part` prefixed to its path. */
-export const failureUnderPath = (
+export const withPathPrefix = (
   part: string,
   { kind, path, parameters }: Problem,
 ): ValidationFailure => validationFailure(kind, path === '' ? part : `${part}.${path}`, parameters);
@@ -155,7 +155,9 @@ function checkExerciseActions(
     const parameters = { expected, received: unknownName };
     return validationFailure('out-of-range', 'exercise.allowed', parameters);
   }
-  const barred = buttons.findIndex((button) => free && !free.includes(permissionFor(button)));
+  const barred = buttons.findIndex(
+    (button) => free && !free.includes(permissionRequiredFor(button)),
+  );
   if (barred >= 0)
     return validationFailure(
       'contradicts',
@@ -189,7 +191,7 @@ function checkSolution({ exercise }: LessonStep, scene: Scene): ValidationFailur
   if (exercise.capProof) return validationFailure('contradicts', path, either('exercise.capProof'));
   const solved = solutionScene(exercise, scene)!.run;
   const checked = checkTimes(exercise.solution, scene.until) ?? resolveScenario(solved);
-  if (!checked.ok) return failureUnderPath(path, checked.problem);
+  if (!checked.ok) return withPathPrefix(path, checked.problem);
   const { foul } = checkExerciseRules(exercise, scene.run, solved);
   return (
     foul &&

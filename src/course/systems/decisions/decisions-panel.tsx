@@ -18,13 +18,13 @@ import { loadDecisionsPanelText } from './text/load.ts';
 import { loadFaultMessages } from '../../../ui/faults/text/load.ts';
 import type { DecisionMessages } from './text/en.ts';
 import { useActions, useApp, useShell } from '../../../ui/kit/context.ts';
-import { systemMessage } from '../../../ui/choices/controls.ts';
+import { lookUpSystemText } from '../../../ui/choices/controls.ts';
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
 import { Panel } from '../../../ui/kit/panel/panel.tsx';
 import { formatStoryTime } from '../../../ui/systems/story-clock.ts';
-import { fillMetricTemplate } from '../../../ui/text/readings.ts';
+import { fillReadingTemplate } from '../../../ui/text/readings.ts';
 import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
-import { useSampling } from '../../../ui/kit/use-sampling.ts';
+import { useBackgroundSampling } from '../../../ui/kit/use-sampling.ts';
 import { interventionPhrase } from '../../../ui/wording/time-phrases.ts';
 import { capitalize, faultTextContext } from '../../../ui/wording/fault-text-context.ts';
 import { LinkButton, QuietButton } from '../../../ui/kit/buttons.tsx';
@@ -78,7 +78,7 @@ export function DecisionsPanel() {
             text={text}
             decision={decision}
             what={
-              systemMessage(shell, `decision.${decision.id}`) ??
+              lookUpSystemText(shell, `decision.${decision.id}`) ??
               capitalize(interventionPhrase({ faultContext }, decision))
             }
             seen={seen(decision)}
@@ -94,21 +94,24 @@ export function DecisionsPanel() {
 function useSeen(decisions: readonly Decision[]): (decision: Decision) => string | undefined {
   const { system, words } = useShell();
   const run = useApp((state) => state.run);
-  const templateOf = ({ id }: Decision) => systemMessage({ system }, `decision.${id}.seen`);
+  const templateOf = ({ id }: Decision) => lookUpSystemText({ system }, `decision.${id}.seen`);
   const before = ({ at }: Decision): Micros => Math.max(0, at - 1);
   const explained = decisions.filter(templateOf);
   const all = system?.record.readings ?? {};
   const names = explained.flatMap((decision) => readingsInTemplate(templateOf(decision)!));
   const readings = withResultBreakdowns(pickReadings(all, names));
   const times = explained.map(before).toSorted((a, b) => a - b);
-  const { results } = useSampling('decisions', times.length > 0 ? [{ run, readings, times }] : []);
+  const { results } = useBackgroundSampling(
+    'decisions',
+    times.length > 0 ? [{ run, readings, times }] : [],
+  );
   return (decision) => {
     const template = templateOf(decision);
     // Until the readings have been measured, use nulls, which are shown as dashes.
     const values =
       results[0]?.[times.indexOf(before(decision))] ??
       Object.fromEntries(Object.keys(readings).map((name) => [name, null]));
-    return template && fillMetricTemplate(words, template, all, values);
+    return template && fillReadingTemplate(words, template, all, values);
   };
 }
 
@@ -142,7 +145,7 @@ function Row(props: {
     <li data-off={off ? '' : undefined} data-past={isPast && !off ? '' : undefined}>
       <b className="decision-time">{time}</b>
       <span className="decision-what">
-        <b>{systemMessage(shell, `by.${by}`) ?? by}:</b> {what}
+        <b>{lookUpSystemText(shell, `by.${by}`) ?? by}:</b> {what}
       </span>
       <QuietButton
         aria-label={`${off ? text.restore : text.takeBack}: ${what}`}

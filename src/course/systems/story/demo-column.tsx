@@ -3,7 +3,7 @@
  * or the current demo's steps and conclusion. It also shows the table of results.
  */
 import type { DemoMoment } from '../../../engine/internal.ts';
-import { fillMetricTemplate } from '../../../ui/text/readings.ts';
+import { fillReadingTemplate } from '../../../ui/text/readings.ts';
 import { useShell } from '../../../ui/kit/context.ts';
 import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { useBreakpoint } from '../../../ui/kit/use-breakpoint.ts';
@@ -50,7 +50,7 @@ function useSentences(): (moment: Pick<DemoMoment, 'textKeys' | 'values'>) => st
   const { system, message } = useStory();
   const { words } = useShell();
   return ({ textKeys, values }) =>
-    fillMetricTemplate(
+    fillReadingTemplate(
       words,
       textKeys.flatMap((key) => message(key) ?? []).join(' '),
       system.readings,

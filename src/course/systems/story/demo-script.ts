@@ -136,7 +136,7 @@ export function demoScript(
  * Returns a script that holds a demo's run at its start, while the page introduces the demo or asks
  * for a prediction.
  */
-export function questionScript(
+export function openingQuestionScript(
   { player }: App,
   { demo, plan }: PlannedDemo,
   hooks: { readonly onPlay: () => void; readonly onExit: () => void },

@@ -3,7 +3,7 @@
  * option has been tried, the column shows whether it meets the goal and what it costs.
  */
 import { useId } from 'react';
-import { fillMetricTemplate } from '../../../ui/text/readings.ts';
+import { fillReadingTemplate } from '../../../ui/text/readings.ts';
 import { useMessages } from '../../../ui/kit/context.ts';
 import { LazyMechanismView } from '../../../ui/mechanism/lazy-mechanism.tsx';
 import { GradeMark } from '../../../ui/meters/grade-mark.tsx';
@@ -34,7 +34,7 @@ export function ExerciseColumn({ text }: StoryProps) {
   const words = useMessages();
   const group = useId();
   const sentence = (key: string): string =>
-    fillMetricTemplate(words, message(`exercise.${key}`) ?? '', readings, trial!.values);
+    fillReadingTemplate(words, message(`exercise.${key}`) ?? '', readings, trial!.values);
   const isAnswer = answers?.includes(chosen);
   return (
     <>
@@ -44,7 +44,7 @@ export function ExerciseColumn({ text }: StoryProps) {
           const result = (isRevealed || tried.includes(at)) && results[at];
           const figure = (key: string, name: string) =>
             result &&
-            fillMetricTemplate(
+            fillReadingTemplate(
               words,
               message(`exercise.${key}`) ?? `{${name}}`,
               readings,

@@ -1,6 +1,6 @@
 /** Preloads the system page's code and messages while the gallery is open, so that a system opens at once. */
 import type { Language } from '../../../engine/internal.ts';
-import { preload } from '../../../ui/kit/lazy.ts';
+import { preloadChunk } from '../../../ui/kit/lazy.ts';
 import { loadFlowTextAndFormatters } from '../../../ui/wording/use-flows.ts';
 import { loadSystemStage } from './load-stage.ts';
 
@@ -8,14 +8,14 @@ import { loadSystemStage } from './load-stage.ts';
 export async function preloadSystemPage(language: Language): Promise<void> {
   await Promise.allSettled([
     import('../sheet/system-panel.tsx'),
-    preload(loadSystemStage, language),
+    preloadChunk(loadSystemStage, language),
     import('../../../ui/mode/focus-selector.tsx'),
     import('../../../ui/mechanism/mechanism-view.tsx'),
     import('../../../ui/phones/flow-phone.tsx'),
     import('../../../ui/map/run/service-signs.ts'),
-    preload(loadFlowTextAndFormatters, language),
-    import('../../../ui/systems/system-words.ts').then(({ loadSystemWords }) =>
-      loadSystemWords(language),
+    preloadChunk(loadFlowTextAndFormatters, language),
+    import('../../../ui/systems/system-words.ts').then(({ loadSystemRewording }) =>
+      loadSystemRewording(language),
     ),
   ]);
 }

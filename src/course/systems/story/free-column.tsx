@@ -16,7 +16,7 @@ import { ModeDetails } from '../../../ui/mode/mode.tsx';
 import { Phones } from '../../../ui/phones/phones.tsx';
 import { useBreakpoint } from '../../../ui/kit/use-breakpoint.ts';
 import { StoryMeters } from '../../../ui/story/story-meters.tsx';
-import { useSystemColumns, useMeteredColumns } from '../../../ui/systems/columns.tsx';
+import { useSystemColumns, useColumnsShownAsMeters } from '../../../ui/systems/columns.tsx';
 import { SystemMeters } from '../../../ui/systems/system-meters.tsx';
 import { DecisionsLink } from '../decisions/decisions-link.tsx';
 import { FreePlayActions } from './free-actions.tsx';
@@ -31,7 +31,7 @@ export function FreePlayColumn({ text }: StoryProps) {
   const { record } = useShell().system!;
   const scenario = useApp((state) => state.scenario);
   const choices = useMemo(() => choiceControlForView(record, scenario), [record, scenario]);
-  const metered = useMeteredColumns();
+  const metered = useColumnsShownAsMeters();
   const isCompact = useBreakpoint('compact');
   useControlShortcuts(choices);
   return (

@@ -1,12 +1,12 @@
 import type { Language } from '../../../engine/internal.ts';
-import { preload } from '../../../ui/kit/lazy.ts';
+import { preloadChunk } from '../../../ui/kit/lazy.ts';
 import type { ValueSubject } from '../../../ui/text/datatypes/record.ts';
 import { loadStoryMessages } from './text/load.ts';
 
 export async function loadSystemStage(language: Language, subject?: ValueSubject) {
   const [stage] = await Promise.all([
     import('./system-stage.tsx'),
-    preload(loadStoryMessages, language, subject),
+    preloadChunk(loadStoryMessages, language, subject),
   ]);
   return { Column: stage.Column, Bar: stage.Bar };
 }

@@ -1,6 +1,6 @@
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { useLazy } from '../../../ui/kit/lazy.ts';
-import type { MainButtonAction } from '../../../ui/story/main-button.tsx';
+import type { AdvanceButtonAction } from '../../../ui/story/main-button.tsx';
 import { skipToNextDemoStep } from './demo-script.ts';
 import { openSystem } from './open-system.ts';
 import { demoAfter } from './story-order.ts';
@@ -10,7 +10,7 @@ import type { StoryMessages } from './text/en.ts';
 import type { ChunkLoader } from '../../../ui/kit/lazy.ts';
 import type { SystemTextsByName } from '../../../ui/systems/load-system.ts';
 import { systemItem } from '../../content/chapters.ts';
-import { hasEnded } from '../../path/marks.ts';
+import { hasReachedEnd } from '../../path/marks.ts';
 import { continueCourse } from '../../path/navigation.ts';
 import type { Storage } from '../../../app/state/storage.ts';
 import { builtInSystem } from '../../../engine/internal.ts';
@@ -26,7 +26,7 @@ const loadTexts: ChunkLoader<SystemTextsByName> = async (language) =>
  */
 function nextUnseen(storage: Storage, { nextSystem: first }: SystemRecord): string | undefined {
   let name = first;
-  while (name !== undefined && hasEnded(storage, systemItem(name))) {
+  while (name !== undefined && hasReachedEnd(storage, systemItem(name))) {
     name = builtInSystem(name)?.nextSystem;
     if (name === first) return undefined;
   }
@@ -37,7 +37,7 @@ function nextUnseen(storage: Storage, { nextSystem: first }: SystemRecord): stri
  * Returns the label and click handler of the main button on a system's page. The button leads
  * through the demos, the summary and the exercise, and then to the next system or course item.
  */
-export function useMainAction(text: StoryMessages): MainButtonAction {
+export function useMainAction(text: StoryMessages): AdvanceButtonAction {
   const { app, words } = useShell();
   const { story, system, current, pending, message, ...place } = useStory();
   const { isPredicting, prediction, predicted, isAtSummary, isAtExercise } = place;

@@ -20,7 +20,7 @@ export function focusOnDemo(
 /**
  * Shows the service and key of the `first` demo while the system's opening question is on screen.
  */
-export function focusOnQuestion({ actions }: App, system: SystemRecord, first: Demo): void {
+export function focusOnOpeningQuestion({ actions }: App, system: SystemRecord, first: Demo): void {
   // Some strategies switch to another service. The question shows the default run, in which that
   // service is idle. So if the demo has such a strategy, leave the shown service unchanged.
   const { strategies } = system.scenario;

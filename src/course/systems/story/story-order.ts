@@ -43,7 +43,7 @@ export const isFirstDemoOfChapter = (system: SystemRecord, { id }: Demo): boolea
  * Returns the prediction question to ask before `demo`, if there is one. The system's overall
  * prediction is always asked before the first demo, even if a later demo answers it.
  */
-export function predictionBefore(system: SystemRecord, demo: Demo) {
+export function predictionBeforeDemoOf(system: SystemRecord, demo: Demo) {
   if (system.prediction && demo.id === demoAfter(system, null)?.id)
     return { ...system.prediction, ask: 'prediction' };
   const own = predictionAnsweredBy(system, demo);

@@ -3,12 +3,12 @@ import type { App } from '../../../app/state/app.ts';
 import { readProgressMark, writeProgressMark } from '../../../app/persistence/marks.ts';
 import { mainDemos } from '../../../engine/internal.ts';
 import type { DemoInput, Demo } from '../../../engine/internal.ts';
-import { predictionBefore } from './story-order.ts';
+import { predictionBeforeDemoOf } from './story-order.ts';
 import { systemItem } from '../../content/chapters.ts';
 import type { CourseItem } from '../../content/chapters.ts';
 import {
   isLastOpenedItem,
-  markEnded,
+  markReachedEnd,
   advanceResumeIndex,
   readResumeIndex,
   predictedStorageKey,
@@ -36,13 +36,13 @@ export function demosWatchedBefore({ storage }: App, source: Source): readonly D
 }
 
 /** Saves that the learner has answered a prediction question. */
-export function recordPrediction({ storage }: App, source: Source): void {
+export function savePredictionMade({ storage }: App, source: Source): void {
   const item = courseItemOf(source);
   if (item) writeProgressMark(storage, predictedStorageKey(item));
 }
 
 /** Saves that the learner has watched `demo` to its end. */
-export function recordProgress(app: App, source: Source, demo: Demo): void {
+export function saveDemoWatched(app: App, source: Source, demo: Demo): void {
   const item = courseItemOf(source);
   const { system } = source;
   const main = mainDemos(system);
@@ -50,8 +50,8 @@ export function recordProgress(app: App, source: Source, demo: Demo): void {
   if (!item || app.player.isStepping) return;
   // If the system's main demos ask for predictions, the system counts as finished only once the
   // learner has answered at least one.
-  const asks = main.some((mainDemo) => predictionBefore(system, mainDemo));
+  const asks = main.some((mainDemo) => predictionBeforeDemoOf(system, mainDemo));
   const isEarned = !asks || readProgressMark(app.storage, predictedStorageKey(item)) !== null;
-  if (place === main.length) markEnded(app.storage, item, isEarned);
+  if (place === main.length) markReachedEnd(app.storage, item, isEarned);
   else advanceResumeIndex(app.storage, item, place);
 }

@@ -22,7 +22,7 @@ export const LATEST_QUESTION_TIME = 6_000_000;
  * demo starts, by which time the leaders have been elected. The result is capped at
  * `LATEST_QUESTION_TIME`.
  */
-export const questionTime = (first: Demo | undefined): number =>
+export const openingQuestionTime = (first: Demo | undefined): number =>
   Math.max(SCENARIO_START_TIME, Math.min(LATEST_QUESTION_TIME, (first?.from ?? 0) - 1000));
 
 export const freePlayStartTime = ({ from }: Demo): number =>
@@ -30,4 +30,4 @@ export const freePlayStartTime = ({ from }: Demo): number =>
 
 /** Returns true if the playhead is at the scenario's start or at the opening question. */
 export const isAtSystemStart = (system: SystemRecord, playhead: number): boolean =>
-  playhead <= SCENARIO_START_TIME || playhead === questionTime(demoAfter(system, null));
+  playhead <= SCENARIO_START_TIME || playhead === openingQuestionTime(demoAfter(system, null));

@@ -32,25 +32,25 @@ import { DemoPlanCache } from '../demo-plans.ts';
 import {
   demoScript,
   demoMomentsOf,
-  questionScript,
+  openingQuestionScript,
   seekDemoStep,
   seekDemoTime,
 } from './demo-script.ts';
 import type { PlannedDemo } from './demo-script.ts';
-import { demoAfter, isFirstDemoOfChapter, predictionBefore } from './story-order.ts';
+import { demoAfter, isFirstDemoOfChapter, predictionBeforeDemoOf } from './story-order.ts';
 import { NO_STORY_OPEN } from './story-state.ts';
 import type { StoryState } from './story-state.ts';
-import { freePlayStartTime, isAtSystemStart, questionTime } from './story-times.ts';
+import { freePlayStartTime, isAtSystemStart, openingQuestionTime } from './story-times.ts';
 import { ExerciseTrials } from '../trials.ts';
 import { systemItem } from '../../content/chapters.ts';
 import { readResumeIndex } from '../../path/marks.ts';
 import { requestedCourseItemStore } from '../../path/open-item.ts';
-import { focusOnDemo, focusOnQuestion } from './story-focus.ts';
+import { focusOnDemo, focusOnOpeningQuestion } from './story-focus.ts';
 import {
   demosWatchedBefore,
   wasOpenedFromCourse,
-  recordPrediction,
-  recordProgress,
+  savePredictionMade,
+  saveDemoWatched,
 } from './story-progress.ts';
 
 type OpenSystem = NonNullable<ShellContext['system']>;
@@ -186,7 +186,7 @@ class Story {
     const isIntroduced =
       isFirstDemoOfChapter(system, demo) &&
       `chapter.${chapterOf(system, demo.id)!.id}.setting` in text;
-    return isIntroduced || predictionBefore(system, demo) !== undefined;
+    return isIntroduced || predictionBeforeDemoOf(system, demo) !== undefined;
   }
 
   play(demo: Demo, asksFirst = false): void {
@@ -202,9 +202,12 @@ class Story {
 
   predict(option: number | null): void {
     const { source, latest, predicted } = this.store.getState();
-    const { ask } = predictionBefore(source!.system, latest ?? demoAfter(source!.system, null)!)!;
+    const { ask } = predictionBeforeDemoOf(
+      source!.system,
+      latest ?? demoAfter(source!.system, null)!,
+    )!;
     this.store.setState({ isPredicting: true, predicted: { ...predicted, [ask]: option } });
-    if (option !== null) recordPrediction(this.app, source!);
+    if (option !== null) savePredictionMade(this.app, source!);
   }
 
   /**
@@ -218,9 +221,9 @@ class Story {
     const demo = (isAtQuestion && latest) || demoAfter(system, latest);
     // Record the progress here too, because quick taps can skip to the ending before the player has
     // finished the last step.
-    if (current) recordProgress(this.app, source!, current.demo);
+    if (current) saveDemoWatched(this.app, source!, current.demo);
     if (demo && !isAtQuestion) this.introduce(demo);
-    else if (demo && !isPredicting && predictionBefore(system, demo)) this.predict(null);
+    else if (demo && !isPredicting && predictionBeforeDemoOf(system, demo)) this.predict(null);
     else if (demo) this.play(demo);
     else if (current && !isAtSummary) this.showSummary();
     else return false;
@@ -359,8 +362,8 @@ class Story {
 
   private showQuestion(first: Demo): void {
     const { actions } = this.app;
-    actions.seekAndPause(questionTime(first));
-    focusOnQuestion(this.app, this.store.getState().source!.system, first);
+    actions.seekAndPause(openingQuestionTime(first));
+    focusOnOpeningQuestion(this.app, this.store.getState().source!.system, first);
     // Hide the banner that a shared link shows. The banner would cover the main button, and would
     // lead the user to free play.
     this.app.store.setState({ sharedRun: null });
@@ -424,7 +427,7 @@ class Story {
       onPlay: () => this.play(demo),
       onWatched: () => {
         this.markWatched(planned);
-        recordProgress(app, store.getState().source!, demo);
+        saveDemoWatched(app, store.getState().source!, demo);
       },
       onExit() {
         store.setState({ current: null, isAtQuestion: false, isAtSummary: false });
@@ -440,7 +443,7 @@ class Story {
       pending: null,
       isAtQuestion: false,
     });
-    app.player.play((asksFirst ? questionScript : demoScript)(app, planned, hooks));
+    app.player.play((asksFirst ? openingQuestionScript : demoScript)(app, planned, hooks));
     store.setState({ isAtQuestion: asksFirst, isPredicting: false });
     if (asksFirst && !isFirstDemoOfChapter(system, demo)) this.predict(null);
     const next = demoAfter(system, demo);

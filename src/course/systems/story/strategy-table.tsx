@@ -1,5 +1,5 @@
 import { useId, useState } from 'react';
-import type { ScoreboardRow } from '../../../engine/internal.ts';
+import type { ScoreboardColumn } from '../../../engine/internal.ts';
 import type { SystemReadingValues } from '../../../ui/text/readings.ts';
 import { useShell } from '../../../ui/kit/context.ts';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
@@ -24,7 +24,7 @@ export interface StrategyRow {
 }
 
 interface StrategyTableProps extends StoryProps {
-  readonly columns: readonly ScoreboardRow[];
+  readonly columns: readonly ScoreboardColumn[];
   /**
    * True while the current row's values are still accumulating, whereas the other rows' values are
    * final.

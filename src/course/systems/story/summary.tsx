@@ -4,7 +4,7 @@
  */
 import { useState } from 'react';
 import { chaptersOf } from '../../../engine/internal.ts';
-import { fillMetricTemplate } from '../../../ui/text/readings.ts';
+import { fillReadingTemplate } from '../../../ui/text/readings.ts';
 import { useMessages } from '../../../ui/kit/context.ts';
 import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { useBreakpoint } from '../../../ui/kit/use-breakpoint.ts';
@@ -33,7 +33,7 @@ export function SystemSummary({ text }: StoryProps) {
           chapters.findIndex(({ id }) => id === last?.id),
         ),
   );
-  const answer = fillMetricTemplate(
+  const answer = fillReadingTemplate(
     useMessages(),
     message('answer') ?? '',
     system.readings,

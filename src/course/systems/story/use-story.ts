@@ -4,12 +4,12 @@ import { SECOND, chapterOf } from '../../../engine/internal.ts';
 import type { Micros } from '../../../engine/internal.ts';
 import { simTimeToMillis, formatSimTime } from '../../../ui/text/format.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
-import { systemMessage } from '../../../ui/choices/controls.ts';
+import { lookUpSystemText } from '../../../ui/choices/controls.ts';
 import { useValueHeldDuringSeek } from '../../../ui/story/use-on-screen.ts';
 import { formatStoryTime } from '../../../ui/systems/story-clock.ts';
 import { storyControllerOf } from './story.ts';
 import type { StoryMessages } from './text/en.ts';
-import { demoAfter, predictionBefore } from './story-order.ts';
+import { demoAfter, predictionBeforeDemoOf } from './story-order.ts';
 import { systemItem } from '../../content/chapters.ts';
 import { isLastOpenedItem } from '../../path/marks.ts';
 import { returnToOrigin } from '../../../app/state/origin.ts';
@@ -35,10 +35,10 @@ export function useStory() {
     system,
     demo,
     chapter: chapterOf(system, demo?.id ?? null),
-    prediction: demo && predictionBefore(system, demo),
+    prediction: demo && predictionBeforeDemoOf(system, demo),
     isPredicting: state.isAtQuestion && state.isPredicting && !state.isAtExercise,
     isFree: !state.isAtQuestion && !state.current,
-    message: (key: string) => systemMessage(shell, key),
+    message: (key: string) => lookUpSystemText(shell, key),
   };
 }
 

@@ -20,7 +20,7 @@ import {
   nextSuggestion,
 } from './presenter-navigation.ts';
 import { suggestionText } from './suggestions.ts';
-import { useStepText } from '../../../ui/time-line/axis/use-step-text.ts';
+import { useSteppedToEventText } from '../../../ui/time-line/axis/use-step-text.ts';
 import { inOpening, isScriptOver } from '../../../app/player/guided.ts';
 
 export function PresenterView() {
@@ -82,7 +82,7 @@ function StepCaption(props: {
   const { screen } = useShell();
   const context = useTimelineTextFromCatalogues(catalogues);
   const none = { before: text.begins, after: '' };
-  const stepped = useStepText({ ...context, text: { ...context.text, none } });
+  const stepped = useSteppedToEventText({ ...context, text: { ...context.text, none } });
   const guideCaption = useGuideCaption(text);
   const caption = guideCaption ?? stepped;
   useEffect(() => {

@@ -7,7 +7,7 @@
  */
 import { hasAnyFault } from '../../../app/run/fault-status.ts';
 import { BUILT_IN_SYSTEMS } from '../../content/systems/index.ts';
-import { MODES } from '../../../engine/internal.ts';
+import { SWITCHABLE_MODES } from '../../../engine/internal.ts';
 import type { Mode } from '../../../engine/internal.ts';
 import { OPENING_SECOND_MODE, currentMode } from '../../../app/run/main-service.ts';
 import { displayedDataOf } from '../../../app/run/focus.ts';
@@ -71,7 +71,7 @@ export function suggestionsFor(
   );
   const broken: readonly Suggestion[] = hasAnyFault(summary) ? [{ kind: 'repair' }] : [];
   // Add a suggestion that switches between CP and AP, unless runs are being compared side by side.
-  const mode = MODES.find(
+  const mode = SWITCHABLE_MODES.find(
     (candidate) =>
       (currentMode(state) === OPENING_SECOND_MODE) !== (candidate === OPENING_SECOND_MODE),
   );

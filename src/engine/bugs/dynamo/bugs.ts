@@ -1,5 +1,5 @@
 import { SECOND } from '../../model.ts';
-import type { KindName } from '../../datatypes/index.ts';
+import type { DataKindName } from '../../datatypes/index.ts';
 import type { DynamoBug } from '../../protocol/dynamo/types.ts';
 import { NO_FAULT_WEIGHTS, SLOW_DISK_MICROS } from '../bug.ts';
 import type { BugProfileOverrides, Bug } from '../bug.ts';
@@ -49,7 +49,7 @@ const MERGING = {
   service: { read: 'ONE', write: 'ONE' },
   weather: { cut: 30 },
 } as const satisfies BugProfileOverrides;
-const withDataType = (kind: KindName, bug: Bug): Bug => ({ ...bug, kind });
+const withDataType = (kind: DataKindName, bug: Bug): Bug => ({ ...bug, kind });
 
 const SERIAL = {
   service: { read: 'SERIAL', write: 'SERIAL', quorum: 'strict' },
@@ -58,7 +58,7 @@ const SERIAL = {
 /**
  * A profile for random runs in which every operation goes through Paxos, under all kinds of fault.
  */
-export const SERIAL_PROFILE: RandomRunProfile = {
+export const PAXOS_PROFILE: RandomRunProfile = {
   ...DEFAULT_PROFILE,
   ...SERIAL,
   modes: ['tunable'],

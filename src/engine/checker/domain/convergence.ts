@@ -12,10 +12,10 @@
  * The replicas count as converged only if all final reads come after every acknowledged add, get an
  * answer, and agree.
  */
-import { groupByKey, initialValueFor, operationsOf } from '../../history/recorded.ts';
+import { groupByKey, initialValueFor, recordedOperationsOf } from '../../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import type { Judgement } from '../judgement.ts';
-import { valueKeyOf } from '../steps.ts';
+import { toMapKey } from '../steps.ts';
 import { findCounterBreaches, MAX_TRACKED_SUMS } from './counter.ts';
 
 export interface ConvergenceBreach {
@@ -75,7 +75,7 @@ interface ConvergenceFindings {
  */
 export function judgeConvergence(history: RecordedHistory): ConvergenceJudgement {
   const { model, init, events } = history;
-  const operations = operationsOf(events);
+  const operations = recordedOperationsOf(events);
   const markedCalls = finalCallsIn(events);
   const isMarked = ({ call }: RecordedOperation): boolean => markedCalls.has(call);
   const found: ConvergenceBreach[] = [];
@@ -185,7 +185,7 @@ function checkSet(
   reads: Operations,
 ): ConvergenceFindings {
   const elements = new Map<unknown, ObservedSetElement>(
-    first.map((value) => [valueKeyOf(value), { value, firstAddIndex: -1, earliestWitness: null }]),
+    first.map((value) => [toMapKey(value), { value, firstAddIndex: -1, earliestWitness: null }]),
   );
   const recordWitness = (element: ObservedSetElement, by: RecordedOperation): void => {
     if (element.firstAddIndex >= 0 && by.end < (element.earliestWitness?.end ?? Infinity))
@@ -193,21 +193,21 @@ function checkSet(
   };
   for (const add of adds) {
     const { asked: value, call: firstAddIndex } = add;
-    if (!elements.has(valueKeyOf(value)))
-      elements.set(valueKeyOf(value), { value, firstAddIndex, earliestWitness: null });
-    recordWitness(elements.get(valueKeyOf(value))!, add);
+    if (!elements.has(toMapKey(value)))
+      elements.set(toMapKey(value), { value, firstAddIndex, earliestWitness: null });
+    recordWitness(elements.get(toMapKey(value))!, add);
   }
   const unexpected: ConvergenceBreach[] = [];
   for (const read of reads) {
     for (const value of read.answered as readonly unknown[]) {
-      const element = elements.get(valueKeyOf(value));
+      const element = elements.get(toMapKey(value));
       if (element && element.firstAddIndex < read.end) recordWitness(element, read);
       else unexpected.push({ kind: 'unexpected', read: read.index, source: null, value });
     }
   }
   const staleReadBreaches = (readsToCheck: Operations): ConvergenceBreach[] =>
     readsToCheck.flatMap(({ index: read, answered, call: began }) => {
-      const shown = new Set((answered as readonly unknown[]).map(valueKeyOf));
+      const shown = new Set((answered as readonly unknown[]).map(toMapKey));
       for (const [name, { value, firstAddIndex, earliestWitness }] of elements) {
         const isKnown =
           firstAddIndex < 0 || (earliestWitness !== null && earliestWitness.end < began);

@@ -4,7 +4,7 @@
  */
 
 import type { OperationRecord } from '../../history/history.ts';
-import { groupByKey, operationsOf } from '../../history/recorded.ts';
+import { groupByKey, recordedOperationsOf } from '../../history/recorded.ts';
 import type { RecordedHistory, RecordedOperation } from '../../history/recorded.ts';
 import type { Key } from '../../model.ts';
 import { toOperationRecords, isRegisterModel } from '../imported.ts';
@@ -64,7 +64,7 @@ export function judgeRecordedDomain(
   options: BankOptions = {},
 ): DomainJudgements {
   const { model, init, events } = history;
-  const operations = operationsOf(events);
+  const operations = recordedOperationsOf(events);
   const ids = judgeUniqueIds(operations);
   const idResults = ids.checked > 0 ? { uniqueIds: ids } : {};
   if (model === 'bank') {

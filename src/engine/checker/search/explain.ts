@@ -1,5 +1,5 @@
 /**
- * Builds the counterexample (`Witness`) for a history that is not linearizable. A counterexample
+ * Builds the counterexample (`ViolationWitness`) for a history that is not linearizable. A counterexample
  * names a minimal set of operations and blames one of them. It also lists the results that would
  * have been valid for the blamed operation.
  *
@@ -9,7 +9,7 @@
  */
 
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
-import type { Witness } from '../judgement.ts';
+import type { ViolationWitness } from '../judgement.ts';
 import { orderingCycleOf } from './cycle.ts';
 import {
   accessesOf,
@@ -36,7 +36,7 @@ export function* findWitness(
   model: RecordedModel,
   init: unknown,
   known: Operations,
-): LinearizabilityQueries<Witness | null> {
+): LinearizabilityQueries<ViolationWitness | null> {
   const sources = findSourceWrites(model, known);
   if (!sources) return null;
   const whole = new HistorySubset(

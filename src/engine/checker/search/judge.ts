@@ -11,7 +11,7 @@
  * minimal counterexample.
  */
 import type { RecordedHistory } from '../../history/recorded.ts';
-import type { Judgement, Witness } from '../judgement.ts';
+import type { Judgement, ViolationWitness } from '../judgement.ts';
 import type { Verdict } from '../verdict.ts';
 import { findWitness } from './explain.ts';
 import {
@@ -70,7 +70,7 @@ export class LinearizabilityJudge {
   private currentObject: PendingObject | null = null;
   private verdict: Verdict = 'unknown';
   private firstViolationIndex: number | null = null;
-  private witness: Witness | null = null;
+  private witness: ViolationWitness | null = null;
 
   constructor(history: RecordedHistory, options: JudgeOptions = {}) {
     this.history = history;

@@ -3,9 +3,9 @@
  * linearizability check that applies to each object.
  */
 
-import { groupByKey, operationsOf, initialValueFor } from '../../history/recorded.ts';
+import { groupByKey, recordedOperationsOf, initialValueFor } from '../../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../../history/recorded.ts';
-import { serialUnitsOf } from './reads-from.ts';
+import { atomicStepsOf } from './reads-from.ts';
 import { transactionOf } from '../steps.ts';
 import { CollectionMachine } from './collection-machine.ts';
 import {
@@ -45,7 +45,7 @@ const WHOLE_STATE_MODELS: ReadonlySet<RecordedModel> = new Set([
  * linearizable if the history of each object is (Herlihy & Wing 1990).
  */
 export function splitByObject({ model, events }: RecordedHistory): readonly ObjectHistory[] {
-  const operations = operationsOf(events);
+  const operations = recordedOperationsOf(events);
   const isOne = model === 'bank' && operations.length > 0;
   return isOne ? [operations] : [...groupByKey(operations).values()];
 }
@@ -110,7 +110,7 @@ function fastCheckFor(
     );
     return { ...transaction, microOperations };
   });
-  const units = serialUnitsOf(transactions, init);
+  const units = atomicStepsOf(transactions, init);
   if (units === 'ambiguous') return null;
   if (units === 'impossible') return new SearchFreeCheck(known.length, () => false);
   return new SerialOrderSearch(units, true);

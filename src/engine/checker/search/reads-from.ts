@@ -4,11 +4,11 @@
  */
 
 import { initialValueFor } from '../../history/recorded.ts';
-import { valueKeyOf } from '../steps.ts';
+import { toMapKey } from '../steps.ts';
 import type { RecordedTransaction } from '../steps.ts';
 
 /** A transaction, or a part of one, that the search orders as one atomic step. */
-export interface SerialUnit {
+export interface AtomicStep {
   /**
    * The transaction took effect between the event indices `invokeIndex` and `completeIndex`.
    * `completeIndex` is normally the index of its own completion. If another transaction read its
@@ -18,29 +18,29 @@ export interface SerialUnit {
   invokeIndex: number;
   completeIndex: number;
   /** The previous transaction of the same process, which must be ordered before this one. */
-  sessionPredecessor: SerialUnit | null;
+  sessionPredecessor: AtomicStep | null;
   /** The keys read, each with the transaction that wrote the value; `from` is null for the initial value. */
-  readonly reads: { readonly key: string; readonly from: SerialUnit | null }[];
+  readonly reads: { readonly key: string; readonly from: AtomicStep | null }[];
   readonly writtenKeys: readonly string[];
 }
 
 /**
- * Converts the transactions that took effect to `SerialUnit`s, in session order. Returns
+ * Converts the transactions that took effect to `AtomicStep`s, in session order. Returns
  * `ambiguous` if a read has several possible writers. Returns `impossible` if a read has no
  * possible writer, or if a transaction contradicts itself.
  */
-export function serialUnitsOf(
+export function atomicStepsOf(
   transactions: readonly RecordedTransaction[],
   init: unknown,
-): readonly SerialUnit[] | 'ambiguous' | 'impossible' {
+): readonly AtomicStep[] | 'ambiguous' | 'impossible' {
   const possible = transactions.filter(({ type }) => type !== 'fail');
-  const writers = new Map<string, Map<unknown, SerialUnit[]>>();
-  const latest = new Map<number | string, SerialUnit>();
+  const writers = new Map<string, Map<unknown, AtomicStep[]>>();
+  const latest = new Map<number | string, AtomicStep>();
   const units = possible.map(
-    ({ process, type, microOperations, invokeIndex, completeIndex }): SerialUnit => {
+    ({ process, type, microOperations, invokeIndex, completeIndex }): AtomicStep => {
       const left = new Map<string, unknown>();
       for (const { f, key, value } of microOperations)
-        if (f === 'w') left.set(key, valueKeyOf(value));
+        if (f === 'w') left.set(key, toMapKey(value));
       const unit = {
         invokeIndex,
         completeIndex,
@@ -51,7 +51,7 @@ export function serialUnitsOf(
       if (type === 'ok') latest.set(process, unit);
       for (const [key, name] of left) {
         let values = writers.get(key);
-        if (!values) writers.set(key, (values = new Map<unknown, SerialUnit[]>()));
+        if (!values) writers.set(key, (values = new Map<unknown, AtomicStep[]>()));
         const same = values.get(name);
         if (same) same.push(unit);
         else values.set(name, [unit]);
@@ -64,13 +64,13 @@ export function serialUnitsOf(
     const unit = units[at]!;
     const known = new Map<string, unknown>();
     for (const { f, key, value } of microOperations) {
-      const name = valueKeyOf(value);
+      const name = toMapKey(value);
       if (f === 'r' && known.has(key) && known.get(key) !== name) return 'impossible';
       if (f === 'r' && !known.has(key)) {
-        const sources: (SerialUnit | null)[] = (writers.get(key)?.get(name) ?? [])
+        const sources: (AtomicStep | null)[] = (writers.get(key)?.get(name) ?? [])
           .slice(0, 3)
           .filter((writer) => writer !== unit);
-        if (valueKeyOf(initialValueFor(init, key) ?? null) === name) sources.push(null);
+        if (toMapKey(initialValueFor(init, key) ?? null) === name) sources.push(null);
         const [from] = sources;
         if (from === undefined) return 'impossible';
         if (sources.length > 1) return 'ambiguous';
@@ -96,13 +96,13 @@ export function serialUnitsOf(
  * in order.
  */
 export function splitIntoSnapshotsAndCommits(
-  units: readonly SerialUnit[],
+  units: readonly AtomicStep[],
   isOrdered = false,
-): readonly SerialUnit[] {
+): readonly AtomicStep[] {
   const data = (key: string) => `data ${key}`;
   const lock = (key: string) => `lock ${key}`;
   const commits = new Map(
-    units.map((unit): [SerialUnit, SerialUnit] => {
+    units.map((unit): [AtomicStep, AtomicStep] => {
       const { invokeIndex, completeIndex, writtenKeys } = unit;
       return [
         unit,
@@ -118,7 +118,7 @@ export function splitIntoSnapshotsAndCommits(
   );
   return [...commits].flatMap(
     ([{ invokeIndex, completeIndex, sessionPredecessor, reads, writtenKeys }, commit]) => {
-      const snapshot: SerialUnit = {
+      const snapshot: AtomicStep = {
         invokeIndex,
         completeIndex: isOrdered ? completeIndex : invokeIndex,
         sessionPredecessor:

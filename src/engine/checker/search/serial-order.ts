@@ -10,7 +10,7 @@
  * out which choices caused the conflict, and learns a constraint that rules out their combination.
  * It then jumps back to the latest of those choices, as a SAT solver does.
  */
-import type { SerialUnit } from './reads-from.ts';
+import type { AtomicStep } from './reads-from.ts';
 import type { IncrementalSearch } from './incremental-search.ts';
 
 const NOBODY = -1;
@@ -94,7 +94,7 @@ export class SerialOrderSearch implements IncrementalSearch {
   private nodesExamined = 0;
 
   /** If `respectsRealTime` is set, the order must also respect real time. */
-  constructor(units: readonly SerialUnit[], respectsRealTime: boolean) {
+  constructor(units: readonly AtomicStep[], respectsRealTime: boolean) {
     this.nodes = nodesOf(units);
     this.respectsRealTime = respectsRealTime;
     this.isPlaced = new Uint8Array(units.length);
@@ -232,10 +232,10 @@ export class SerialOrderSearch implements IncrementalSearch {
   }
 }
 
-function nodesOf(units: readonly SerialUnit[]): readonly TransactionNode[] {
+function nodesOf(units: readonly AtomicStep[]): readonly TransactionNode[] {
   const sorted = units.toSorted((a, b) => a.completeIndex - b.completeIndex);
   const places = new Map(sorted.map((unit, at) => [unit, at]));
-  const placeOf = (unit: SerialUnit | null): number => (unit ? places.get(unit)! : NOBODY);
+  const placeOf = (unit: AtomicStep | null): number => (unit ? places.get(unit)! : NOBODY);
   const registers = new Map<string, Register>();
   const version = (register: Register, writer: number): Version => {
     return {

@@ -10,7 +10,7 @@ import type { RegisterEffect } from './registers.ts';
 
 type Operations = readonly RecordedOperation[];
 /** For each operation, the indices of the operations on which its result may depend. */
-export type SourceIndices = readonly (readonly number[])[];
+export type SourceWriteIndices = readonly (readonly number[])[];
 
 /** An operation's read or write of one register, or of one key in a transaction. */
 export interface KeyAccess extends RegisterEffect {
@@ -28,7 +28,10 @@ const MAX_COLLECTION_OPERATIONS = 3000;
  * Returns, for each operation, the writes on which its result may depend. Returns null if there are
  * too many operations.
  */
-export function findSourceWrites(model: RecordedModel, known: Operations): SourceIndices | null {
+export function findSourceWrites(
+  model: RecordedModel,
+  known: Operations,
+): SourceWriteIndices | null {
   if (known.length > MAX_OPERATIONS) return null;
   const last = Math.max(...known.map(({ end }) => end).filter((end) => end < Infinity));
   // If the last operation to complete has failed, treat its outcome as unknown (`info`). A read may
@@ -151,7 +154,7 @@ export function visibleWrites(
 function sourcesOfValues(
   known: Operations,
   accesses: readonly (readonly KeyAccess[])[],
-): SourceIndices {
+): SourceWriteIndices {
   const writes = new Map<string, ValueWrite[]>();
   for (const write of valueWritesOf(known, accesses)) {
     const ofKey = writes.get(write.key);

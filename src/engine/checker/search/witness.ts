@@ -6,7 +6,7 @@
  */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import { registerHistoryOf, registerEffectOf } from './registers.ts';
-import type { SourceIndices } from './sources.ts';
+import type { SourceWriteIndices } from './sources.ts';
 import { hasUniqueValues } from './unique.ts';
 
 type Operations = readonly RecordedOperation[];
@@ -33,13 +33,13 @@ export class HistorySubset {
   readonly operationIndexes: readonly number[];
   private readonly model: RecordedModel;
   private readonly allOperations: Operations;
-  private readonly readsFrom: SourceIndices;
+  private readonly readsFrom: SourceWriteIndices;
   private readonly chained: boolean;
 
   constructor(
     model: RecordedModel,
     allOperations: Operations,
-    readsFrom: SourceIndices,
+    readsFrom: SourceWriteIndices,
     operationIndexes: readonly number[],
     chained = isChained(model, allOperations),
   ) {

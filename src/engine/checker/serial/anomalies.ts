@@ -5,7 +5,7 @@
  * repeatable read and serializability rule out the same anomalies.
  */
 import type { CycleShape } from './cycles.ts';
-import { EDGE_KIND, ANTI_DEPENDENCIES, isAntiDependency } from './graph.ts';
+import { EDGE_KIND, ANTI_DEPENDENCY_MASK, isAntiDependency } from './graph.ts';
 import type { DependencyEdge, CycleFilter } from './graph.ts';
 
 /** The isolation levels, strongest first. Each level implies the next. */
@@ -81,8 +81,8 @@ function searchesOf(
   orders: number,
   permittingLevel?: IsolationLevel,
 ): CycleSearch[] {
-  const missed = rw | (orders & ANTI_DEPENDENCIES);
-  const writes = ww | (orders & ~ANTI_DEPENDENCIES);
+  const missed = rw | (orders & ANTI_DEPENDENCY_MASK);
+  const writes = ww | (orders & ~ANTI_DEPENDENCY_MASK);
   const flow = writes | wr;
   const all = writes | wr | missed;
   const rows = [

@@ -36,8 +36,8 @@ export const EDGE_KIND = {
   onward: 32,
 } as const;
 
-export const isAntiDependency = (kind: number): boolean => (kind & ANTI_DEPENDENCIES) !== 0;
-export const ANTI_DEPENDENCIES = EDGE_KIND.rw | EDGE_KIND.rwInTime | EDGE_KIND.rwInSession;
+export const isAntiDependency = (kind: number): boolean => (kind & ANTI_DEPENDENCY_MASK) !== 0;
+export const ANTI_DEPENDENCY_MASK = EDGE_KIND.rw | EDGE_KIND.rwInTime | EDGE_KIND.rwInSession;
 
 export interface DependencyEdge {
   readonly from: number;

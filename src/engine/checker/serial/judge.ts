@@ -21,7 +21,7 @@ import type { AnomalyName, CycleKind, IsolationLevel } from './anomalies.ts';
 import { CycleFinder } from './cycles.ts';
 import { DependencyGraph, EDGE_KIND, isAntiDependency } from './graph.ts';
 import type { BuiltDependencyGraph, DependencyEdge } from './graph.ts';
-import type { FoundAnomaly } from './list-append.ts';
+import type { FoundReadAnomaly } from './list-append.ts';
 import { versionsUpdatedBy } from '../steps.ts';
 import type { RecordedTransaction } from '../steps.ts';
 
@@ -59,7 +59,7 @@ export interface IsolationResult {
 
 /** What the checker derives from a history of lists or registers: anomalies and transaction dependencies. */
 export interface TransactionAnalysis {
-  readonly anomalies: readonly FoundAnomaly[];
+  readonly anomalies: readonly FoundReadAnomaly[];
   readonly isCommitted: Uint8Array;
   /** Versions that were written more than once, so a read of one cannot be traced to a single writer. */
   readonly duplicateWrites?: ReadonlySet<string>;

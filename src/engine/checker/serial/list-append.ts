@@ -10,11 +10,11 @@ import { initialValueFor } from '../../history/recorded.ts';
 import type { ReadAnomaly } from './anomalies.ts';
 import { EDGE_KIND, RangeEdgeBuilder } from './graph.ts';
 import type { DependencyGraph } from './graph.ts';
-import { valueKeyOf } from '../steps.ts';
+import { toMapKey } from '../steps.ts';
 import type { RecordedTransaction } from '../steps.ts';
 
 /** An anomaly that one read reveals by itself, without a dependency cycle. */
-export interface FoundAnomaly {
+export interface FoundReadAnomaly {
   readonly flaw: ReadAnomaly;
   /**
    * The indices of the transactions involved. The last transaction is the one whose result reveals
@@ -46,7 +46,7 @@ interface OwnAccesses {
 }
 
 export class ListAppendAnalysis {
-  readonly anomalies: FoundAnomaly[] = [];
+  readonly anomalies: FoundReadAnomaly[] = [];
   /** For each transaction, 1 if it is known to have committed. */
   readonly isCommitted: Uint8Array;
   /** False if an element was appended twice, which makes its writer ambiguous. */
@@ -67,7 +67,7 @@ export class ListAppendAnalysis {
   private noteDirtyUpdates({ elements, longestRead }: List): void {
     let failed = NOBODY;
     for (const value of longestRead) {
-      const by = elements.get(valueKeyOf(value))?.writer ?? NOBODY;
+      const by = elements.get(toMapKey(value))?.writer ?? NOBODY;
       const type = this.transactions[by]?.type;
       if (type === 'fail') failed = by;
       if (type !== 'ok' || failed === NOBODY) continue;
@@ -82,7 +82,7 @@ export class ListAppendAnalysis {
       const first = (initialValueFor(this.initialState, key) ?? []) as readonly unknown[];
       const elements = new Map(
         first.map((value, listIndex) => [
-          valueKeyOf(value),
+          toMapKey(value),
           { writer: NOBODY, isFinalAppend: true, listIndex },
         ]),
       );
@@ -103,8 +103,8 @@ export class ListAppendAnalysis {
       const element = { writer, isFinalAppend: true, listIndex: -1 };
       last.set(key, element);
       const { elements } = this.listOf(key);
-      if (elements.has(valueKeyOf(value))) this.hasUniqueAppends = false;
-      elements.set(valueKeyOf(value), element);
+      if (elements.has(toMapKey(value))) this.hasUniqueAppends = false;
+      elements.set(toMapKey(value), element);
     }
   }
 
@@ -140,7 +140,7 @@ export class ListAppendAnalysis {
     const { elements, longestRead } = list;
     const common = Math.min(returned.length, longestRead.length);
     for (let i = 0; i < common; i++) {
-      if (returned[i] === longestRead[i] || valueKeyOf(returned[i]) === valueKeyOf(longestRead[i]))
+      if (returned[i] === longestRead[i] || toMapKey(returned[i]) === toMapKey(longestRead[i]))
         continue;
       this.checkElements(by, list, returned, 0);
       const others = list.longestReader === NOBODY ? [] : [list.longestReader];
@@ -150,7 +150,7 @@ export class ListAppendAnalysis {
     if (returned.length <= longestRead.length) return true;
     this.checkElements(by, list, returned, longestRead.length);
     for (let place = longestRead.length; place < returned.length; place++) {
-      const element = elements.get(valueKeyOf(returned[place]));
+      const element = elements.get(toMapKey(returned[place]));
       if (!element) continue;
       if (element.listIndex < 0) element.listIndex = place;
       if (element.writer !== NOBODY && this.transactions[element.writer]!.type === 'info') {
@@ -171,12 +171,12 @@ export class ListAppendAnalysis {
     const isOwn = this.transactions[by]!.microOperations.some((step) => {
       const place =
         step.f === 'append' && step.key === key
-          ? list.elements.get(valueKeyOf(step.value))?.listIndex
+          ? list.elements.get(toMapKey(step.value))?.listIndex
           : undefined;
       return place !== undefined && place >= 0 && place < count;
     });
     if (isOwn) this.anomalies.push({ flaw: 'future-read', involvedTransactions: [by] });
-    const last = count > 0 ? list.elements.get(valueKeyOf(returned[count - 1])) : undefined;
+    const last = count > 0 ? list.elements.get(toMapKey(returned[count - 1])) : undefined;
     if (last && !last.isFinalAppend && last.writer !== by) {
       this.anomalies.push({ flaw: 'G1b', involvedTransactions: [last.writer, by] });
     }
@@ -195,7 +195,7 @@ export class ListAppendAnalysis {
   ): void {
     const seen = new Set<unknown>();
     for (let place = from; place < returned.length; place++) {
-      const name = valueKeyOf(returned[place]);
+      const name = toMapKey(returned[place]);
       const element = elements.get(name);
       if (!element) this.anomalies.push({ flaw: 'thin-air', involvedTransactions: [by] });
       else if (element.writer !== NOBODY && this.transactions[element.writer]!.type === 'fail') {
@@ -249,7 +249,7 @@ export class ListAppendAnalysis {
    * duplicate of an earlier one in the list.
    */
   private writerOf({ elements }: List, name: unknown, place: number): number {
-    const element = elements.get(valueKeyOf(name));
+    const element = elements.get(toMapKey(name));
     return element?.listIndex === place && this.isCommitted[element.writer]
       ? element.writer
       : NOBODY;
@@ -265,4 +265,4 @@ export class ListAppendAnalysis {
 }
 
 const isSame = (a: readonly unknown[], b: readonly unknown[]): boolean =>
-  a.length === b.length && a.every((value, place) => valueKeyOf(value) === valueKeyOf(b[place]));
+  a.length === b.length && a.every((value, place) => toMapKey(value) === toMapKey(b[place]));

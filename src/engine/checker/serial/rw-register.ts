@@ -10,10 +10,10 @@
  * exists only if the order of all versions is known (`hasTotalOrder`).
  */
 import { initialValueFor } from '../../history/recorded.ts';
-import type { FoundAnomaly } from './list-append.ts';
+import type { FoundReadAnomaly } from './list-append.ts';
 import { EDGE_KIND, RangeEdgeBuilder } from './graph.ts';
 import type { DependencyGraph } from './graph.ts';
-import { valueKeyOf } from '../steps.ts';
+import { toMapKey } from '../steps.ts';
 import type { RecordedTransaction } from '../steps.ts';
 
 const NOBODY = -1;
@@ -38,7 +38,7 @@ interface Register {
 }
 
 export class RwRegisterAnalysis {
-  readonly anomalies: FoundAnomaly[] = [];
+  readonly anomalies: FoundReadAnomaly[] = [];
   readonly isCommitted: Uint8Array;
   hasTotalOrder = true;
   /** The [key, value] pairs that were written more than once, each as a JSON string. */
@@ -60,7 +60,7 @@ export class RwRegisterAnalysis {
     let register = this.registers.get(key);
     if (!register) {
       const first = initialValueFor(this.initialState, key) ?? null;
-      const versions = new Map([[valueKeyOf(first), versionBy(NOBODY)]]);
+      const versions = new Map([[toMapKey(first), versionBy(NOBODY)]]);
       this.registers.set(key, (register = { versions, unwritten: new Map(), writers: [] }));
     }
     return register;
@@ -73,12 +73,12 @@ export class RwRegisterAnalysis {
       const { versions } = this.registerOf(key);
       const before = last.get(key);
       if (before) before.isFinalWrite = false;
-      const same = versions.get(valueKeyOf(value));
+      const same = versions.get(toMapKey(value));
       if (same) {
         same.isWrittenTwice = true;
         this.duplicateWrites.add(JSON.stringify([key, value]));
-      } else versions.set(valueKeyOf(value), versionBy(by));
-      last.set(key, versions.get(valueKeyOf(value))!);
+      } else versions.set(toMapKey(value), versionBy(by));
+      last.set(key, versions.get(toMapKey(value))!);
     }
   }
 
@@ -88,7 +88,7 @@ export class RwRegisterAnalysis {
       this.transactions[by]!.microOperations.filter(({ f }) => f === 'w').map(({ key }) => key),
     );
     for (const { f, key, value } of this.transactions[by]!.microOperations) {
-      const name = valueKeyOf(value);
+      const name = toMapKey(value);
       const before = known.has(key) ? known.get(key) : undefined;
       if (f === 'r' && before === undefined) {
         const version = this.versionRead(by, key, name);

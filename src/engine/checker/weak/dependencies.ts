@@ -5,7 +5,7 @@
  */
 import type { OrderEdge } from './cycle.ts';
 import type { SessionChains } from './partial-order.ts';
-import type { KeyValue, WeakModelTransaction } from './transactions.ts';
+import type { ValueOfKey, WeakModelTransaction } from './transactions.ts';
 
 /** The index of the imaginary transaction that wrote the initial values. */
 export const INITIAL_WRITER = -1;
@@ -28,7 +28,7 @@ export interface InvalidRead {
   readonly kind: 'thin-air' | 'intermediate' | 'own' | 'future';
   readonly reader: number;
   readonly key: string;
-  readonly value: KeyValue;
+  readonly value: ValueOfKey;
   readonly writer: number | null;
 }
 
@@ -74,7 +74,7 @@ export class SessionDependencies implements SessionChains {
   readonly invalidReads: InvalidRead[] = [];
   ambiguousReadCount = 0;
   private readonly transactions: readonly WeakModelTransaction[];
-  private readonly writesByKeyAndValue = new Map<string, Map<KeyValue, WrittenValue>>();
+  private readonly writesByKeyAndValue = new Map<string, Map<ValueOfKey, WrittenValue>>();
 
   constructor(transactions: readonly WeakModelTransaction[]) {
     this.transactions = transactions;
@@ -189,7 +189,7 @@ export class SessionDependencies implements SessionChains {
   }
 
   private readsOf(reader: number): ExternalRead[] {
-    const own = new Map<string, KeyValue>();
+    const own = new Map<string, ValueOfKey>();
     const reads: ExternalRead[] = [];
     for (const { f, key, value } of this.transactions[reader]!.accesses) {
       if (f === 'write') {

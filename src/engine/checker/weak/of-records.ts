@@ -5,7 +5,7 @@
 import type { OperationRecord } from '../../history/history.ts';
 import { INITIAL_VERSION_ID } from '../../model.ts';
 import type { VersionId } from '../../model.ts';
-import type { TransactionAccess, KeyValue, WeakModelTransaction } from './transactions.ts';
+import type { TransactionAccess, ValueOfKey, WeakModelTransaction } from './transactions.ts';
 
 export function transactionsOfRecords(records: readonly OperationRecord[]): WeakModelTransaction[] {
   return records.map((record) => {
@@ -45,4 +45,4 @@ function accessesOf({
   }
 }
 
-const held = (version: VersionId): KeyValue => (version === INITIAL_VERSION_ID ? null : version);
+const held = (version: VersionId): ValueOfKey => (version === INITIAL_VERSION_ID ? null : version);

@@ -7,7 +7,7 @@ import { OrderGraph, shortestPath } from './cycle.ts';
 import type { EdgeCycle, OrderEdge } from './cycle.ts';
 import { SessionDependencies, INITIAL_WRITER } from './dependencies.ts';
 import type { InvalidRead } from './dependencies.ts';
-import type { KeyValue, WeakModelTransaction } from './transactions.ts';
+import type { ValueOfKey, WeakModelTransaction } from './transactions.ts';
 
 /** Checks part of a history against a consistency model. Returns a dependency cycle, or null if the model holds. */
 export type SubsetCheck = (dependencies: SessionDependencies) => EdgeCycle | null;
@@ -89,7 +89,7 @@ export function subHistory(
   transactions: readonly WeakModelTransaction[],
   members: readonly number[],
 ): WeakModelTransaction[] {
-  const written = new Map<string, Set<KeyValue>>();
+  const written = new Map<string, Set<ValueOfKey>>();
   for (const member of members) {
     for (const { f, key, value } of transactions[member]!.accesses) {
       if (f === 'read') continue;

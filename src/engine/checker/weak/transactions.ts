@@ -4,12 +4,12 @@
  */
 
 /** The value of a key. Null stands for the initial value. */
-export type KeyValue = number | string | null;
+export type ValueOfKey = number | string | null;
 
 export interface TransactionAccess {
   readonly f: 'read' | 'write';
   readonly key: string;
-  readonly value: KeyValue;
+  readonly value: ValueOfKey;
 }
 
 export interface WeakModelTransaction {
@@ -33,10 +33,10 @@ export interface WeakModelTransaction {
 export type RecordedSessions = readonly (readonly (readonly (readonly [
   f: 'r' | 'w',
   key: number | string,
-  value: KeyValue,
+  value: ValueOfKey,
 ])[])[])[];
 
-export function transactionsOf(sessions: RecordedSessions): WeakModelTransaction[] {
+export function transactionsOfSessions(sessions: RecordedSessions): WeakModelTransaction[] {
   return sessions.flatMap((transactions, session) =>
     transactions.map((accesses) => ({
       accesses: accesses.map(([f, key, value]) => ({

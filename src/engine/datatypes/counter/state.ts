@@ -3,7 +3,7 @@
  * a merge takes the maximum per replica.
  */
 import type { ReplicaId } from '../../model.ts';
-import { countForReplica, maxCounts, totalOfCounts, addCounts } from '../record.ts';
+import { countForReplica, mergeCountsByMax, totalOfCounts, mergeCountsBySum } from '../record.ts';
 import type { ReplicaCounts } from '../record.ts';
 
 export interface PnCounter {
@@ -19,12 +19,12 @@ export const addToCounter = (
   amount: number,
 ): PnCounter =>
   amount < 0
-    ? { up, down: addCounts(down, [[replica, -amount]]) }
-    : { up: addCounts(up, [[replica, amount]]), down };
+    ? { up, down: mergeCountsBySum(down, [[replica, -amount]]) }
+    : { up: mergeCountsBySum(up, [[replica, amount]]), down };
 
 export const joinCounters = (a: PnCounter, b: PnCounter): PnCounter => ({
-  up: maxCounts(a.up, b.up),
-  down: maxCounts(a.down, b.down),
+  up: mergeCountsByMax(a.up, b.up),
+  down: mergeCountsByMax(a.down, b.down),
 });
 
 /**
@@ -32,8 +32,8 @@ export const joinCounters = (a: PnCounter, b: PnCounter): PnCounter => ({
  * they share are counted twice.
  */
 export const joinCountersBySumming = (a: PnCounter, b: PnCounter): PnCounter => ({
-  up: addCounts(a.up, b.up),
-  down: addCounts(a.down, b.down),
+  up: mergeCountsBySum(a.up, b.up),
+  down: mergeCountsBySum(a.down, b.down),
 });
 
 export const counterTotal = ({ up, down }: PnCounter): number =>

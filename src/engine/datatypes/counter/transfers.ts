@@ -5,7 +5,7 @@
  * them, and they cannot be spent twice.
  */
 import type { Micros, ReplicaId } from '../../model.ts';
-import { maxCounts, addCounts } from '../record.ts';
+import { mergeCountsByMax, mergeCountsBySum } from '../record.ts';
 import type { ReplicaCounts } from '../record.ts';
 
 export interface RightsTransfers {
@@ -51,7 +51,7 @@ export function recordRightsTransfer(
   amounts: ReplicaCounts,
 ): RightsTransfers {
   const more = amounts.map(([taker, amount]) => [giver * PAIRS + taker, amount] as const);
-  return { since, given: addCounts(givenSince(transfers, since), more) };
+  return { since, given: mergeCountsBySum(givenSince(transfers, since), more) };
 }
 
 export function joinTransfers(
@@ -59,5 +59,5 @@ export function joinTransfers(
   b: RightsTransfers | undefined,
 ): RightsTransfers | undefined {
   if (!a || !b || a.since !== b.since) return (a?.since ?? -1) > (b?.since ?? -1) ? a : b;
-  return { since: a.since, given: maxCounts(a.given, b.given) };
+  return { since: a.since, given: mergeCountsByMax(a.given, b.given) };
 }

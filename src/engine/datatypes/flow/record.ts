@@ -4,7 +4,7 @@
  * customer's payments are stored under one key, the address of the customer's account
  * (`service:name`).
  */
-import { CALL_IDS_PER_OPERATION, ordinalOf, parentOperation } from '../../model.ts';
+import { CALL_IDS_PER_OPERATION, ordinalOf, parentOperationId } from '../../model.ts';
 import type { Change, Content, ChangeFields, Json, Key, OperationId } from '../../model.ts';
 import { bankOf, actionFieldsOf, sizeLimitExceeded, paymentStepId } from '../record.ts';
 import type { ServiceCall, DataKind } from '../record.ts';
@@ -148,7 +148,7 @@ function advancePayment(
 function applyCallResult(table: FlowTable, seen: Content, result: ChangeFields): Content {
   const payments = paymentsOf(seen);
   const call = Number(result['of']);
-  const payment = paymentIn(seen, parentOperation(call));
+  const payment = paymentIn(seen, parentOperationId(call));
   const step = ordinalOf(call) % CALL_IDS_PER_OPERATION;
   // Ignore a result that no payment is waiting for. For a `pay-to` flow, return a rebuilt copy of
   // the content instead of `seen` itself. Returning `seen` would change the trace hashes of

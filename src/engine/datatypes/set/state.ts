@@ -7,7 +7,7 @@
  * yet otherwise.
  */
 import type { ReplicaId } from '../../model.ts';
-import { compareTags, countForReplica, maxCounts, isSameTag } from '../record.ts';
+import { compareTags, countForReplica, mergeCountsByMax, isSameTag } from '../record.ts';
 import type { ReplicaCounts, ChangeTag } from '../record.ts';
 
 export interface OrSet {
@@ -33,7 +33,7 @@ const sorted = (items: ReadonlyMap<string, readonly ChangeTag[]>): OrSet['items'
 /** Adds `item` to the set. `tag` uniquely identifies this add, and replaces the item's earlier tags. */
 export function addToOrSet(state: OrSet, item: string, tag: ChangeTag): OrSet {
   const items = new Map(state.items).set(item, [tag]);
-  return { items: sorted(items), heard: maxCounts(state.heard, [tag]) };
+  return { items: sorted(items), heard: mergeCountsByMax(state.heard, [tag]) };
 }
 
 /** Removes the tags of `item` that appear in `shown`, the state that the client saw. */
@@ -56,7 +56,7 @@ export function joinOrSets(a: OrSet, b: OrSet): OrSet {
     ];
     items.set(name, surviving.sort(compareTags));
   }
-  return { items: sorted(items), heard: maxCounts(a.heard, b.heard) };
+  return { items: sorted(items), heard: mergeCountsByMax(a.heard, b.heard) };
 }
 
 export const itemsOfOrSet = ({ items }: OrSet): string[] => items.map(([name]) => name);

@@ -45,7 +45,7 @@ const NONE: readonly VersionId[] = [];
 
 let searches = 0;
 
-export class Ancestry {
+export class VersionAncestry {
   private versions = new OperationMap<VersionNode>();
   private appearanceCount = 0;
   /** The versions that each session has seen, by key and then client. */
@@ -166,8 +166,8 @@ export class Ancestry {
     return [...missing];
   }
 
-  clone(): Ancestry {
-    const copy = new Ancestry();
+  clone(): VersionAncestry {
+    const copy = new VersionAncestry();
     copy.versions = this.versions.clone();
     copy.appearanceCount = this.appearanceCount;
     for (const [key, contexts] of this.seenBySession) copy.seenBySession.set(key, contexts.slice());

@@ -8,13 +8,13 @@ import type { History } from '../../history/recorder.ts';
 import type { FailAssertion, VersionId } from '../../model.ts';
 import type { LiveRunState } from '../world.ts';
 import type { ReplicaHoldings } from './holdings.ts';
-import type { LossList } from './loss-list.ts';
+import type { LostWriteList } from './loss-list.ts';
 import type { SuspectedLosses } from './suspects.ts';
 
 interface Meter {
   readonly holdings: ReplicaHoldings;
   readonly suspects: SuspectedLosses;
-  readonly losses: LossList;
+  readonly losses: LostWriteList;
   canBeLost(write: OperationRecord): boolean;
 }
 
@@ -22,11 +22,12 @@ interface Meter {
  * The assertions that the lost-write meter runs. `active` is null while assertions are switched
  * off.
  */
-export const meterAssertions: { active: ReturnType<typeof createMeterAssertions> | null } = {
-  active: null,
-};
+export const lostWriteAssertions: { active: ReturnType<typeof createLostWriteAssertions> | null } =
+  {
+    active: null,
+  };
 
-export const createMeterAssertions = (fail: FailAssertion) => ({
+export const createLostWriteAssertions = (fail: FailAssertion) => ({
   /** Checks the invariants just before the meter counts `write` as lost. */
   losing({ holdings, losses }: Meter, watched: LiveRunState, write: OperationRecord): void {
     const { id: version, op, outcome } = write;

@@ -8,7 +8,7 @@
  * client number that no real client has.
  */
 import { OperationMap } from '../../history/by-operation.ts';
-import { operationId } from '../../model.ts';
+import { packOperationId } from '../../model.ts';
 import type { ClientId, OperationId, Value, VersionId } from '../../model.ts';
 
 export class UpdateAttempts {
@@ -57,7 +57,7 @@ export class UpdateAttempts {
   }
 
   add(id: OperationId): VersionId {
-    const version = operationId(this.unusedClient, this.laterCount++);
+    const version = packOperationId(this.unusedClient, this.laterCount++);
     this.byOperation.set(id, [...this.of(id), version]);
     return version;
   }

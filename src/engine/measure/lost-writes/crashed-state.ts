@@ -3,7 +3,7 @@ import { OperationMap } from '../../history/by-operation.ts';
 import type { Slot } from '../../kernel/ports.ts';
 import { INITIAL_VERSION_ID } from '../../model.ts';
 import type { Key, VersionId } from '../../model.ts';
-import type { Ancestry } from './ancestry.ts';
+import type { VersionAncestry } from './ancestry.ts';
 
 type Held = ReadonlyMap<Key, VersionId>;
 
@@ -28,7 +28,7 @@ export class CrashedReplicaVersions {
   }
 
   /** Records which versions a replica lost in its crash. `has` holds the versions that it recovered on restart. */
-  recordLossesOnRestart(slot: Slot, has: Held, ancestry: Ancestry): void {
+  recordLossesOnRestart(slot: Slot, has: Held, ancestry: VersionAncestry): void {
     const had = this.heldAtCrash[slot] ?? NOTHING;
     this.heldAtCrash[slot] = NOTHING;
     for (const [key, version] of had) {

@@ -18,7 +18,7 @@
 import type { OperationRecord } from '../../history/history.ts';
 import type { PropagationTracker } from '../propagation.ts';
 import type { VersionTimestamps } from '../stamps.ts';
-import type { LiveRunState, World } from '../world.ts';
+import type { LiveRunState, IndexedScenario } from '../world.ts';
 import type { ReplicaHoldings } from './holdings.ts';
 import type { ModeSwitches } from './mode-switches.ts';
 
@@ -27,7 +27,11 @@ import type { ModeSwitches } from './mode-switches.ts';
  * to a CRDT, which merges all writes, and writes that went through a replicated log, which puts all
  * writes in one order.
  */
-export const canBeLost = (write: OperationRecord, world: World, switches: ModeSwitches): boolean =>
+export const canBeLost = (
+  write: OperationRecord,
+  world: IndexedScenario,
+  switches: ModeSwitches,
+): boolean =>
   write.outcome === 'ok' &&
   write.op.f !== 'read' &&
   !world.merges?.(write.service, write.op.key) &&

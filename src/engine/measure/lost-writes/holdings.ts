@@ -6,15 +6,15 @@
 import type { OperationRecord } from '../../history/history.ts';
 import type { Slot } from '../../kernel/ports.ts';
 import type { Key, VersionId } from '../../model.ts';
-import type { World } from '../world.ts';
-import { Ancestry } from './ancestry.ts';
+import type { IndexedScenario } from '../world.ts';
+import { VersionAncestry } from './ancestry.ts';
 import { UpdateAttempts } from './attempts.ts';
 import { CrashedReplicaVersions } from './crashed-state.ts';
 
 const NO_SLOTS: readonly Slot[] = [];
 
 export class ReplicaHoldings {
-  ancestry = new Ancestry();
+  ancestry = new VersionAncestry();
   attempts: UpdateAttempts;
   crashed = new CrashedReplicaVersions();
   /**
@@ -24,14 +24,14 @@ export class ReplicaHoldings {
   private slotsByService: ReadonlyMap<string, readonly Slot[]>;
   private bySlot: Map<Key, VersionId>[];
 
-  constructor({ slots, services, clientSlots }: World) {
+  constructor({ slots, services, clientSlots }: IndexedScenario) {
     this.attempts = new UpdateAttempts(clientSlots.length);
     this.bySlot = slots.map(() => new Map());
     const followed = services.filter(({ agreesBy }) => agreesBy === 'versions');
     this.slotsByService = new Map(followed.map((service) => [service.name, service.slots]));
   }
 
-  clone(world: World): ReplicaHoldings {
+  clone(world: IndexedScenario): ReplicaHoldings {
     const copy = new ReplicaHoldings(world);
     copy.ancestry = this.ancestry.clone();
     copy.attempts = this.attempts.clone();

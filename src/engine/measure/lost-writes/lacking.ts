@@ -26,7 +26,7 @@ import { INITIAL_VERSION_ID } from '../../model.ts';
 import type { VersionId } from '../../model.ts';
 import type { MissingWritesSummary } from '../measures.ts';
 import type { ReplicaHoldings } from './holdings.ts';
-import type { LossList } from './loss-list.ts';
+import type { LostWriteList } from './loss-list.ts';
 import type { ModeSwitches } from './mode-switches.ts';
 
 /** The confirmed writes of one key, in the order of their confirmation. */
@@ -96,7 +96,7 @@ const RECENT_ENTRIES = 6;
 
 export class MissingWritesFinder {
   private readonly holdings: ReplicaHoldings;
-  private readonly losses: LossList;
+  private readonly losses: LostWriteList;
   private readonly switches: ModeSwitches;
   private readonly rolledBack = new OperationMap<true>();
   private readonly keys: ServiceKeyMap<KeyState>;
@@ -108,7 +108,7 @@ export class MissingWritesFinder {
    */
   constructor(
     holdings: ReplicaHoldings,
-    losses: LossList,
+    losses: LostWriteList,
     switches: ModeSwitches,
     inherited: CacheSnapshot | null,
   ) {

@@ -12,7 +12,7 @@ import type { ReadonlyChunkedList } from '../../history/chunked-list.ts';
 import type { Key, OperationId, Request, VersionId } from '../../model.ts';
 import type { LostWrite } from '../measures.ts';
 
-export class LossList {
+export class LostWriteList {
   private retractions = 0;
   private reported = new ChunkedList<LostWrite>();
   private firstReports = new ChunkedList<LostWrite>();
@@ -105,8 +105,8 @@ export class LossList {
     }
   }
 
-  clone(): LossList {
-    const copy = new LossList();
+  clone(): LostWriteList {
+    const copy = new LostWriteList();
     copy.retractions = this.retractions;
     copy.reported = this.reported.clone();
     copy.firstReports = this.firstReports.clone();

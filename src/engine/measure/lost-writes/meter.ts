@@ -20,15 +20,15 @@ import type { MissingWritesSummary, LostWrite } from '../measures.ts';
 import type { PropagationTracker } from '../propagation.ts';
 import { VersionTimestamps } from '../stamps.ts';
 import { versionLookupFor } from '../world.ts';
-import type { LiveRunState, World } from '../world.ts';
-import { meterAssertions } from './assertions.ts';
+import type { LiveRunState, IndexedScenario } from '../world.ts';
+import { lostWriteAssertions } from './assertions.ts';
 import { canBeLost, judgeWriteLoss } from './definition.ts';
 import type { LossEvidence } from './definition.ts';
 import { ReplicaHoldings } from './holdings.ts';
 import { MissingWritesFinder } from './lacking.ts';
 import type { CacheSnapshot } from './lacking.ts';
 import { buildLostWrite } from './loss-cause.ts';
-import { LossList } from './loss-list.ts';
+import { LostWriteList } from './loss-list.ts';
 import { ModeSwitches } from './mode-switches.ts';
 import { operationsOnLosingBranches, findRolledBackWrites } from './rollbacks.ts';
 import { SuspectedLosses } from './suspects.ts';
@@ -36,10 +36,10 @@ import { SuspectedLosses } from './suspects.ts';
 const NONE: readonly VersionId[] = [];
 
 export class LostWriteMeter {
-  private readonly world: World;
+  private readonly world: IndexedScenario;
   holdings: ReplicaHoldings;
   suspects = new SuspectedLosses();
-  losses = new LossList();
+  losses = new LostWriteList();
   /** Each version's timestamp when it first appeared on a Dynamo replica. */
   stamps = new VersionTimestamps();
   private switches = new ModeSwitches();
@@ -63,7 +63,7 @@ export class LostWriteMeter {
    */
   private inheritedEntries: CacheSnapshot | null = null;
 
-  constructor(world: World, holdings = new ReplicaHoldings(world)) {
+  constructor(world: IndexedScenario, holdings = new ReplicaHoldings(world)) {
     this.world = world;
     this.holdings = holdings;
   }
@@ -315,7 +315,7 @@ export class LostWriteMeter {
       if (before !== undefined && !ancestry.isAncestor(before, version))
         this.suspectWithAncestors(before, history);
       this.reviewSuspects(version, key, slots);
-      meterAssertions.active?.stored(this, history, version, before);
+      lostWriteAssertions.active?.stored(this, history, version, before);
     }
     return newVersions;
   }
@@ -365,7 +365,7 @@ export class LostWriteMeter {
     if (verdict === 'undecided') return;
     this.suspects.remove(write.id, write.op.key);
     if (verdict === 'kept') return;
-    meterAssertions.active?.losing(this, evidence.watched, write);
+    lostWriteAssertions.active?.losing(this, evidence.watched, write);
     const loss = buildLostWrite(write, now, evidence, this.switches.timeOf(write.service), causes);
     this.losses.add(loss);
   }

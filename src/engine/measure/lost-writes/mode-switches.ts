@@ -14,11 +14,11 @@ import type { AgreementMethod, Key, Micros, OperationId, VersionId } from '../..
 import type { LostWrite } from '../measures.ts';
 import type { VersionTimestamps } from '../stamps.ts';
 import { versionLookupFor } from '../world.ts';
-import type { LiveRunState, World } from '../world.ts';
+import type { LiveRunState, IndexedScenario } from '../world.ts';
 import type { ReplicaHoldings } from './holdings.ts';
 import { replicasInCurrentMode, findRolledBackWrites } from './rollbacks.ts';
 
-type Service = World['services'][number];
+type Service = IndexedScenario['services'][number];
 
 /** The operations in each replica's log, in order. */
 type Logs = readonly (readonly OperationId[])[];

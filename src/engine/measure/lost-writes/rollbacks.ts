@@ -5,14 +5,14 @@
  */
 import type { OperationRecord } from '../../history/history.ts';
 import type { ReplicaView } from '../../kernel/ports.ts';
-import { INITIAL_VERSION_ID, parentOperation } from '../../model.ts';
+import { INITIAL_VERSION_ID, parentOperationId } from '../../model.ts';
 import type { Micros, OperationId } from '../../model.ts';
 import { branchRankOf, replicasOnSurvivingBranch } from '../branches.ts';
 import type { ServiceCallHop } from '../call-paths.ts';
 import type { LostWrite } from '../measures.ts';
-import type { LiveRunState, World } from '../world.ts';
+import type { LiveRunState, IndexedScenario } from '../world.ts';
 
-type Service = World['services'][number];
+type Service = IndexedScenario['services'][number];
 
 /**
  * Caches the `LostWrite` object of each rolled-back write. The Web Worker compares these objects by
@@ -55,7 +55,7 @@ export function operationsOnLosingBranches(service: Service, watched: LiveRunSta
   return all
     .filter((replica) => replica.state && !surviving.includes(replica))
     .flatMap((replica) => replica.protocol.branches?.operations(replica, 0) ?? [])
-    .map(parentOperation);
+    .map(parentOperationId);
 }
 
 /**

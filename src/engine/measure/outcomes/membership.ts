@@ -6,7 +6,7 @@
 import type { OperationRecord } from '../../history/history.ts';
 import { INITIAL_VERSION_ID } from '../../model.ts';
 import type { Micros } from '../../model.ts';
-import type { CauseKind, FoundViolation, LostWrite } from '../measures.ts';
+import type { ViolationCauseKind, FoundViolation, LostWrite } from '../measures.ts';
 import { isAnomaly, isAnsweredOutcome } from './judge.ts';
 import type { AnyRequest, RequestJudge } from './judge.ts';
 import type { WindowFaultKind, OutcomeWindow } from './types.ts';
@@ -24,13 +24,14 @@ const SEPARATING_FAULTS: readonly WindowFaultKind[] = [
  * For each cause of an anomaly, the faults that can produce it. The causes that are not listed also
  * occur in a healthy system.
  */
-const FAULTS_BY_CAUSE: Partial<Record<CauseKind | LostWrite['cause'], readonly WindowFaultKind[]>> =
-  {
-    cut: ['partition', 'cut', 'block'],
-    crash: ['crash'],
-    skew: ['skew'],
-    'lost-hint': SEPARATING_FAULTS,
-  };
+const FAULTS_BY_CAUSE: Partial<
+  Record<ViolationCauseKind | LostWrite['cause'], readonly WindowFaultKind[]>
+> = {
+  cut: ['partition', 'cut', 'block'],
+  crash: ['crash'],
+  skew: ['skew'],
+  'lost-hint': SEPARATING_FAULTS,
+};
 
 export const isDueInWindow = ({ since, until }: OutcomeWindow, dueAt: Micros): boolean =>
   dueAt >= since && (until === null || dueAt < until);

@@ -7,7 +7,7 @@
  * they do for the built-in protocols.
  */
 import { INITIAL_VERSION_ID } from '../../model.ts';
-import type { Input, StepEffects, Protocol, ReplicaId } from '../../model.ts';
+import type { ReplicaInput, StepEffects, Protocol, ReplicaId } from '../../model.ts';
 import { parseDeclaredRaftState, replicaLogOf } from './declaration.ts';
 import { getLoadedSandbox } from './load.ts';
 import { UserNodeApi } from './node.ts';
@@ -65,7 +65,7 @@ function boot(
  */
 function dispatch(
   state: CustomState,
-  input: Input<CustomTypes>,
+  input: ReplicaInput<CustomTypes>,
   out: StepEffects<CustomTypes>,
 ): readonly [HandlerName, ...string[]] | null {
   if (input.kind === 'started') return ['onStart'];

@@ -9,7 +9,7 @@
  */
 import { hashIntegers, hashText32 } from '../../causality/hash.ts';
 import { SECOND } from '../../model.ts';
-import type { HeldVersion, Input, Key, StepEffects, Reply } from '../../model.ts';
+import type { HeldVersion, ReplicaInput, Key, StepEffects, Reply } from '../../model.ts';
 import { LIMITS } from '../../validation/limits.ts';
 import { PROTOCOL_LIMITS } from './limits.ts';
 import { ProtocolError, badArgumentError, assertSizeWithinLimit } from './problem.ts';
@@ -18,10 +18,10 @@ import type { CustomConfig, CustomJournalRecord, CustomState, CustomTypes } from
 import {
   applyRequest,
   isNewerVersion,
-  parseRequest,
-  parseVersion,
+  parseUserRequest,
+  parseUserVersion,
   buildReplyForRequest,
-  versionJson,
+  userVersionJson,
   versionIdsInJson,
 } from './values.ts';
 
@@ -60,7 +60,7 @@ function timerNameFrom(given: unknown): string {
 
 export class UserNodeApi {
   private readonly state: CustomState;
-  private readonly input: Input<CustomTypes>;
+  private readonly input: ReplicaInput<CustomTypes>;
   private readonly config: CustomConfig;
   private readonly out: StepEffects<CustomTypes>;
   private readonly steady: number;
@@ -75,7 +75,7 @@ export class UserNodeApi {
 
   constructor(
     state: CustomState,
-    input: Input<CustomTypes>,
+    input: ReplicaInput<CustomTypes>,
     config: CustomConfig,
     out: StepEffects<CustomTypes>,
   ) {
@@ -106,11 +106,11 @@ export class UserNodeApi {
       case 'keys':
         return JSON.stringify([...state.store.keys()]);
       case 'get':
-        return versionJson(this.get(first));
+        return userVersionJson(this.get(first));
       case 'newer':
-        return String(isNewerVersion(parseVersion(first), parseVersion(second)));
+        return String(isNewerVersion(parseUserVersion(first), parseUserVersion(second)));
       case 'apply':
-        return versionJson(this.apply(first, second, third ?? 0));
+        return userVersionJson(this.apply(first, second, third ?? 0));
       case 'random': {
         const draw = [this.config.seed, state.self, this.steady, state.randomDraws++];
         return String(hashIntegers(draw) / 2 ** 32);
@@ -140,7 +140,7 @@ export class UserNodeApi {
       case 'reply':
         return this.respond(
           first,
-          buildReplyForRequest(parseRequest(first), this.versionFrom(second)),
+          buildReplyForRequest(parseUserRequest(first), this.versionFrom(second)),
         );
       case 'refuse':
         return this.respond(first, { outcome: 'failed', answeredBy: [] });
@@ -193,7 +193,7 @@ export class UserNodeApi {
   }
 
   private versionFrom(given: unknown): HeldVersion {
-    const version = parseVersion(given);
+    const version = parseUserVersion(given);
     if (version.value.derived !== undefined) this.warn('own-version', '');
     return version;
   }
@@ -213,15 +213,15 @@ export class UserNodeApi {
 
   private apply(request: unknown, version: unknown, time: unknown): HeldVersion {
     if (typeof time !== 'number') throw badArgumentError('time', time, 'time');
-    const parsed = parseRequest(request);
-    const base = parseVersion(version);
+    const parsed = parseUserRequest(request);
+    const base = parseUserVersion(version);
     const result = applyRequest(parsed, base, time, this.config.kindOf);
     if (result !== base) this.created.push(result);
     return result;
   }
 
   private respond(request: unknown, reply: Reply): void {
-    const { id, replica } = parseRequest(request);
+    const { id, replica } = parseUserRequest(request);
     if (replica !== this.state.self)
       throw new ProtocolError({ cause: 'wrong-replica', detail: String(replica) });
     const { answered } = this.state;

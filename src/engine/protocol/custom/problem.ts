@@ -1,4 +1,4 @@
-import type { Input, ReplicaId } from '../../model.ts';
+import type { ReplicaInput, ReplicaId } from '../../model.ts';
 import type { CustomTypes } from './types.ts';
 
 /**
@@ -89,7 +89,7 @@ const printable = (text: string): string => text.slice(0, DETAIL_MAX).replaceAll
  */
 export interface FailedStep {
   readonly replica: ReplicaId;
-  readonly input: Input<CustomTypes>;
+  readonly input: ReplicaInput<CustomTypes>;
 }
 
 /**

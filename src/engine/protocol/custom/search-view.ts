@@ -1,12 +1,12 @@
 import { ignoreFields } from '../search-view.ts';
-import type { SearchView } from '../search-view.ts';
+import type { StateComparison } from '../search-view.ts';
 
 /**
  * Defines how the search for bugs compares replica states, in order to skip states that it has
  * already explored. The user's own state and messages are JSON text, and are compared in full. The
  * engine's bookkeeping fields are ignored.
  */
-export const customSearchView: SearchView = {
+export const customStateComparison: StateComparison = {
   fields: {
     ...ignoreFields('printed', 'warnings', 'answered', 'declared', 'usage', 'work'),
     ...ignoreFields('changed', 'created', 'recordsSinceSnapshot'),
@@ -19,4 +19,4 @@ export const customSearchView: SearchView = {
  * mention of either word in a comment also matches, but a false positive only makes the search
  * slower.
  */
-export const readsClock = (source: string): boolean => /\b(now|random)\b/.test(source);
+export const mayDependOnClock = (source: string): boolean => /\b(now|random)\b/.test(source);

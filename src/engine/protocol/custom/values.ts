@@ -75,7 +75,7 @@ export function toUserRequest({ id, client, op }: Request, replica: ReplicaId): 
 }
 
 /** Validates a request object that the user's code passed back to the engine. */
-export function parseRequest(given: unknown): UserRequest {
+export function parseUserRequest(given: unknown): UserRequest {
   const request = (given ?? {}) as UserRequest;
   const { kind, amount, value, tag } = request;
   const isWhole =
@@ -124,7 +124,7 @@ function parseValue(field: string, data: number | null): Value {
  * - VALUE is the value of the replaced version.
  * - KEY is a hash of the key.
  */
-export function versionJson({ key, value, stamp, seen }: HeldVersion): string {
+export function userVersionJson({ key, value, stamp, seen }: HeldVersion): string {
   const fields = [valueField(value), seen && valueField(seen), seen?.data, checksum(key)];
   const body = `v${fields.join('_')}`;
   const tag = `${body}_${checksum(body)}`;
@@ -141,7 +141,7 @@ function parseTag(tag: unknown): readonly string[] | null {
  * Validates a version object that the user's code passed back, and converts it to the engine's
  * form.
  */
-export function parseVersion(given: unknown): HeldVersion {
+export function parseUserVersion(given: unknown): HeldVersion {
   const { key, value, time, tag } = fieldsOf(given);
   const [own = '', base, baseValue, keyHash] = parseTag(tag) ?? [];
   const isOfKey = typeof key === 'string' && keyHash === checksum(key);

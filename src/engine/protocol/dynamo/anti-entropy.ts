@@ -18,7 +18,7 @@ import { markAllDelivered } from './staleness-bounds.ts';
 import { recordPeerConfirmation } from './confirmed.ts';
 import { isAlive } from './failure-detector.ts';
 import { hintIdOf } from './hints.ts';
-import { applyVersion, isOwner, supersedes } from './store.ts';
+import { applyVersion, isOwner, wouldUpdate } from './store.ts';
 import type { DynamoMessage, DynamoStep, DynamoVersion } from './types.ts';
 
 /** The anti-entropy interval varies randomly by ±1/SPREAD of its length, so that replicas do not all start at once. */
@@ -90,7 +90,7 @@ export function onMerkleVersions(
   const newer = sharedWith(step, from).filter((mine) => {
     if (!message.leaves.includes(merkleLeafOf(mine.key))) return false;
     const their = theirs.get(mine.key);
-    return their === undefined || supersedes(mine, their, step.config);
+    return their === undefined || wouldUpdate(mine, their, step.config);
   });
   if (newer.length === 0) return;
   const { leaves } = message;

@@ -3,7 +3,7 @@
  * invariant is checked just before the change that could break it. The checks do not run while a
  * restart replays the journal, because a crash may legitimately lose changes that were not synced.
  */
-import { compareStamps, compareVersions } from '../../causality/stamp.ts';
+import { compareStamps, compareVersionsByStamp } from '../../causality/stamp.ts';
 import type { Stamp } from '../../causality/stamp.ts';
 import { dominates } from '../../causality/version-vector.ts';
 import type { FailAssertion, Key, ReplicaId } from '../../model.ts';
@@ -28,7 +28,7 @@ export function createDynamoAssertions(fail: FailAssertion) {
       const advances =
         before.merged && after.merged
           ? dominates(after.merged, before.merged)
-          : compareVersions(after, before) > 0;
+          : compareVersionsByStamp(after, before) > 0;
       if (advances) return;
       const values = { key: after.key, before: orderOf(before), after: orderOf(after) };
       broken(step, 'stored-version-never-goes-back', values);

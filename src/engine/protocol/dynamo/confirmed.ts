@@ -6,7 +6,7 @@
  * nothing. That is safe, because it can only overestimate the unreplicated changes.
  */
 import type { Content, Key, ReplicaId } from '../../model.ts';
-import { joinVersions, isCrdtVersion } from './crdt-versions.ts';
+import { joinCrdtVersions, isCrdtVersion } from './crdt-versions.ts';
 import { preferenceListOf } from './ring.ts';
 import type { DynamoStep, DynamoVersion } from './types.ts';
 
@@ -19,7 +19,7 @@ export function recordPeerConfirmation(
   if (!isCrdtVersion(version) || !config.kindOf(key).needsOthers) return;
   const known = state.knownPeerVersions.get(key) ?? config.members.map(() => null);
   const before = known[peer];
-  const all = before && isCrdtVersion(before) ? joinVersions(before, version, config) : version;
+  const all = before && isCrdtVersion(before) ? joinCrdtVersions(before, version, config) : version;
   state.knownPeerVersions.set(key, known.with(peer, all));
 }
 

@@ -16,7 +16,7 @@ import { scheduleHedge, cancelHedge } from './hedging.ts';
 import { findQuorumShortfall } from './levels.ts';
 import { isCrdtVersion } from './crdt-versions.ts';
 import { applyUpdateToVersion, applyUpdateToCrdt, newVersion } from './new-version.ts';
-import { placementOf, regionLookupFor, replicasToContact } from './placement.ts';
+import { keyPlacementOf, regionLookupFor, replicasToContact } from './placement.ts';
 import { findStaleReplicas, sendReadRepair } from './read-repair.ts';
 import { scheduleSpeculativeRetry, onReadAnswered } from './speculation.ts';
 import { isOwner, newestVersionOf, readableVersion } from './store.ts';
@@ -58,7 +58,7 @@ export function startRead(step: DynamoStep, request: Request): void {
   const { state, config, out } = step;
   const { key } = request.op;
   if (config.localUpdates && request.op.f === 'update' && tryLocalUpdate(step, request)) return;
-  const placement = placementOf(step, key);
+  const placement = keyPlacementOf(step, key);
   const { liveReplicas } = placement;
   const required = placement.required.read;
   const short = findQuorumShortfall(required, liveReplicas, regionLookupFor(config));

@@ -13,7 +13,7 @@ import { scheduleHedge } from './hedging.ts';
 import { storeHintIfWithinWindow } from './hinted-handoff.ts';
 import { isCrdtVersion } from './crdt-versions.ts';
 import { findQuorumShortfall } from './levels.ts';
-import { placementOf, regionLookupFor, replicasToContact } from './placement.ts';
+import { keyPlacementOf, regionLookupFor, replicasToContact } from './placement.ts';
 import { applyVersion, storeHint } from './store.ts';
 import { operationTimerName } from './timer-name.ts';
 import type {
@@ -39,7 +39,7 @@ export function startWrite(
   const { state, config, out } = step;
   const { key, value } = version;
   const operation = value.id;
-  const placement = placementOf(step, key);
+  const placement = keyPlacementOf(step, key);
   const {
     targets,
     ownersWithoutFallback,

@@ -3,7 +3,7 @@
  * compared by version vector and not by timestamp, and concurrent versions are merged.
  */
 import { hashIntegers } from '../../causality/hash.ts';
-import { compareVersions } from '../../causality/stamp.ts';
+import { compareVersionsByStamp } from '../../causality/stamp.ts';
 import {
   EMPTY_VERSION_VECTOR,
   advanceVector,
@@ -33,10 +33,14 @@ export const hasChangesMissingFrom = (a: CrdtVersion, b: CrdtVersion): boolean =
 export const hashVersionVector = (merged: VersionVector): number => hashIntegers(merged);
 
 /** Merges two versions of a CRDT into one that includes the changes of both. */
-export function joinVersions(a: CrdtVersion, b: CrdtVersion, config: DynamoConfig): CrdtVersion {
+export function joinCrdtVersions(
+  a: CrdtVersion,
+  b: CrdtVersion,
+  config: DynamoConfig,
+): CrdtVersion {
   if (!hasChangesMissingFrom(b, a)) return a;
   if (!hasChangesMissingFrom(a, b)) return b;
-  const latest = compareVersions(a, b) < 0 ? b : a;
+  const latest = compareVersionsByStamp(a, b) < 0 ? b : a;
   const merged = joinVectors(a.merged, b.merged);
   const content = config.kindOf(a.key).join!(a.value, b.value);
   return {

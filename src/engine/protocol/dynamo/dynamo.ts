@@ -45,7 +45,7 @@ import {
 } from './hinted-handoff.ts';
 import { onHedgeTimer } from './hedging.ts';
 import { cloneHints, emptyHintStore } from './hints.ts';
-import { withForwardedReplies, acceptForwardedRequest, tryForwardToOwner } from './forwarding.ts';
+import { withRepliesToForwarder, acceptForwardedRequest, tryForwardToOwner } from './forwarding.ts';
 import {
   clonePaxos,
   emptyPaxosState,
@@ -69,7 +69,7 @@ import {
   numericFieldsOf,
   mustNotBeDuplicated,
   overloadReplyTo,
-  servedOperationId,
+  operationIdOfMessage,
   processingTimeOf,
 } from './wire.ts';
 
@@ -129,7 +129,7 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
         return;
       }
     }
-    const out = withForwardedReplies(state, kernel);
+    const out = withRepliesToForwarder(state, kernel);
     const step: DynamoStep = { state, config, now: input.now, monotonicNow, out };
     switch (input.kind) {
       case 'started':
@@ -196,7 +196,7 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
   refusal: overloadReplyTo,
   once: mustNotBeDuplicated,
   carries: carriedVersionIds,
-  serves: servedOperationId,
+  serves: operationIdOfMessage,
   numbers: numericFieldsOf,
 
   responsible: (state, key) => isOwner(state, key, state.self),

@@ -5,7 +5,7 @@
  */
 import { createDelegatingEffects } from '../delegate-out.ts';
 import type { StepEffects, ReplicaId, Request } from '../../model.ts';
-import { placementOf, regionLookupFor } from './placement.ts';
+import { keyPlacementOf, regionLookupFor } from './placement.ts';
 import type { DynamoState, DynamoTypes, DynamoStep } from './types.ts';
 
 /**
@@ -15,7 +15,7 @@ import type { DynamoState, DynamoTypes, DynamoStep } from './types.ts';
  */
 export function tryForwardToOwner(step: DynamoStep, request: Request): boolean {
   if (!step.config.membersCoordinate) return false;
-  const { liveReplicas: everywhere } = placementOf(step, request.op.key);
+  const { liveReplicas: everywhere } = keyPlacementOf(step, request.op.key);
   // Under LOCAL_SERIAL, forward only within this region, since Paxos runs in the coordinator's region.
   const region = regionLookupFor(step.config);
   const live =
@@ -37,11 +37,11 @@ export function acceptForwardedRequest(
   { id }: Request,
 ): DynamoStep {
   step.state.passedOnBy.set(id, from);
-  return { ...step, out: withForwardedReplies(step.state, step.out) };
+  return { ...step, out: withRepliesToForwarder(step.state, step.out) };
 }
 
 /** Wraps `out` so that replies to forwarded requests go back to the forwarding replica. */
-export function withForwardedReplies(
+export function withRepliesToForwarder(
   state: DynamoState,
   out: StepEffects<DynamoTypes>,
 ): StepEffects<DynamoTypes> {

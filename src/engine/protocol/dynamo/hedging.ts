@@ -5,7 +5,7 @@
  */
 import type { OperationId, ReplicaId } from '../../model.ts';
 import { isAlive } from './failure-detector.ts';
-import { placementOf } from './placement.ts';
+import { keyPlacementOf } from './placement.ts';
 import { sendReadRepair } from './read-repair.ts';
 import { isOwner } from './store.ts';
 import type { CoordinatedOperation, DynamoStep } from './types.ts';
@@ -57,7 +57,7 @@ const unansweredReplicas = (
   key: string,
   answered: readonly ReplicaId[],
 ): ReplicaId[] =>
-  placementOf(step, key).liveReplicas.filter(
+  keyPlacementOf(step, key).liveReplicas.filter(
     (replica) => replica !== step.state.self && !answered.includes(replica),
   );
 

@@ -14,7 +14,7 @@ import {
 import { recordPeerConfirmation } from './confirmed.ts';
 import { isAlive } from './failure-detector.ts';
 import { hintIdOf } from './hints.ts';
-import { addHint, applyVersion, removeHints, storeHint } from './store.ts';
+import { addHintInMemory, applyVersion, removeHints, storeHint } from './store.ts';
 import type { DynamoStep, DynamoVersion } from './types.ts';
 
 /**
@@ -89,7 +89,7 @@ export function resendAllAfterRestart(step: DynamoStep): void {
     if (version.value.id === INITIAL_VERSION_ID) continue;
     trackUndelivered(step, version, BEFORE_ALL_WRITES);
     if (!config.hintedHandoff) continue;
-    for (const owner of state.peers) addHint(state, { owner, version, storedAt: now });
+    for (const owner of state.peers) addHintInMemory(state, { owner, version, storedAt: now });
   }
   for (const owner of state.peers) sendHints(step, owner);
 }

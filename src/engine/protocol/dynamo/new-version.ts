@@ -9,7 +9,7 @@ import { hasOnlyData, asSmallInteger } from '../../model.ts';
 import type { Content, Micros, Operation, Request } from '../../model.ts';
 import { dynamoAssertions } from './assertions.ts';
 import { peerContentsOf } from './confirmed.ts';
-import { withLocalChange, joinVersions } from './crdt-versions.ts';
+import { withLocalChange, joinCrdtVersions } from './crdt-versions.ts';
 import type { CrdtVersion } from './crdt-versions.ts';
 import { storedVersion } from './store.ts';
 import type { DynamoStep, DynamoVersion } from './types.ts';
@@ -87,7 +87,7 @@ export function applyUpdateToCrdt(
   read: CrdtVersion,
 ): CrdtVersion | ExceededLimit | null {
   const { state, config } = step;
-  const base = joinVersions(read, storedVersion(state, config, key) as CrdtVersion, config);
+  const base = joinCrdtVersions(read, storedVersion(state, config, key) as CrdtVersion, config);
   const { change: changing, join: joining, limited, needsOthers } = config.kindOf(key);
   // `request.shown` is the CRDT state that the client has already seen. It may not have reached
   // this replica yet, so merge it in.

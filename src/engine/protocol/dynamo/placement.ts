@@ -62,7 +62,7 @@ export function groupPeersByRegion(
  * Returns the live replicas that should receive a write, and the unreachable owners for which there
  * is no fallback replica.
  */
-export function placeReplicas(
+export function writePlacementOf(
   { owners, fallbacks }: PreferenceList,
   config: DynamoConfig,
   isUp: (replica: ReplicaId) => boolean,
@@ -82,7 +82,7 @@ export function placeReplicas(
  * Returns the replicas and quorums for an operation on `key`, given which replicas are believed to
  * be alive. The result is cached.
  */
-export function placementOf({ state, config }: DynamoStep, key: Key): KeyPlacement {
+export function keyPlacementOf({ state, config }: DynamoStep, key: Key): KeyPlacement {
   // Cached placements depend on the read and write consistency levels. A mode switch can change
   // those levels while keeping the replica's state, so clear the cache if the configuration has
   // changed.
@@ -99,7 +99,7 @@ export function placementOf({ state, config }: DynamoStep, key: Key): KeyPlaceme
 
 function placementNow(state: DynamoState, config: DynamoConfig, key: Key): KeyPlacement {
   const walk = preferenceListOf(state.ring, key);
-  const { targets, ownersWithoutFallback } = placeReplicas(walk, config, (replica) =>
+  const { targets, ownersWithoutFallback } = writePlacementOf(walk, config, (replica) =>
     isAlive(state, replica),
   );
   const nearest = nearestFirst(state, targets);

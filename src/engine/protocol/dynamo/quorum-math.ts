@@ -3,7 +3,7 @@ import type { Key, ReplicaId } from '../../model.ts';
 import type { ReadWriteAbility } from '../record.ts';
 import { pickMinimalQuorum, quorumRequirementFor, findQuorumShortfall } from './levels.ts';
 import type { ConsistencyLevel, RegionLookup, QuorumRequirement } from './levels.ts';
-import { placeReplicas, regionLookupFor, ringForConfig } from './placement.ts';
+import { writePlacementOf, regionLookupFor, ringForConfig } from './placement.ts';
 import { preferenceListOf } from './ring.ts';
 import type { PreferenceList } from './ring.ts';
 import type { DynamoConfig } from './types.ts';
@@ -24,7 +24,7 @@ export function readWriteAbilityOf(
   isUp: (replica: ReplicaId) => boolean,
 ): ReadWriteAbility {
   const region = regionLookupFor(config);
-  const live = placeReplicas(walk, config, isUp).targets.map(({ replica }) => replica);
+  const live = writePlacementOf(walk, config, isUp).targets.map(({ replica }) => replica);
   const can = (level: ConsistencyLevel): boolean =>
     findQuorumShortfall(
       quorumRequirementFor(level, walk.owners, region, region(coordinator)),

@@ -1,6 +1,6 @@
 import type { OperationId, ReplicaId } from '../../model.ts';
 import { isCrdtVersion } from './crdt-versions.ts';
-import { applyVersion, newestVersionOf, supersedes } from './store.ts';
+import { applyVersion, newestVersionOf, wouldUpdate } from './store.ts';
 import type { DynamoConfig, ReadAnswer, DynamoStep, DynamoVersion } from './types.ts';
 
 export function findStaleReplicas(
@@ -8,7 +8,7 @@ export function findStaleReplicas(
   config: DynamoConfig,
 ): { readonly newest: DynamoVersion; readonly stale: readonly ReplicaId[] } {
   const beats = (a: DynamoVersion, b: DynamoVersion): boolean =>
-    config.bug === 'repair-writes-older' ? supersedes(b, a, config) : supersedes(a, b, config);
+    config.bug === 'repair-writes-older' ? wouldUpdate(b, a, config) : wouldUpdate(a, b, config);
   const versions = answers.map(({ version }) => version);
   const newest = versions.some(isCrdtVersion)
     ? newestVersionOf(versions, config)

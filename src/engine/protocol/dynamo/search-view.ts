@@ -2,26 +2,26 @@ import type { Stamp } from '../../causality/stamp.ts';
 import type { VersionVector } from '../../causality/version-vector.ts';
 import type { Key, Micros, OperationId } from '../../model.ts';
 import { ignoreFields, toSortedItemTexts } from '../search-view.ts';
-import type { SearchView, SearchViewContext } from '../search-view.ts';
+import type { StateComparison, StateComparisonContext } from '../search-view.ts';
 import { ballotTime } from './paxos/ballot.ts';
 import type { Ballot } from './paxos/ballot.ts';
 import type { CoordinatedOperation, DynamoMessage, DynamoState } from './types.ts';
 
-const vector = (times: VersionVector, { order }: SearchViewContext) => times.map(order);
-const ballot = (value: Ballot, { order }: SearchViewContext) => [
+const vector = (times: VersionVector, { order }: StateComparisonContext) => times.map(order);
+const ballot = (value: Ballot, { order }: StateComparisonContext) => [
   order(ballotTime(value)),
   value[1],
 ];
 
 const byKey =
-  <Value>(view: (value: Value, context: SearchViewContext) => unknown) =>
-  (values: ReadonlyMap<Key, Value>, context: SearchViewContext) =>
+  <Value>(view: (value: Value, context: StateComparisonContext) => unknown) =>
+  (values: ReadonlyMap<Key, Value>, context: StateComparisonContext) =>
     toSortedItemTexts(
       Array.from(values, ([key, value]) => [key, view(value, context)]),
       context,
     );
 
-const mayTimeOutOrResend = ({ mayTimeOut, mayResend }: SearchViewContext): boolean =>
+const mayTimeOutOrResend = ({ mayTimeOut, mayResend }: StateComparisonContext): boolean =>
   mayTimeOut || mayResend;
 
 /**
@@ -64,7 +64,7 @@ function awaitedIn({ coordinations, paxos, placementConfig }: DynamoState): stri
  * Defines how the search for bugs compares the states of Dynamo replicas, in order to skip states
  * that it has already explored.
  */
-export const dynamoSearchView: SearchView = {
+export const dynamoStateComparison: StateComparison = {
   fields: {
     // Ignore constants, caches, and fields that are only used for display.
     ...ignoreFields('ring', 'peers', 'placements', 'placementConfig', 'changedKeys', 'raisedStamp'),

@@ -8,7 +8,7 @@
  */
 import type { Micros, OperationId } from '../../model.ts';
 import { findQuorumShortfall } from './levels.ts';
-import { placementOf, regionLookupFor } from './placement.ts';
+import { keyPlacementOf, regionLookupFor } from './placement.ts';
 import { sendReadRepair } from './read-repair.ts';
 import { isOwner } from './store.ts';
 import type { CoordinatedOperation, DynamoConfig, ReadLatencyStats, DynamoStep } from './types.ts';
@@ -79,7 +79,7 @@ function askOneMore(
   const unmet = reading.required.filter(
     (share) => findQuorumShortfall([share], readFrom, region) !== null,
   );
-  const next = placementOf(step, op.key).liveReplicas.find(
+  const next = keyPlacementOf(step, op.key).liveReplicas.find(
     (replica) =>
       !reading.askedReplicas.includes(replica) &&
       unmet.some((share) => share.region === null || share.region === region(replica)),
@@ -107,7 +107,7 @@ function repairOthers(
 ): void {
   const { state } = step;
   const { key } = request.op;
-  const others = placementOf(step, key).liveReplicas.filter(
+  const others = keyPlacementOf(step, key).liveReplicas.filter(
     (replica) =>
       replica !== state.self && !readFrom.includes(replica) && isOwner(state, key, replica),
   );

@@ -10,7 +10,7 @@
  * keys, and that no replica loses an acknowledged write.
  */
 import type { Micros, ReplicaId } from '../../model.ts';
-import { supersedes } from './store.ts';
+import { wouldUpdate } from './store.ts';
 import type {
   UndeliveredVersion,
   DynamoConfig,
@@ -49,7 +49,7 @@ export function markDelivered(
     (entry) =>
       entry.owner !== owner ||
       entry.version.key !== version.key ||
-      supersedes(entry.version, version, config),
+      wouldUpdate(entry.version, version, config),
   );
 }
 

@@ -4,7 +4,7 @@
  * the journal.
  */
 
-import { INITIAL_STAMP, compareVersions } from '../../causality/stamp.ts';
+import { INITIAL_STAMP, compareVersionsByStamp } from '../../causality/stamp.ts';
 import { EMPTY_VERSION_VECTOR, dominates, joinVectors } from '../../causality/version-vector.ts';
 import { INITIAL_VERSION_ID, withItemAppended } from '../../model.ts';
 import type { Content, Key, ReplicaId } from '../../model.ts';
@@ -14,7 +14,7 @@ import { dropHints, findMatchingHint, putHint } from './hints.ts';
 import {
   INITIAL_CRDT_METADATA,
   hasChangesMissingFrom,
-  joinVersions,
+  joinCrdtVersions,
   isCrdtVersion,
 } from './crdt-versions.ts';
 import { preferenceListOf } from './ring.ts';
@@ -48,9 +48,9 @@ export function initialVersion(config: DynamoConfig, key: Key): DynamoVersion {
  * Returns true if `a` beats `b` under last-write-wins. For a CRDT, returns true if `a` has a change
  * that `b` lacks.
  */
-export function supersedes(a: DynamoVersion, b: DynamoVersion, config: DynamoConfig): boolean {
+export function wouldUpdate(a: DynamoVersion, b: DynamoVersion, config: DynamoConfig): boolean {
   if (isCrdtVersion(a) && isCrdtVersion(b)) return hasChangesMissingFrom(a, b);
-  const order = compareVersions(a, b);
+  const order = compareVersionsByStamp(a, b);
   if (config.bug === 'lww-keeps-older') return order < 0;
   return order > 0;
 }
@@ -60,8 +60,9 @@ export function newestVersionOf(
   config: DynamoConfig,
 ): DynamoVersion {
   return versions.reduce((best, version) => {
-    if (isCrdtVersion(best) && isCrdtVersion(version)) return joinVersions(best, version, config);
-    return supersedes(version, best, config) ? version : best;
+    if (isCrdtVersion(best) && isCrdtVersion(version))
+      return joinCrdtVersions(best, version, config);
+    return wouldUpdate(version, best, config) ? version : best;
   });
 }
 
@@ -93,9 +94,9 @@ export function applyVersion(
   const { key } = version;
   const current = storedVersion(state, config, key);
   if (isCrdtVersion(current) && isCrdtVersion(version))
-    return storeJoined(step, joinVersions(current, version, config));
-  if (compareVersions(current, version) === 0) return;
-  const wins = overwritesNewer || supersedes(version, current, config);
+    return storeJoined(step, joinCrdtVersions(current, version, config));
+  if (compareVersionsByStamp(current, version) === 0) return;
+  const wins = overwritesNewer || wouldUpdate(version, current, config);
   const winner = wins ? version : current;
   const dropped = wins ? current : version;
   const knew = recordSeen(state, version);
@@ -150,16 +151,16 @@ export function storeHint(step: DynamoStep, absent: ReplicaId, version: DynamoVe
       : absent;
   const { id } = version.value;
   const known = findMatchingHint(state.hints, owner, version);
-  if (known !== undefined && !supersedes(version, known.version, config)) return;
+  if (known !== undefined && !wouldUpdate(version, known.version, config)) return;
   const winner = known ? newestVersionOf([known.version, version], config) : version;
   const hint: Hint = { owner, version: winner, storedAt: now };
-  addHint(state, hint);
+  addHintInMemory(state, hint);
   out.persist({ kind: 'hint-stored', hint }, config.commitLog === 'batch');
   out.note({ kind: 'hint-stored', owner, key: version.key, version: id });
 }
 
 /** Adds a hint to the replica's in-memory state, without journaling it. */
-export function addHint(state: DynamoState, hint: Hint): void {
+export function addHintInMemory(state: DynamoState, hint: Hint): void {
   putHint(state.hints, hint);
   recordSeen(state, hint.version);
 }
@@ -183,7 +184,7 @@ export function replayJournalRecord(state: DynamoState, record: DynamoJournalRec
       recordSeen(state, record.version);
       return;
     case 'hint-stored':
-      addHint(state, record.hint);
+      addHintInMemory(state, record.hint);
       return;
     case 'hints-removed':
       dropHints(state.hints, record.owner, record.ids);

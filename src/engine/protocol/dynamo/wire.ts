@@ -7,7 +7,7 @@ import type { MessageClass, Micros, OperationId, VersionId } from '../../model.t
 import { isPaxosMessage } from './paxos/types.ts';
 import {
   PAXOS_MESSAGE_CLASSES,
-  isStoredByReceiver,
+  mayCarryCommittedValue,
   paxosVersionsIn,
   paxosMessageSizeInWords,
 } from './paxos/wire.ts';
@@ -92,7 +92,7 @@ export function carriedVersionIds(message: DynamoMessage): readonly VersionId[] 
   if (kind === 'copy') return [message.version.value.id];
   if (kind === 'heartbeat' || kind === 'read-reply') return NO_IDS;
   const versions = versionsIn(message);
-  if (versions.length === 0 || (isPaxosMessage(message) && !isStoredByReceiver(message)))
+  if (versions.length === 0 || (isPaxosMessage(message) && !mayCarryCommittedValue(message)))
     return NO_IDS;
   return versions.map(({ value }) => value.id);
 }
@@ -101,7 +101,7 @@ export function carriedVersionIds(message: DynamoMessage): readonly VersionId[] 
  * Returns the id of the client operation on whose behalf `message` is sent, or 0 for background
  * traffic.
  */
-export function servedOperationId(message: DynamoMessage): OperationId {
+export function operationIdOfMessage(message: DynamoMessage): OperationId {
   // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- the rest are Paxos messages
   switch (message.kind) {
     case 'read-request':

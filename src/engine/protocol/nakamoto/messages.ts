@@ -1,8 +1,8 @@
 import type { OperationId, Request } from '../../model.ts';
-import type { LedgerBlock, BlockId, Transaction } from '../state-machine/blocks.ts';
+import type { LedgerBlock, BlockId, TransactionMessage } from '../state-machine/blocks.ts';
 
 export type NakamotoMessage =
-  | Transaction
+  | TransactionMessage
   /** Carries a newly mined block, or the blocks requested by `get-blocks`, oldest first. */
   | { readonly kind: 'blocks'; readonly blocks: readonly LedgerBlock[] }
   /**

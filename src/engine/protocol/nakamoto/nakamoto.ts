@@ -11,7 +11,7 @@
  */
 import type {
   LogBranchInspector,
-  Input,
+  ReplicaInput,
   MessageClass,
   Micros,
   OperationId,
@@ -310,7 +310,7 @@ function invoke(state: NakamotoState, request: Request, out: StepEffects<Nakamot
 
 function step(
   state: NakamotoState,
-  input: Input<NakamotoTypes>,
+  input: ReplicaInput<NakamotoTypes>,
   config: NakamotoConfig,
   out: StepEffects<NakamotoTypes>,
 ) {

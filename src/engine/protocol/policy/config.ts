@@ -42,7 +42,7 @@ export interface PolicyConfig {
 }
 
 /** Returns the policy's rules that are not switched off. */
-export const activeRules = (policy: PolicySettings | undefined): readonly PolicyRule[] =>
+export const enabledPolicyRules = (policy: PolicySettings | undefined): readonly PolicyRule[] =>
   policy && !policy.off ? policy.rules.filter(({ off }) => !off) : [];
 
 /**
@@ -52,7 +52,7 @@ export const activeRules = (policy: PolicySettings | undefined): readonly Policy
  */
 export const healthCheckInterval = (policy: PolicySettings | undefined): Micros =>
   Math.min(
-    ...activeRules(policy).map(({ when }) =>
+    ...enabledPolicyRules(policy).map(({ when }) =>
       when?.silent === undefined ? Infinity : Math.ceil((when.silentAfter ?? SILENT_AFTER) / 3),
     ),
   );
@@ -86,7 +86,7 @@ export function policyConfig(
       actions: { ...actions, ...(members && { members: replicaIdsOnHosts(hosts, members) }) },
     };
   };
-  const rules = activeRules(policy)
+  const rules = enabledPolicyRules(policy)
     .filter((rule) => rule.hosts?.includes(hosts[self]!) ?? true)
     .map(resolve);
   return {

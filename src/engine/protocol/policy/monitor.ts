@@ -39,13 +39,13 @@ const intervalFrom = (since: Micros): MonitorInterval => ({
  * Creates a replica's monitor at startup. Every peer is treated as if a message from it had just
  * arrived.
  */
-export const startMonitor = (replicas: number, now: Micros): PolicyMonitor => ({
+export const createPolicyMonitor = (replicas: number, now: Micros): PolicyMonitor => ({
   intervals: [intervalFrom(now)],
   heardAt: Array.from({ length: replicas }, () => now),
   pendingRequestTimes: Array.from({ length: replicas }, () => new Map()),
 });
 
-export const cloneMonitor = ({
+export const clonePolicyMonitor = ({
   intervals,
   heardAt,
   pendingRequestTimes,

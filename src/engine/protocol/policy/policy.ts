@@ -8,7 +8,7 @@
  * protocol does. Its state is not persisted, so a restarted replica has no active rule.
  */
 import type {
-  Input,
+  ReplicaInput,
   Micros,
   StepEffects,
   Protocol,
@@ -19,7 +19,7 @@ import { createDelegatingEffects } from '../delegate-out.ts';
 import type { ProtocolRecord } from '../record.ts';
 import { policyConfig } from './config.ts';
 import type { PolicyConfig } from './config.ts';
-import { chooseRule, cloneMonitor, startMonitor } from './monitor.ts';
+import { chooseRule, clonePolicyMonitor, createPolicyMonitor } from './monitor.ts';
 import { countClientRequest, recordPeerReply, recordPeerRequest } from './monitor.ts';
 import type { PolicyMonitor } from './monitor.ts';
 import type { HealthCheck, PolicyNote, ActivePolicyRule } from './notes.ts';
@@ -87,7 +87,7 @@ function commandFor(
   state: State,
   now: Micros,
   steady: Micros,
-): Input<ProtocolTypes> | undefined {
+): ReplicaInput<ProtocolTypes> | undefined {
   const { self, rule } = state.policy;
   if (!rule?.takeover)
     return rule?.members && { kind: 'configure', now, steady, members: rule.members };
@@ -140,13 +140,18 @@ export function createPolicyWrapper(
     return effects;
   };
 
-  function step(state: State, input: Input<ProtocolTypes>, base: object, out: Effects): void {
+  function step(
+    state: State,
+    input: ReplicaInput<ProtocolTypes>,
+    base: object,
+    out: Effects,
+  ): void {
     const { policy } = state;
     const config = configs[policy.self]!;
     const { now, steady = now } = input;
     let passed = input;
     if (input.kind === 'started') {
-      policy.monitor = startMonitor(hosts.length, steady);
+      policy.monitor = createPolicyMonitor(hosts.length, steady);
       const { evaluationInterval, healthCheckInterval } = config;
       out.setTimer('policy', evaluationInterval, evaluationInterval);
       if (healthCheckInterval < Infinity)
@@ -177,7 +182,7 @@ export function createPolicyWrapper(
       ...inner.boot(self, config, journal),
       policy: {
         self,
-        monitor: startMonitor(hosts.length, 0),
+        monitor: createPolicyMonitor(hosts.length, 0),
         rule: null,
         changedAt: -Infinity,
         contacted: new Set(),
@@ -185,7 +190,7 @@ export function createPolicyWrapper(
     }),
     clone: (state): State => {
       const { policy } = state as State;
-      const monitor = cloneMonitor(policy.monitor);
+      const monitor = clonePolicyMonitor(policy.monitor);
       const contacted = new Set(policy.contacted);
       return { ...inner.clone(state), policy: { ...policy, monitor, contacted } };
     },

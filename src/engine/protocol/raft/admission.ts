@@ -3,7 +3,7 @@
  * needs a service whose circuit breaker is open, or whose rate limit has been reached.
  */
 import type { ServiceCall, CallResult } from '../../datatypes/record.ts';
-import { parentOperation } from '../../model.ts';
+import { parentOperationId } from '../../model.ts';
 import type { Micros, OperationId, StepEffects } from '../../model.ts';
 import {
   admitThroughBreakers,
@@ -80,7 +80,7 @@ export function recordCallResult(
   const { breakers } = admission;
   const next =
     answer === 'silent'
-      ? recordBreakerTimeout(breakers, service, parentOperation(id), breaker, now)
+      ? recordBreakerTimeout(breakers, service, parentOperationId(id), breaker, now)
       : closeBreaker(breakers, service);
   setBreakers(admission, next, [service], out);
 }

@@ -28,7 +28,7 @@ import {
 } from './replicate.ts';
 import { learnLeader } from './requests.ts';
 import { adoptTerm, resetElectionTimer } from './roles.ts';
-import { FOLLOWER } from './state.ts';
+import { FOLLOWER_ROLE } from './state.ts';
 import type { RaftContext, LeaderState, ReplicationProgress, RaftState } from './state.ts';
 
 type Append = Extract<RaftMessage, { kind: 'append-entries' }>;
@@ -70,7 +70,7 @@ export function followLeader(
 ): void {
   if (term > state.term) adoptTerm(state, context, term);
   // §5.2: a candidate that hears from the leader of its term becomes a follower.
-  state.role = FOLLOWER;
+  state.role = FOLLOWER_ROLE;
   state.heardAt = context.now;
   resetElectionTimer(context);
   learnLeader(state, context, leader);

@@ -3,7 +3,7 @@
  * the interval on its clock. If there is no leader at that time, the batch is skipped.
  */
 import type { DataKindLookup } from '../../datatypes/record.ts';
-import { FIRST_SERVICE_CLIENT_ID, clientOf, operationId, ordinalOf } from '../../model.ts';
+import { FIRST_SERVICE_CLIENT_ID, clientOf, packOperationId, ordinalOf } from '../../model.ts';
 import type { Key, Micros, OperationId, Protocol, Request } from '../../model.ts';
 import type { RaftTypes } from './state.ts';
 
@@ -17,7 +17,11 @@ const BATCH_CLIENT_OFFSET = 4 * FIRST_SERVICE_CLIENT_ID;
 function batchOf(key: Key, first: OperationId, at: Micros): Request {
   const client = clientOf(first) + BATCH_CLIENT_OFFSET;
   const change = { kind: 'act', name: 'batch', fields: { at } } as const;
-  return { id: operationId(client, ordinalOf(first)), client, op: { f: 'update', key, change } };
+  return {
+    id: packOperationId(client, ordinalOf(first)),
+    client,
+    op: { f: 'update', key, change },
+  };
 }
 
 /** Wraps `raft` so that the leader periodically applies each key's queued changes as one batch. */

@@ -4,9 +4,9 @@
  * timeouts are written to the Raft log, so that successive leaders agree on each call's outcome.
  */
 import type { DataKindLookup, CallResult } from '../../datatypes/record.ts';
-import { parentOperation } from '../../model.ts';
+import { parentOperationId } from '../../model.ts';
 import type {
-  Input,
+  ReplicaInput,
   Micros,
   OperationId,
   StepEffects,
@@ -63,7 +63,7 @@ const isEstablishedLeader = ({ role, log, commitIndex, term }: RaftState): boole
 function isUnderWay({ role, outboundCalls }: CallingState, operation: OperationId): boolean {
   if (role.kind === 'leader' && role.writes.has(operation)) return true;
   return [...outboundCalls.values()].some(
-    ({ call }) => call.patience !== undefined && parentOperation(call.id) === operation,
+    ({ call }) => call.patience !== undefined && parentOperationId(call.id) === operation,
   );
 }
 
@@ -138,7 +138,7 @@ export function createRaftWithServiceCalls(
    */
   const refuses = (
     state: CallingState,
-    input: Input<RaftTypes>,
+    input: ReplicaInput<RaftTypes>,
     { breaker }: RaftConfig,
     out: StepEffects<RaftTypes>,
   ): boolean => {

@@ -3,7 +3,7 @@
  * to the Raft log, so that a retry gets the same reply.
  */
 import type { DataKindLookup } from '../../datatypes/record.ts';
-import type { Input, Micros, Protocol, Request } from '../../model.ts';
+import type { ReplicaInput, Micros, Protocol, Request } from '../../model.ts';
 import { takeToken } from './token-bucket.ts';
 import type { RaftState, RaftTypes } from './state.ts';
 import { clientRequestIn } from './pending-replies.ts';
@@ -12,7 +12,7 @@ interface LimitedState extends RaftState {
   bucketFullAt: Micros;
 }
 
-function withRequest(input: Input<RaftTypes>, request: Request): Input<RaftTypes> {
+function withRequest(input: ReplicaInput<RaftTypes>, request: Request): ReplicaInput<RaftTypes> {
   if (input.kind === 'invoke') return { ...input, request };
   return input.kind === 'deliver' ? { ...input, message: { kind: 'forward', request } } : input;
 }
@@ -22,7 +22,10 @@ export function createRateLimitedRaft(
   kindOf: DataKindLookup,
   capacity: number,
 ): Protocol<RaftTypes> {
-  const admitted = (state: LimitedState, input: Input<RaftTypes>): Input<RaftTypes> => {
+  const admitted = (
+    state: LimitedState,
+    input: ReplicaInput<RaftTypes>,
+  ): ReplicaInput<RaftTypes> => {
     const request = state.role.kind === 'leader' && clientRequestIn(input, state.self)?.request;
     if (!request || request.op.f !== 'update') return input;
     const { op } = request;

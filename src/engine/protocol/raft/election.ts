@@ -15,7 +15,7 @@ import {
 import { learnLeader, onProbeReply } from './requests.ts';
 import { adoptTerm, forgetLeader, resetElectionTimer, stepDown } from './roles.ts';
 import {
-  FOLLOWER,
+  FOLLOWER_ROLE,
   hasMajorityOfVotes,
   tallyVoters,
   isCandidateLogUpToDate,
@@ -154,7 +154,7 @@ export function onRequestVote(
   if (why) {
     out.note({ kind: 'refused-vote', term: message.term, to: from, why });
   } else {
-    state.role = FOLLOWER;
+    state.role = FOLLOWER_ROLE;
     state.votedFor = from;
     out.note({ kind: 'granted-vote', term: state.term, to: from });
     persistVote(state, context);

@@ -5,9 +5,13 @@
  * step.
  */
 
-import type { Input } from '../../model.ts';
+import type { ReplicaInput } from '../../model.ts';
 import { answerFollowerReads, onReadIndex } from './follower-reads.ts';
-import { advanceMembershipChange, refreshConfiguration, confirmAsSoleVoter } from './membership.ts';
+import {
+  advanceMembershipChange,
+  refreshConfiguration,
+  confirmHeartbeatsIfSoleVoter,
+} from './membership.ts';
 import { isLocalRead } from './requests.ts';
 import { shipLogToLearners } from './shipping.ts';
 import { compactLog, onInstallSnapshot, sendSnapshot } from './snapshots.ts';
@@ -17,19 +21,23 @@ import {
   completeTakeover,
   raftBranchInspector,
   recordRejection,
-  takeOver,
+  beginTakeover,
   withEpochOnMessages,
 } from './takeover.ts';
 import {
-  advanceTransfer,
-  beginTransfer,
+  advanceLeadershipTransfer,
+  beginLeadershipTransfer,
   holdForSuccessor,
   isDrainingForTransfer,
   keepForwardedRequestsPending,
   onTimeoutNow,
 } from './transfer.ts';
 
-function interceptInput(state: RaftState, input: Input<RaftTypes>, context: RaftContext): boolean {
+function interceptInput(
+  state: RaftState,
+  input: ReplicaInput<RaftTypes>,
+  context: RaftContext,
+): boolean {
   const { kind } = input;
   if (kind === 'deliver') {
     const { from, message } = input;
@@ -46,8 +54,8 @@ function interceptInput(state: RaftState, input: Input<RaftTypes>, context: Raft
   } else if (kind === 'invoke') {
     if (!isDrainingForTransfer(state) || isLocalRead(context, input.request)) return false;
     holdForSuccessor(state, context, input.request);
-  } else if (kind === 'takeover') takeOver(state, context, input);
-  else if (kind === 'transfer') beginTransfer(state, context, input);
+  } else if (kind === 'takeover') beginTakeover(state, context, input);
+  else if (kind === 'transfer') beginLeadershipTransfer(state, context, input);
   else return false;
   return true;
 }
@@ -59,8 +67,8 @@ export const raftExtension: RaftExtension = {
   afterStep: (state, context) => {
     answerFollowerReads(state, context);
     if (state.role.kind !== 'leader') return;
-    confirmAsSoleVoter(state, context);
-    advanceTransfer(state, context);
+    confirmHeartbeatsIfSoleVoter(state, context);
+    advanceLeadershipTransfer(state, context);
     // A leadership transfer is "draining" while it waits for pending requests to finish. Postpone
     // membership changes during that phase, or a leader that is removed from the voters would step
     // down in the middle of the transfer.

@@ -6,7 +6,7 @@
  */
 import type { DataKindLookup } from '../../datatypes/record.ts';
 import { walletKindForEveryKey } from '../../datatypes/wallet/record.ts';
-import { operationId } from '../../model.ts';
+import { packOperationId } from '../../model.ts';
 import type { HeldVersion, Micros, Protocol, ReplicaId, VersionId } from '../../model.ts';
 import type { StateMachine } from '../state-machine/types.ts';
 import { createMergingStateMachine, isMergeRequest } from './merging.ts';
@@ -17,7 +17,7 @@ import { onForward } from './requests.ts';
 import type { RaftConfig } from './settings.ts';
 import { tallyVoters } from './state.ts';
 import type { RaftContext, RaftExtension, RaftState, RaftTypes } from './state.ts';
-import { carriedVersionIds, servedOperationId } from './wire.ts';
+import { carriedVersionIds, operationIdOfMessage } from './wire.ts';
 
 /**
  * Configuration of a replica that switches to Raft from another mode. `preSwitchVersions` holds its data from before
@@ -48,7 +48,7 @@ const mergeClientIdOf = (replica: ReplicaId): number => OPEN_COMMAND_CLIENT_ID -
 const NO_OPERATION = { f: 'write', key: '', data: null } as const;
 
 const requestOf = (client: number, merge: MergeRequest['merge']): MergeRequest => ({
-  id: operationId(client, 0),
+  id: packOperationId(client, 0),
   client,
   op: NO_OPERATION,
   merge,
@@ -135,7 +135,7 @@ export function createRaftAfterSwitch<S extends object>(
       lastSubmission: { term: 0, at: 0 },
       leadsSince: null,
     }),
-    serves: (message) => Math.max(0, servedOperationId(message)),
+    serves: (message) => Math.max(0, operationIdOfMessage(message)),
     carries: versionsIn,
     held(state, key) {
       const own = isPreSwitchDataApplied(state)

@@ -77,7 +77,7 @@ export function isSoleVoter({ configuration, self }: RaftState): boolean {
  * This is skipped if the service has just one replica, because it would change how saved runs of
  * such a service replay.
  */
-export function confirmAsSoleVoter(state: RaftState, context: RaftContext): void {
+export function confirmHeartbeatsIfSoleVoter(state: RaftState, context: RaftContext): void {
   const { members, role: lead } = state;
   if (lead.kind !== 'leader' || members.length === 1 || !isSoleVoter(state)) return;
   confirmHeartbeatRounds(state, lead, context);

@@ -4,7 +4,7 @@
  * data may arrive later. It never overwrites a write made since the switch, so replies that were
  * already sent stay valid. For a CRDT, late data is merged in.
  */
-import { compareVersions } from '../../causality/stamp.ts';
+import { compareVersionsByStamp } from '../../causality/stamp.ts';
 import { EMPTY_VERSION_VECTOR, joinVectors } from '../../causality/version-vector.ts';
 import type { DataKindLookup } from '../../datatypes/record.ts';
 import { walletKindForEveryKey } from '../../datatypes/wallet/record.ts';
@@ -51,7 +51,7 @@ export const isMergeRequest = (request: Request): request is MergeRequest => 'me
  * Returns true if `a` wins over `b` under last-write-wins, the rule that the service used before it
  * switched to Raft.
  */
-const newer = (a: HeldVersion, b: HeldVersion): boolean => compareVersions(a, b) > 0;
+const newer = (a: HeldVersion, b: HeldVersion): boolean => compareVersionsByStamp(a, b) > 0;
 
 /**
  * Wraps a state machine so that it inherits the replicas' data after a switch to Raft. It serves no operations until a

@@ -7,9 +7,9 @@ import type { ServiceCall, CallResult } from '../../datatypes/record.ts';
 import {
   FIRST_SERVICE_CLIENT_ID,
   clientOf,
-  operationId,
+  packOperationId,
   ordinalOf,
-  parentOperation,
+  parentOperationId,
 } from '../../model.ts';
 import type { Key, Micros, OperationId, StepEffects, Request, OutcomeReason } from '../../model.ts';
 import type { RaftTypes } from './state.ts';
@@ -61,7 +61,7 @@ const dueAt = ({ call, startedAt, nextAttemptAt, isTimeoutRecorded }: OutboundCa
  * for the event log).
  */
 export const callNoteFields = ({ id, service, change }: ServiceCall) => ({
-  id: parentOperation(id),
+  id: parentOperationId(id),
   call: id,
   callee: service,
   act: change.kind === 'act' ? change.name : change.kind,
@@ -191,5 +191,5 @@ export function callResultCommand(
   const fields = { of: call.id, answer, ...(why === 'overload' && { why }) };
   const change = { kind: 'act', name: 'returned', fields } as const;
   const op = { f: 'update', key: requestKey, change } as const;
-  return { id: operationId(client, ordinalOf(call.id)), client, op };
+  return { id: packOperationId(client, ordinalOf(call.id)), client, op };
 }

@@ -1,7 +1,7 @@
 import type { DataKindLookup } from '../../datatypes/record.ts';
 import type {
   Change,
-  Input,
+  ReplicaInput,
   Key,
   OperationId,
   StepEffects,
@@ -11,7 +11,7 @@ import type {
   Value,
 } from '../../model.ts';
 import { createDelegatingEffects } from '../delegate-out.ts';
-import { isPlaceholderReply, recordedReply } from '../state-machine/idempotent.ts';
+import { isPlaceholderReply, replyFromRecordedOutcome } from '../state-machine/idempotent.ts';
 import type { RaftTypes } from './state.ts';
 
 /**
@@ -30,7 +30,7 @@ export interface PendingReply {
  * if the input has no request.
  */
 export function clientRequestIn(
-  input: Input<RaftTypes>,
+  input: ReplicaInput<RaftTypes>,
   self: ReplicaId,
 ): { readonly request: Request; readonly origin: ReplicaId } | null {
   if (input.kind === 'invoke') return { request: input.request, origin: self };
@@ -85,7 +85,7 @@ export function replyToFinishedRequests(
     answeredBy: [self],
   };
   for (const [id, { key: own, change, origin }] of waiting) {
-    const reply = own === key ? recordedReply(kindOf, known, { id, key, change }) : null;
+    const reply = own === key ? replyFromRecordedOutcome(kindOf, known, { id, key, change }) : null;
     if (!reply) continue;
     waiting.delete(id);
     if (origin === self) out.respond(id, reply);

@@ -10,7 +10,7 @@
  * (§7), membership changes (§6) and follower reads are in extension.ts, so that the app can load
  * them later.
  */
-import type { Input, Protocol, ReplicaStatusFacts, ReplicaId } from '../../model.ts';
+import type { ReplicaInput, Protocol, ReplicaStatusFacts, ReplicaId } from '../../model.ts';
 import type { StateMachine } from '../state-machine/types.ts';
 import { onAppendEntries, onAppendEntriesReply, onLogSynced } from './append-entries.ts';
 import { raftAssertions } from './assertions.ts';
@@ -33,7 +33,7 @@ import {
 } from './requests.ts';
 import { resetElectionTimer, resumeElectionTimer } from './roles.ts';
 import type { RaftConfig } from './settings.ts';
-import { FOLLOWER, cloneRaftState, nextMembershipRequestNumber } from './state.ts';
+import { FOLLOWER_ROLE, cloneRaftState, nextMembershipRequestNumber } from './state.ts';
 import type { RaftContext, RaftExtension, RaftState, RaftTypes } from './state.ts';
 import {
   messageSizeInBytes,
@@ -42,7 +42,7 @@ import {
   numericFieldsOf,
   mustNotBeDuplicated,
   overloadReplyTo,
-  servedOperationId,
+  operationIdOfMessage,
   processingTimeOf,
 } from './wire.ts';
 import { clientOf } from '../../model.ts';
@@ -91,7 +91,7 @@ function onStarted(state: RaftState, context: RaftContext): void {
   resetElectionTimer(context);
 }
 
-function onInput(state: RaftState, input: Input<RaftTypes>, context: RaftContext): void {
+function onInput(state: RaftState, input: ReplicaInput<RaftTypes>, context: RaftContext): void {
   switch (input.kind) {
     case 'started':
       return onStarted(state, context);
@@ -175,7 +175,7 @@ function boot(
     log,
     commitIndex: applied,
     lastApplied: applied,
-    role: FOLLOWER,
+    role: FOLLOWER_ROLE,
     leader: null,
     heardAt: -Infinity,
     machine: snapshot ? machine.restore(snapshot.machine) : machine.initial(),
@@ -233,7 +233,7 @@ export function createRaft<S extends object>(
     refusal: overloadReplyTo,
     once: mustNotBeDuplicated,
     carries: carriedVersionIds,
-    serves: servedOperationId,
+    serves: operationIdOfMessage,
     numbers: numericFieldsOf,
     facts,
     log: ({ log }) => log,

@@ -1,6 +1,6 @@
 import type { Micros, OperationId, ReplicaId, Reply } from '../../model.ts';
 import type { RaftNote } from './messages.ts';
-import { FOLLOWER, tallyVoters, persistVote } from './state.ts';
+import { FOLLOWER_ROLE, tallyVoters, persistVote } from './state.ts';
 import type { RaftContext, LeaderState, RaftState } from './state.ts';
 
 type StepDownWhy = Extract<RaftNote, { kind: 'stepped-down' }>['why'];
@@ -92,7 +92,7 @@ export function stepDown(
       answeredBy: NO_REPLICAS,
     });
   }
-  state.role = FOLLOWER;
+  state.role = FOLLOWER_ROLE;
   state.leader = null;
   out.cancelTimer('heartbeat');
   resetElectionTimer(context);
@@ -104,7 +104,7 @@ export function stepDown(
  */
 export function adoptTerm(state: RaftState, context: RaftContext, term: number): void {
   if (state.role.kind === 'leader') stepDown(state, state.role, context, 'higher-term');
-  state.role = FOLLOWER;
+  state.role = FOLLOWER_ROLE;
   forgetLeader(state, context);
   state.term = term;
   state.votedFor = null;

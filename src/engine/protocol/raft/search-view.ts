@@ -1,17 +1,17 @@
 import type { Micros } from '../../model.ts';
 import { ignoreFields, toSortedItemTexts } from '../search-view.ts';
-import type { SearchView, SearchViewContext } from '../search-view.ts';
+import type { StateComparison, StateComparisonContext } from '../search-view.ts';
 import { entriesFrom } from './log.ts';
 import type { RaftLog } from './log.ts';
 
-const order = (time: Micros, context: SearchViewContext) => context.order(time);
-const era = (time: Micros, context: SearchViewContext) => context.era(time);
+const order = (time: Micros, context: StateComparisonContext) => context.order(time);
+const era = (time: Micros, context: StateComparisonContext) => context.era(time);
 
 /**
  * Defines how the search for bugs compares the states of Raft replicas, in order to skip states
  * that it has already explored.
  */
-export const raftSearchView: SearchView = {
+export const raftStateComparison: StateComparison = {
   fields: {
     ...ignoreFields('answeredBy', 'gathered', 'newest'),
     // The first four fields identify heartbeat rounds or operators' requests by a time. Only the

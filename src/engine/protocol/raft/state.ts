@@ -1,7 +1,7 @@
 import type {
   LogBranchInspector,
   ClientId,
-  Input,
+  ReplicaInput,
   Micros,
   OperationId,
   StepEffects,
@@ -180,11 +180,11 @@ export interface RaftExtension {
   /** Lets the extension wrap the effect sink (`out`) that Raft uses while handling `input`. */
   wrapEffects(
     state: RaftState,
-    input: Input<RaftTypes>,
+    input: ReplicaInput<RaftTypes>,
     out: StepEffects<RaftTypes>,
   ): StepEffects<RaftTypes>;
   /** Returns true if the extension has handled the input, so core Raft must skip it. */
-  interceptInput(state: RaftState, input: Input<RaftTypes>, context: RaftContext): boolean;
+  interceptInput(state: RaftState, input: ReplicaInput<RaftTypes>, context: RaftContext): boolean;
   readonly branches: LogBranchInspector<RaftTypes>;
   beforeStep(state: RaftState, context: RaftContext): void;
   afterStep(state: RaftState, context: RaftContext): void;
@@ -209,7 +209,7 @@ export interface RaftContext {
   readonly out: StepEffects<RaftTypes>;
 }
 
-export const FOLLOWER: RaftRole = { kind: 'follower' };
+export const FOLLOWER_ROLE: RaftRole = { kind: 'follower' };
 
 export const majoritySizeOf = ({ length }: readonly unknown[]): number => majorityThreshold(length);
 

@@ -10,7 +10,7 @@
  */
 import type {
   LogBranchInspector,
-  Input,
+  ReplicaInput,
   OperationId,
   StepEffects,
   ReplicaId,
@@ -33,17 +33,17 @@ import {
   takeSnapshot,
   appendIdChunk,
 } from './snapshots.ts';
-import { FOLLOWER, nextMembershipRequestNumber, persistVote } from './state.ts';
+import { FOLLOWER_ROLE, nextMembershipRequestNumber, persistVote } from './state.ts';
 import type { RaftContext, RaftState, RaftTypes } from './state.ts';
-import { abortTransfer } from './transfer.ts';
+import { abortLeadershipTransfer } from './transfer.ts';
 
-type Takeover = Extract<Input<RaftTypes>, { kind: 'takeover' }>;
+type Takeover = Extract<ReplicaInput<RaftTypes>, { kind: 'takeover' }>;
 type InstallSnapshot = Extract<RaftMessage, { kind: 'install-snapshot' }>;
 
 /** Wraps `out` so that each message carries the sender's epoch, which identifies the latest forced takeover, if any. */
 export function withEpochOnMessages(
   state: RaftState,
-  input: Input<RaftTypes>,
+  input: ReplicaInput<RaftTypes>,
   out: StepEffects<RaftTypes>,
 ): StepEffects<RaftTypes> {
   const { kind } = input;
@@ -57,7 +57,7 @@ export function withEpochOnMessages(
 
 function becomeFollower(state: RaftState, context: RaftContext): void {
   if (state.role.kind === 'leader') stepDown(state, state.role, context, 'takeover');
-  state.role = FOLLOWER;
+  state.role = FOLLOWER_ROLE;
   forgetLeader(state, context);
 }
 
@@ -83,7 +83,7 @@ function nextEpoch({ epoch, members, self }: RaftState, { after = 0, yields }: T
 }
 
 /** Forces this replica to become leader after `delay`. Until then it is a follower, even if it was leading. */
-export function takeOver(state: RaftState, context: RaftContext, takeover: Takeover): void {
+export function beginTakeover(state: RaftState, context: RaftContext, takeover: Takeover): void {
   const { members, delay, order = nextMembershipRequestNumber(state) } = takeover;
   const { log } = state;
   const { out } = context;
@@ -115,7 +115,7 @@ export function takeOver(state: RaftState, context: RaftContext, takeover: Takeo
     // but none will come if this leader has become the only voter.
     confirmHeartbeatRounds(state, state.role, context);
     advanceReads(state, state.role, context);
-    abortTransfer(state, state.role, context);
+    abortLeadershipTransfer(state, state.role, context);
   } else if (delay > 0) {
     state.opening = true;
     out.setTimer('election', delay, delay);

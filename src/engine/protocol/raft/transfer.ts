@@ -5,7 +5,7 @@
  * The leader then steps down at once. TimeoutNow lets the successor be elected before the old
  * leader's lease expires, so the old leader must stop serving reads under that lease.
  */
-import type { Input, ReplicaId, Request } from '../../model.ts';
+import type { ReplicaInput, ReplicaId, Request } from '../../model.ts';
 import { becomeCandidate } from './election.ts';
 import { lastIndex } from './log.ts';
 import { isCaughtUp, isSameMemberSet } from './membership.ts';
@@ -24,10 +24,10 @@ import type {
  * Starts transferring leadership to replica `to`. `members`, if given, becomes the new set of voters. Otherwise, if
  * `to` is not a voter yet, it takes the old leader's place among the voters.
  */
-export function beginTransfer(
+export function beginLeadershipTransfer(
   state: RaftState,
   context: RaftContext,
-  { to, members: given, order }: Extract<Input<RaftTypes>, { kind: 'transfer' }>,
+  { to, members: given, order }: Extract<ReplicaInput<RaftTypes>, { kind: 'transfer' }>,
 ): void {
   const { role: lead, self } = state;
   if (lead.kind !== 'leader' || to === self || lead.transfer?.phase === 'draining') return;
@@ -40,7 +40,11 @@ export function beginTransfer(
   lead.transfer = { to, members, order, round: lead.round, phase: 'checking', until };
 }
 
-export function abortTransfer(state: RaftState, lead: LeaderState, context: RaftContext): void {
+export function abortLeadershipTransfer(
+  state: RaftState,
+  lead: LeaderState,
+  context: RaftContext,
+): void {
   if (!lead.transfer) return;
   const { to } = lead.transfer;
   lead.transfer = null;
@@ -76,12 +80,12 @@ function advanced(
 }
 
 /** On the leader, moves a leadership transfer forward if it can. */
-export function advanceTransfer(state: RaftState, context: RaftContext): void {
+export function advanceLeadershipTransfer(state: RaftState, context: RaftContext): void {
   const { role: lead, wanted } = state;
   if (lead.kind !== 'leader' || !lead.transfer) return;
   const { to, order, until } = lead.transfer;
   const isOverruled = Math.max(wanted?.order ?? 0, state.configuration.order) > order;
-  if (isOverruled || context.now > until) return abortTransfer(state, lead, context);
+  if (isOverruled || context.now > until) return abortLeadershipTransfer(state, lead, context);
   lead.transfer = advanced(state, lead, context, lead.transfer);
   const last = lastIndex(state.log);
   const isDrained = state.commitIndex === last && lead.reads.length === 0;

@@ -91,7 +91,7 @@ export function carriedVersionIds(message: RaftMessage): readonly VersionId[] {
  * Returns the id of the client operation on whose behalf `message` is sent, or 0 for background
  * traffic.
  */
-export function servedOperationId(message: RaftMessage): OperationId {
+export function operationIdOfMessage(message: RaftMessage): OperationId {
   switch (message.kind) {
     case 'append-entries':
     case 'append-entries-reply':

@@ -25,7 +25,7 @@ export type { LedgerBlock, BlockId, ReplicaBlocks, VoteTally } from '../blocks.t
 export const GENESIS: LedgerBlock = { id: 0, parent: -1, height: 0, by: -1, requests: [] };
 
 /** A client request that a replica relays to the others, so that any of them can put it in a block. */
-export interface Transaction {
+export interface TransactionMessage {
   readonly kind: 'transaction';
   readonly request: Request;
 }

@@ -22,7 +22,7 @@ export const isPlaceholderReply = (reply: Reply): reply is PlaceholderReply => '
  * Builds the reply to operation `id`. The data type records each operation's outcome inside the
  * key's value, and this function looks it up there. Returns null if no outcome is recorded yet.
  */
-export function recordedReply(
+export function replyFromRecordedOutcome(
   kindOf: DataKindLookup,
   reply: Reply,
   { id, key, change }: { readonly id: number; readonly key: Key; readonly change: Change },
@@ -59,7 +59,10 @@ export function createIdempotentMachine<S extends object>(
       if ((calls || batches) && !state.changedKeys.includes(key))
         state.changedKeys = [...state.changedKeys, key];
       return (
-        recordedReply(kindOf, reply, { id, key, change }) ?? { ...reply, pending: { key, change } }
+        replyFromRecordedOutcome(kindOf, reply, { id, key, change }) ?? {
+          ...reply,
+          pending: { key, change },
+        }
       );
     },
     read: (state, op) => registers.read(innerOf(state), op),

@@ -1,5 +1,5 @@
 import type { OperationId, ReplicaId, Request } from '../../model.ts';
-import type { LedgerBlock, BlockId, Transaction } from '../state-machine/blocks.ts';
+import type { LedgerBlock, BlockId, TransactionMessage } from '../state-machine/blocks.ts';
 
 interface SignedBy {
   /**
@@ -29,7 +29,7 @@ export interface Vote extends SignedBy {
 export type SignedMessage = BlockProposal | Vote;
 
 export type TendermintMessage =
-  | Transaction
+  | TransactionMessage
   | SignedMessage
   /** Periodic gossip of the sender's consensus messages for its current height, and its clients' requests. */
   | {

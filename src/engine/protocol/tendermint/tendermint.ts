@@ -3,7 +3,7 @@
  * received by one correct replica eventually reaches all. Here messages can be lost, so each replica sends its message
  * log to all others at every heartbeat.
  */
-import type { Input, MessageClass, Protocol, ReplicaId, Request } from '../../model.ts';
+import type { ReplicaInput, MessageClass, Protocol, ReplicaId, Request } from '../../model.ts';
 import {
   GENESIS,
   HEADER_BYTES,
@@ -83,7 +83,11 @@ function deliver(
   if (log.length > 0 && !isByzantine(state)) out.send(from, { kind: 'commit', log });
 }
 
-function step(state: TendermintState, input: Input<TendermintTypes>, out: TendermintEffects): void {
+function step(
+  state: TendermintState,
+  input: ReplicaInput<TendermintTypes>,
+  out: TendermintEffects,
+): void {
   const { heartbeat } = state.config;
   const { log, round } = state;
   const isBeat = input.kind === 'timeout' && input.timer === 'gossip';

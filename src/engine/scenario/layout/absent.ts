@@ -3,7 +3,7 @@
  * user changes the run's layout (the number of replicas in each place). Such interventions are not
  * simulated. They stay in the run, so that they apply again if the machine is added back.
  */
-import { parseSetPath } from '../set-path.ts';
+import { parseSetInterventionPath } from '../set-path.ts';
 import type { Intervention, Run, Scenario } from '../types.ts';
 import { LAYOUT_MAPS, possibleMachinesIn, rackFibreIdOf } from './maps.ts';
 
@@ -30,7 +30,7 @@ export function withoutAbsentTargets(
   const isThere = (id: string): boolean => !absent.includes(id);
   if ('host' in intervention && !isThere(intervention.host)) return null;
   if (intervention.kind === 'set')
-    return isThere(parseSetPath(intervention.path)?.id ?? '') ? intervention : null;
+    return isThere(parseSetInterventionPath(intervention.path)?.id ?? '') ? intervention : null;
   if (intervention.kind === 'message')
     return (intervention.message.between ?? []).every(isThere) ? intervention : null;
   if ('pairs' in intervention && !intervention.pairs.flat().every(isThere)) {

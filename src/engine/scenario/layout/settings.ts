@@ -6,7 +6,7 @@ import type { Run, Scenario, Setting } from '../types.ts';
 import { idsAbsentFromLayout } from './absent.ts';
 import { REPLICAS_SETTING_PATH } from './maps.ts';
 
-export const isReplicationFactor = (path: string): boolean =>
+export const isReplicationFactorPath = (path: string): boolean =>
   /^services\.[^.]+\.dynamo\.(?:n|perRegion)$/.test(path);
 
 const OF_ONE_MACHINE = /^(?:hosts|fibres|services\.[^.]+\.raft\.start)\.([^.]+)\./;
@@ -29,7 +29,7 @@ export function settingValuesForLayout(scenario: Scenario, run: Run): (Setting['
   const absent = idsAbsentFromLayout(scenario, run);
   const total = scenario.hosts.length;
   return run.settings.map(({ path, value }, at) => {
-    if (at < chosenAt && isReplicationFactor(path)) return null;
+    if (at < chosenAt && isReplicationFactorPath(path)) return null;
     if (absent.includes(OF_ONE_MACHINE.exec(path)?.[1] ?? '')) return null;
     const count = typeof value === 'number' ? value : (NAMED_COUNTS.get(value) ?? 0);
     return /^services\.[^.]+\.(?:read|write)$/.test(path) && count > total ? total : value;

@@ -10,7 +10,7 @@ import { checkChange, needsReplicatedLog, holdsOnlyNumbers } from '../key-operat
 import type { ScenarioIds } from './ids.ts';
 import { checkPolicyMode } from './policies.ts';
 import { serialLevelIn } from '../serial.ts';
-import { parseSetPath, LOSS_PROBABILITY_SCALE } from '../set-path.ts';
+import { parseSetInterventionPath, LOSS_PROBABILITY_SCALE } from '../set-path.ts';
 import type { SettableProperty } from '../set-path.ts';
 import type { Intervention, MessageSelector, Scenario } from '../types.ts';
 
@@ -118,7 +118,7 @@ function checkSet(
   names: ScenarioIds,
   path: string,
 ): ValidationFailure | null {
-  const target = parseSetPath(field);
+  const target = parseSetInterventionPath(field);
   if (target === null) {
     const parameters = { expected: 'set-path', received: JSON.stringify(field) };
     return validationFailure('out-of-range', `${path}.path`, parameters);

@@ -1,6 +1,6 @@
 /** Validates services' adaptive consistency policies (protocol/policy/). */
 import { PROTOCOL_RECORDS } from '../../protocol/index.ts';
-import { activeRules } from '../../protocol/policy/config.ts';
+import { enabledPolicyRules } from '../../protocol/policy/config.ts';
 import type { PolicyRule } from '../../protocol/policy/settings.ts';
 import type { ProtocolSetup } from '../../protocol/record.ts';
 import { checkIds, fieldConflictFailure } from '../../validation/checks.ts';
@@ -11,7 +11,8 @@ import { modePreset } from '../presets.ts';
 import { serialLevelIn } from '../serial.ts';
 import type { Mode, ServiceSettings } from '../types.ts';
 
-export const hasPolicy = ({ policy }: ServiceSettings): boolean => activeRules(policy).length > 0;
+export const hasPolicy = ({ policy }: ServiceSettings): boolean =>
+  enabledPolicyRules(policy).length > 0;
 
 /**
  * Returns the offending field and the kind of conflict if the policy rule cannot work in `mode`.
@@ -39,7 +40,7 @@ export const canSwitchMidRun = (from: Mode, to: Mode): boolean =>
   modePreset(from).settings === modePreset(to).settings;
 
 export const isModeCompatibleWithPolicy = (service: ServiceSettings, mode: Mode): boolean =>
-  activeRules(service.policy).every((rule) => !conflictOf(rule, service, mode));
+  enabledPolicyRules(service.policy).every((rule) => !conflictOf(rule, service, mode));
 
 /**
  * Checks that each active policy rule of `service` can work in `mode`. `path` and `modePath` locate the service and its
@@ -53,7 +54,7 @@ export function checkPolicyMode(
 ): ValidationFailure | null {
   if (!canSwitchMidRun(service.mode, mode))
     return fieldConflictFailure(modePath, 'either', `${path}.mode`);
-  for (const rule of activeRules(service.policy)) {
+  for (const rule of enabledPolicyRules(service.policy)) {
     const conflict = conflictOf(rule, service, mode);
     if (!conflict) continue;
     const index = service.policy!.rules.indexOf(rule);
@@ -99,7 +100,7 @@ export function checkPolicy(
     const { id, read = setup.read, write = setup.write } = rule;
     if (rules.findIndex((other) => other.id === id) < index)
       return validationFailure('duplicate', `${at}.id`, { id });
-    const isActive = activeRules(policy).includes(rule);
+    const isActive = enabledPolicyRules(policy).includes(rule);
     const problem =
       checkRule(rule, hosts, at) ??
       (isActive

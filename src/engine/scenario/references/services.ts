@@ -3,7 +3,7 @@ import type { ValidationFailure } from '../../validation/checks.ts';
 import { validationFailure } from '../../validation/problem.ts';
 import type { ValueUnit } from '../../datatypes/board/units.ts';
 import { DATA_KINDS } from '../../datatypes/index.ts';
-import type { KindName } from '../../datatypes/index.ts';
+import type { DataKindName } from '../../datatypes/index.ts';
 import type { DataKind } from '../../datatypes/record.ts';
 import { PROTOCOLS } from '../../protocol/index.ts';
 import type { ProtocolRecord } from '../../protocol/record.ts';
@@ -17,7 +17,7 @@ import type { KeySettings, Scenario } from '../types.ts';
 import { dataKindLookupFor } from '../built-in-kinds.ts';
 
 /** The units allowed for each data type. Types that are not listed have no unit. */
-const UNITS_OF: Partial<Record<KindName, readonly ValueUnit[]>> = {
+const UNITS_OF: Partial<Record<DataKindName, readonly ValueUnit[]>> = {
   board: ['minutes', 'platform', 'score'],
   counter: ['likes', 'seats', 'pieces'],
   shares: ['likes', 'seats'],

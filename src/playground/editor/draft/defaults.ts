@@ -13,7 +13,7 @@ import type {
   ServiceSettings,
   Site,
 } from '../../../engine/internal.ts';
-import { distance, sitesWithCoordinates } from '../map-frame.ts';
+import { distanceInDegrees, sitesWithCoordinates } from '../map-frame.ts';
 
 export const newService = (hosts: string[]): ServiceSettings => ({
   mode: 'cp',
@@ -50,10 +50,11 @@ const replicaAt = ({ hosts, services }: Scenario, place: Site) =>
 function replicaSitesInLine(draft: Scenario): Site[] {
   const places = sitesWithCoordinates(draft).filter((place) => replicaAt(draft, place));
   const [ends] = places
-    .flatMap((a, i) => places.slice(i + 1).map((b) => ({ a, b, apart: distance(a, b) })))
+    .flatMap((a, i) => places.slice(i + 1).map((b) => ({ a, b, apart: distanceInDegrees(a, b) })))
     .sort((pair, other) => other.apart - pair.apart);
   if (!ends) return places;
-  const along = (place: Site) => distance(place, ends.a) ** 2 - distance(place, ends.b) ** 2;
+  const along = (place: Site) =>
+    distanceInDegrees(place, ends.a) ** 2 - distanceInDegrees(place, ends.b) ** 2;
   return places.sort((a, b) => along(a) - along(b));
 }
 

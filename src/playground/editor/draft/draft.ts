@@ -24,7 +24,7 @@ import type { ScenarioWarning } from '../../../formats/scenario/warnings.ts';
 import { en as placeText } from '../../../ui/text/page/places/en.ts';
 import { newCut } from './cuts.ts';
 import { freshId } from './edits.ts';
-import { draftOfRun } from './of-run.ts';
+import { draftWithResolvedFaultTargets } from './of-run.ts';
 
 /**
  * Returns the fields of the draft's system definition that have lost entries. An entry is lost when
@@ -53,7 +53,7 @@ export const draftWarnings = (
  * errors, because it is more serious. A draft with other errors can be saved and loaded again, but
  * an oversized draft could not be loaded.
  */
-export function exceededLimit(draft: Scenario): Problem | null {
+export function sizeLimitProblem(draft: Scenario): Problem | null {
   if (JSON.stringify(draft).length > LIMITS.text) return FILE_TOO_LONG_PROBLEM;
   if (parseDraftScenario(draft)) return null;
   return draftProblems(draft).find(({ kind }) => kind === 'too-large') ?? null;
@@ -82,7 +82,7 @@ export async function readDraft(file: TextFile): Promise<ReadDraftResult> {
     const unfinished = parseDraft(text);
     return unfinished ? { ok: true, draft: unfinished } : opened;
   }
-  const draft = draftOfRun(opened.link.run);
+  const draft = draftWithResolvedFaultTargets(opened.link.run);
   if (draft) return { ok: true, draft };
   return { ok: false, notice: { key: 'file', parameters: { kind: 'damaged', field: '' } } };
 }

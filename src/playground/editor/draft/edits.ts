@@ -6,7 +6,11 @@
  * reference to a missing entity remains. For example, removing a site also removes its hosts,
  * fibres (network connections) and clients, and the interventions that target them.
  */
-import { parseSetPath, formatSetPath, withIdRenamedInSystem } from '../../../engine/internal.ts';
+import {
+  parseSetInterventionPath,
+  formatSetInterventionPath,
+  withIdRenamedInSystem,
+} from '../../../engine/internal.ts';
 import type { ClientSettings, Intervention, NamedCut, Scenario } from '../../../engine/internal.ts';
 import { renameHostsInService } from './service-hosts.ts';
 import { fitStrategiesToHosts } from './strategy-hosts.ts';
@@ -217,12 +221,14 @@ function renameInIntervention(entry: Intervention, renames: Renames): Interventi
     return pairs.length === 0 ? [] : [{ ...entry, pairs }];
   }
   if (entry.kind === 'set') {
-    const target = parseSetPath(entry.path);
+    const target = parseSetInterventionPath(entry.path);
     const id = target && (target.what === 'disk' ? host : fibre)(target.id);
     // Keep the entry unchanged if its path is invalid, which validation will report. Also keep it
     // if the path is `rate`, which names no host or fibre to rename.
     if (!target || target.what === 'rate') return [entry];
-    return id === null ? [] : [{ ...entry, path: formatSetPath({ what: target.what, id }) }];
+    return id === null
+      ? []
+      : [{ ...entry, path: formatSetInterventionPath({ what: target.what, id }) }];
   }
   if (entry.kind === 'members') {
     const hosts = entry.hosts.flatMap((id) => host(id) ?? []);

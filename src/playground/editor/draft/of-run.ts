@@ -13,7 +13,7 @@ import type { Run, Scenario } from '../../../engine/internal.ts';
  * target instead, which is found by simulating the run. The simulation is skipped if the user wrote
  * the protocol, because user code cannot run on the page's thread.
  */
-export function draftOfRun(run: Run): Scenario | null {
+export function draftWithResolvedFaultTargets(run: Run): Scenario | null {
   const scenario = run.interventions.some(({ meant }) => meant) && resolveScenario(run);
   const canSimulate =
     scenario &&

@@ -6,7 +6,7 @@ import { REPLICA_COUNT_FIELDS } from '../../../app/run/tuning.ts';
 import { mumbai } from '../../../engine/internal.ts';
 import type { Fibre, NamedCut, Scenario, Site } from '../../../engine/internal.ts';
 import {
-  distance,
+  distanceInDegrees,
   boundsAround,
   MAP_SIZE,
   coordinatesAt,
@@ -29,7 +29,7 @@ function freeSpot(draft: Scenario): Coordinates {
   const places = sitesWithCoordinates(draft);
   const frame = boundsAround(places);
   const clearance = (spot: Coordinates) =>
-    Math.min(...places.map((place) => distance(place, spot)));
+    Math.min(...places.map((place) => distanceInDegrees(place, spot)));
   return GRID.flatMap((x) =>
     GRID.map((y) => coordinatesAt(frame, x * MAP_SIZE.width, y * MAP_SIZE.height)),
   ).reduce((best, spot) => (clearance(spot) > clearance(best) ? spot : best));
@@ -125,7 +125,7 @@ function withCopiesFitting(draft: Scenario, site: Site): Scenario {
 export function withConnectedSite(draft: Scenario, site: Site): Scenario {
   const nearest = sitesWithCoordinates(draft)
     .filter((other) => !isRack(draft, other))
-    .sort((a, b) => distance(a, site) - distance(b, site))
+    .sort((a, b) => distanceInDegrees(a, site) - distanceInDegrees(b, site))
     .slice(0, 2);
   return nearest.reduce(
     (next, { id }) => withCable(next, defaultFibre(next, id, site.id)),

@@ -8,7 +8,7 @@
  * After an edit, every setting must apply to the same items as before. A setting whose target was
  * removed must be dropped.
  */
-import { MODES } from '../../../engine/internal.ts';
+import { SWITCHABLE_MODES } from '../../../engine/internal.ts';
 import type { Scenario, Setting } from '../../../engine/internal.ts';
 import { HOST_KEYED_PATHS } from './service-hosts.ts';
 
@@ -52,7 +52,7 @@ export function mapStrategySettings(
     ([name, settings]) => [name, settings.flatMap((setting) => now(setting, settings))] as const,
   );
   const left = all.filter(([, settings]) => settings.length > 0);
-  const rules = new Set<string>([...MODES, ...left.map(([name]) => name)]);
+  const rules = new Set<string>([...SWITCHABLE_MODES, ...left.map(([name]) => name)]);
   const invariants = draft.invariants?.map((invariant) => ({
     ...invariant,
     guaranteedIn: invariant.guaranteedIn.filter(

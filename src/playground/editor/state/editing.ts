@@ -22,12 +22,12 @@ import { syncStrategyPaths } from '../draft/strategies.ts';
 import { ITEM_LIST_FIELDS, expandedPathsAfterEdit, createExpansionActions } from './unfolded.ts';
 import type { ItemListField, ExpansionState, ExpansionActions } from './unfolded.ts';
 import { draftProblems, parseDraft } from '../../../app/my-work/draft.ts';
-import { exceededLimit, twoSiteDraft } from '../draft/draft.ts';
+import { sizeLimitProblem, twoSiteDraft } from '../draft/draft.ts';
 import { isPlayground } from '../../../app/state/destinations.ts';
-import type { WorkDocument, WorkItem } from '../../../app/state/work.ts';
+import type { WorkItemHandle, WorkItem } from '../../../app/state/work.ts';
 import { scenarioToWorkContent } from '../../../app/my-work/scenario-content.ts';
 import { lastOpenedItem, setLastOpenedItem } from '../../../app/my-work/resume.ts';
-import { draftOfRun } from '../draft/of-run.ts';
+import { draftWithResolvedFaultTargets } from '../draft/of-run.ts';
 
 const UNDO_MAX = 200;
 
@@ -64,9 +64,9 @@ export interface Editor extends Omit<ExpansionActions, 'collapseItems'> {
    * Replaces the whole draft, as an undoable edit. Later edits are saved to `document`. If
    * `document` is omitted, they are saved to a new item in My work.
    */
-  readonly replace: (draft: Scenario, document?: WorkDocument) => void;
+  readonly replace: (draft: Scenario, document?: WorkItemHandle) => void;
   /** Returns the My work document to which the current draft is saved. */
-  readonly document: () => WorkDocument;
+  readonly document: () => WorkItemHandle;
   /** Renames an entity. An invalid name stays in its input and is reported as a problem. */
   readonly rename: (thing: DraftEntity, to: string, shownAs?: ShownNames) => void;
   readonly undo: () => void;
@@ -135,7 +135,7 @@ function withTypedName(now: DraftRevision, typed: InvalidName): DraftRevision {
  * user replaces draft A with draft B, and then undoes that. The map lets saving continue in A's
  * document, instead of overwriting B's.
  */
-function saveEdits(app: App, store: StoreApi<EditorState>): WeakMap<Scenario, WorkDocument> {
+function saveEdits(app: App, store: StoreApi<EditorState>): WeakMap<Scenario, WorkItemHandle> {
   const documents = new WeakMap([[store.getState().draft, app.work.open()]]);
   store.subscribe(({ draft, lastRunDraft }, before) => {
     if (draft === before.draft && lastRunDraft === before.lastRunDraft) return;
@@ -172,10 +172,10 @@ function createEditor(app: App, running: Scenario): Editor {
       if (draft === now.draft) return now;
       const { invalidNames } = now;
       const next = retryRejectedRenames({ draft: syncReferences(now.draft, draft), invalidNames });
-      const refusedEdit = exceededLimit(next.draft);
+      const refusedEdit = sizeLimitProblem(next.draft);
       // Refuse an edit that takes the draft over a limit. But a draft made from a long run may be
       // over a limit from the start. Allow edits to such a draft, so that the user can shrink it.
-      if (refusedEdit && !exceededLimit(now.draft)) return { ...now, refusedEdit };
+      if (refusedEdit && !sizeLimitProblem(now.draft)) return { ...now, refusedEdit };
       return commit(now, field, next);
     });
   return {
@@ -252,7 +252,7 @@ export function openItemInEditor(app: App, item: WorkItem, editor = editorOf(app
  */
 export function editorOf(app: App): Editor {
   const { run } = app.store.getState();
-  const running = draftOfRun(run) ?? twoSiteDraft();
+  const running = draftWithResolvedFaultTargets(run) ?? twoSiteDraft();
   const editor = editors.get(app) ?? createEditor(app, running);
   const markUnedited = () => editor.store.setState(({ draft }) => ({ lastRunDraft: draft }));
   if (!editors.has(app)) {

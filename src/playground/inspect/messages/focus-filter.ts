@@ -2,7 +2,7 @@
 import type { EventLogLine, Scenario } from '../../../engine/internal.ts';
 import { focusOperationFilter, displayedDataOf, focusOptions } from '../../../app/run/focus.ts';
 import { isMultiReplicaEvent } from './kinds.ts';
-import { replicaIndexesOf } from '../../../ui/wording/slots.ts';
+import { replicaSlotsOf } from '../../../ui/wording/slots.ts';
 
 type LogFilter = (line: EventLogLine) => readonly EventLogLine[];
 
@@ -10,7 +10,7 @@ export function logFilterForDisplayedKey(scenario: Scenario): LogFilter {
   if (focusOptions(scenario).length < 2) return (line) => [line];
   const focus = displayedDataOf(scenario);
   const concerns = focusOperationFilter(focus);
-  const own = replicaIndexesOf(scenario, focus.service);
+  const own = replicaSlotsOf(scenario, focus.service);
   const service = Object.keys(scenario.services).indexOf(focus.service);
   return (line) => {
     const { event: note, slot, all, operations } = line;

@@ -2,10 +2,17 @@ import type { EventLogLine, RunEvent, Scenario } from '../../../engine/internal.
 import type { HostLookup } from '../../../ui/wording/places.ts';
 
 /** The categories by which the event log (the "feed") can be filtered. */
-export const FEED_KINDS = ['votes', 'copies', 'answers', 'repairs', 'faults', 'verdicts'] as const;
-export type FeedKind = (typeof FEED_KINDS)[number];
+export const EVENT_LOG_CATEGORIES = [
+  'votes',
+  'copies',
+  'answers',
+  'repairs',
+  'faults',
+  'verdicts',
+] as const;
+export type EventLogCategory = (typeof EVENT_LOG_CATEGORIES)[number];
 
-const KIND_OF: Readonly<Record<RunEvent['kind'], FeedKind>> = {
+const KIND_OF: Readonly<Record<RunEvent['kind'], EventLogCategory>> = {
   'became-pre-candidate': 'votes',
   'became-candidate': 'votes',
   'became-leader': 'votes',
@@ -95,7 +102,8 @@ const MULTI_REPLICA_KINDS: ReadonlySet<RunEvent['kind']> = new Set([
 
 export const isMultiReplicaEvent = ({ event: note }: EventLogLine): boolean =>
   MULTI_REPLICA_KINDS.has(note.kind);
-export const feedKindOf = (line: EventLogLine): FeedKind => KIND_OF[line.event.kind];
+export const eventLogCategoryOf = (line: EventLogLine): EventLogCategory =>
+  KIND_OF[line.event.kind];
 
 /**
  * Returns the repeat count to show beside a line of the event log. Returns 1, meaning no repeats,

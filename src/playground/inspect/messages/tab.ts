@@ -5,7 +5,7 @@ export const messagesTab: InspectTab = {
   views: [
     {
       panels: ['feed'],
-      load: async () => (await import('./log/feed-view.tsx')).LogView,
+      load: async () => (await import('./log/feed-view.tsx')).EventLogView,
     },
   ],
 };

@@ -5,10 +5,10 @@ import type { RunSummary } from '../../../app/state/state.ts';
 import { placeName } from '../../../ui/text/names.ts';
 import { selectedOutcomes } from '../../../worker/shared/metrics.ts';
 import { sumAvailability } from '../../../ui/wording/figures.ts';
-import { windowLabel } from '../../../ui/wording/outcomes.ts';
+import { windowLabelNamingCrash } from '../../../ui/wording/outcomes.ts';
 import { useActions, useApp, useMessages } from '../../../ui/kit/context.ts';
 import { RowButton } from '../../../ui/kit/buttons.tsx';
-import { OperationsLink } from '../../../ui/meters/operations-link.tsx';
+import { OperationCountButton } from '../../../ui/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';
 import { operationIdsOf } from './ids.ts';
 import type { MetricsSectionProps } from './numbers.tsx';
@@ -30,7 +30,7 @@ export function AvailabilitySection({ metricsText, summary }: MetricsSectionProp
   return (
     <>
       <Heading glossaryTerm={metricsText.answeredTerm}>
-        {windowLabel(words, window, isWholeRun)}
+        {windowLabelNamingCrash(words, window, isWholeRun)}
       </Heading>
       <p>{metricsText.answeredMeans}</p>
       {byPlace.map(
@@ -53,13 +53,13 @@ export function AvailabilitySection({ metricsText, summary }: MetricsSectionProp
             <Fragment key={definition}>
               <dt>{metricsText.definitions[definition]}</dt>
               <dd>
-                <OperationsLink
+                <OperationCountButton
                   count={closed}
                   ids={() => flaggedOperationIds(summary, definition)}
                   fallback={metricsText.notTried}
                 >
                   {metricsText.holds({ answered, requestCount: closed })}
-                </OperationsLink>
+                </OperationCountButton>
               </dd>
             </Fragment>
           );
@@ -99,20 +99,23 @@ export function FreshnessSection({ metricsText, summary }: MetricsSectionProps) 
     <>
       {freshness.reads > 0 && (
         <p>
-          <OperationsLink count={freshness.reads} ids={() => operationIdsOf(recentReads(summary))}>
+          <OperationCountButton
+            count={freshness.reads}
+            ids={() => operationIdsOf(recentReads(summary))}
+          >
             {metricsText.fresh({ fresh: freshness.fresh, readCount: freshness.reads })}
-          </OperationsLink>
+          </OperationCountButton>
         </p>
       )}
       {epoch.since > 0 && (
         <p>
-          <OperationsLink
+          <OperationCountButton
             count={epoch.violations}
             ids={() => blamedSince(summary)}
             fallback={sinceAgreed}
           >
             {sinceAgreed}
-          </OperationsLink>
+          </OperationCountButton>
         </p>
       )}
     </>

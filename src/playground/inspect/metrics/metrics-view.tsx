@@ -8,7 +8,7 @@ import { DivergenceChart, MessagesChart } from './charts/charts.tsx';
 import { LatencyChart } from './charts/latency-chart.tsx';
 import type { SharedChartState } from './charts/frame.tsx';
 import { DisplayedKeyNote, AllServicesNote } from '../focus-notes.tsx';
-import { DivergenceSection, ConvergenceSection, HintsSection } from './replicas.tsx';
+import { DivergenceSection, ConvergenceSection, HintedHandoffSection } from './replicas.tsx';
 import { AvailabilitySection, FreshnessSection } from './definitions.tsx';
 import { OversoldSection } from './sold.tsx';
 import { LatencySection, MessagesSection, StaleReadsSection } from './numbers.tsx';
@@ -65,7 +65,7 @@ function Measures({ metricsText }: { readonly metricsText: MeterMessages }) {
         </div>
         <div>
           <DivergenceSection {...part} />
-          <HintsSection {...part} />
+          <HintedHandoffSection {...part} />
           <ConvergenceSection {...part} scenario={scenario} run={run} />
         </div>
         <div>

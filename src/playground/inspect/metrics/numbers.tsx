@@ -9,7 +9,7 @@ import { MIN_ANSWERS_FOR_P99 } from '../../../ui/wording/figures.ts';
 import { RowTable } from '../../../ui/kit/facts.tsx';
 import { operationsWithReplies } from '../../../ui/wording/evidence.ts';
 import { AllServicesNote } from '../focus-notes.tsx';
-import { OperationsLink } from '../../../ui/meters/operations-link.tsx';
+import { OperationCountButton } from '../../../ui/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';
 import { flaggedOperationIds } from '../marked.ts';
 import { operationIdsOf } from './ids.ts';
@@ -40,12 +40,12 @@ export function LatencySection({ metricsText, summary }: MetricsSectionProps) {
     least === null ? (
       metricsText.noneYet
     ) : (
-      <OperationsLink count={1} ids={() => idsSlowerThan(kind, least)}>
+      <OperationCountButton count={1} ids={() => idsSlowerThan(kind, least)}>
         <span aria-hidden="true">{duration(least)}</span>
         <span className="sr-only">
           {metricsText.slower({ operationKind: metricsText[NAMES[kind]], minLatency: least })}
         </span>
-      </OperationsLink>
+      </OperationCountButton>
     );
   const declined = summary.operations.filter(({ outcome }) => outcome === 'declined').length;
   return (
@@ -67,14 +67,14 @@ export function LatencySection({ metricsText, summary }: MetricsSectionProps) {
             id: kind,
             cells: [
               metricsText[NAMES[kind]],
-              <OperationsLink
+              <OperationCountButton
                 key="many"
                 count={n}
                 ids={() => idsSlowerThan(kind, 0)}
                 fallback={count(0)}
               >
                 {count(n)}
-              </OperationsLink>,
+              </OperationCountButton>,
               cell(kind, p50),
               cell(kind, n < MIN_ANSWERS_FOR_P99 ? null : p99),
               cell(kind, max),
@@ -99,13 +99,13 @@ export function StaleReadsSection({ metricsText, summary }: MetricsSectionProps)
     <>
       <Heading glossaryTerm={metricsText.staleTerm}>{metricsText.stale}</Heading>
       <p>
-        <OperationsLink
+        <OperationCountButton
           count={reads}
           ids={() => flaggedOperationIds(summary, 'stale')}
           fallback={summary.wholeRun.verdict === 'unchecked' ? unchecked : metricsText.staleNone}
         >
           {metricsText.staleWorst({ staleness: worstT, writesBehind: worstK })}
-        </OperationsLink>
+        </OperationCountButton>
       </p>
     </>
   );
@@ -137,14 +137,14 @@ export function MessagesSection({ metricsText, summary }: MetricsSectionProps) {
       ) : (
         <>
           <p>
-            <OperationsLink count={listed} ids={ids} fallback={sentAll}>
+            <OperationCountButton count={listed} ids={ids} fallback={sentAll}>
               {sentAll}
-            </OperationsLink>
+            </OperationCountButton>
           </p>
           <p>
-            <OperationsLink count={listed} ids={ids} fallback={sentForThem}>
+            <OperationCountButton count={listed} ids={ids} fallback={sentForThem}>
               {sentForThem}
-            </OperationsLink>
+            </OperationCountButton>
           </p>
           <p className="second">{metricsText.messagesRest}</p>
         </>

@@ -5,7 +5,7 @@ import { placeName } from '../../../ui/text/names.ts';
 import { useActions, useApp, useMessages } from '../../../ui/kit/context.ts';
 import { NumberButton } from '../../../ui/kit/buttons.tsx';
 import { AllServicesNote } from '../focus-notes.tsx';
-import { OperationsLink } from '../../../ui/meters/operations-link.tsx';
+import { OperationCountButton } from '../../../ui/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';
 import { convergenceAfterRepair } from '../../../ui/meters/convergence.ts';
 import { operationIdsOf } from './ids.ts';
@@ -47,9 +47,9 @@ export function DivergenceSection({ metricsText, summary }: MetricsSectionProps)
                     keyName: key,
                     laggingPlaces: metricsText.list({ items: places }),
                   })}{' '}
-                  <OperationsLink count={ids.length} ids={() => ids}>
+                  <OperationCountButton count={ids.length} ids={() => ids}>
                     {metricsText.show({ operationCount: ids.length })}
-                  </OperationsLink>
+                  </OperationCountButton>
                 </li>
               );
             })}
@@ -63,7 +63,7 @@ export function DivergenceSection({ metricsText, summary }: MetricsSectionProps)
 /**
  * Lists the pending hints: writes that one replica keeps for another until it can hand them off.
  */
-export function HintsSection({ metricsText, summary }: MetricsSectionProps) {
+export function HintedHandoffSection({ metricsText, summary }: MetricsSectionProps) {
   const words = useMessages();
   const actions = useActions();
   const scenario = useApp((state) => state.scenario);

@@ -6,7 +6,7 @@ import { usePanelChunk } from '../../../ui/kit/lazy.ts';
 import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 import { MIN_ANSWERS_FOR_P99 } from '../../../ui/wording/figures.ts';
 import { latencyNote } from '../../../ui/wording/latency.ts';
-import { windowLabel } from '../../../ui/wording/outcomes.ts';
+import { windowLabelNamingCrash } from '../../../ui/wording/outcomes.ts';
 import { sideTitle } from '../../../ui/wording/sides.ts';
 import { selectedOutcomes } from '../../../worker/shared/metrics.ts';
 
@@ -49,7 +49,7 @@ export function TotalsSection() {
   return (
     <section className="metrics-totals" aria-label={text.totals}>
       <h3>
-        {text.totals}: {windowLabel(words, outcomes.window, isWholeRun)}
+        {text.totals}: {windowLabelNamingCrash(words, outcomes.window, isWholeRun)}
       </h3>
       {(isWholeRun || hasFault) && (
         <label className="other-mode-switch">

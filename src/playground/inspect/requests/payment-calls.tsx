@@ -12,7 +12,11 @@ import {
   paymentLabel,
 } from '../../../ui/wording/flow-text.ts';
 import type { FlowTextContext } from '../../../ui/wording/flow-text.ts';
-import { useCoarseTime, useFlowWords, useTracedPayment } from '../../../ui/wording/use-flows.ts';
+import {
+  useCoarsePlayhead,
+  useFlowWords,
+  useFollowedPayment,
+} from '../../../ui/wording/use-flows.ts';
 import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
 
 /**
@@ -42,7 +46,7 @@ export function PaymentCalls() {
   const flowContext = useFlowWords();
   const hasFlows = useApp(({ summary }) => Boolean(summary.flows));
   const isAskedFor = useApp(({ panel }) => panel === 'payments');
-  const trail = useTracedPayment();
+  const trail = useFollowedPayment();
   if (!flowContext || !hasFlows) return null;
   const {
     panel: text,
@@ -69,7 +73,7 @@ function Calls({
   readonly flowContext: FlowTextContext;
   readonly trail: PaymentSnapshot;
 }) {
-  const now = useCoarseTime();
+  const now = useCoarsePlayhead();
   const { panel, trail: text } = flowContext.text;
   const rows = trail.calls.map((call) => ({
     id: call.call,

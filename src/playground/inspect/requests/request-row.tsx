@@ -6,7 +6,7 @@ import { personName } from '../../../ui/text/names.ts';
 import type { ProofMessages } from '../../../ui/proof/text/en.ts';
 import { useApp, useMessages } from '../../../ui/kit/context.ts';
 import { operationRequestText, updateStartValueText } from '../../../ui/proof/operations.tsx';
-import { answerText, briefRequestText, requestAnomalyText } from '../request-text.ts';
+import { answerText, briefAnswerAndAnomaly, requestAnomalyText } from '../request-text.ts';
 import type { InspectViewProps } from '../view-props.ts';
 
 interface Props {
@@ -30,7 +30,7 @@ function useRequestText({ proofText, request }: Props, length: 'brief' | 'full')
       </b>
     ),
     ...(length === 'brief'
-      ? briefRequestText(words, proofText, scenario, request)
+      ? briefAnswerAndAnomaly(words, proofText, scenario, request)
       : {
           answer: answerText(words, scenario, request),
           finding: requestAnomalyText(words, proofText, scenario, request),

@@ -7,7 +7,7 @@ import { count } from '../../../ui/text/format.ts';
 import { resultName } from '../../../ui/text/scoreboard.ts';
 import { useActions, useApp, useMessages } from '../../../ui/kit/context.ts';
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
-import { lossText, windowLabel } from '../../../ui/wording/outcomes.ts';
+import { lossText, windowLabelNamingCrash } from '../../../ui/wording/outcomes.ts';
 import { sideTitle } from '../../../ui/wording/sides.ts';
 import type { InspectViewProps } from '../view-props.ts';
 import { PaymentCalls } from './payment-calls.tsx';
@@ -156,7 +156,7 @@ function FilterName({ text, filter, ids, list }: FilterProps & { readonly list: 
     side && sideTitle(words, scenario, side),
     site && placeName(words, site.id),
     client && personName(words, client.id),
-    ids.length === 0 && windowLabel(words, list.window, wholeRun),
+    ids.length === 0 && windowLabelNamingCrash(words, list.window, wholeRun),
   ];
   return (
     <p className="request-filter">

@@ -14,8 +14,8 @@ import { useActions, useApp, useShell, useMessages } from '../../../ui/kit/conte
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
 import { isSplitBrain } from '../../../ui/proof/cause-text.ts';
 import { ProofArrowSample, ProofPicture } from '../../../ui/proof/proof-picture.tsx';
-import { buildRunProof } from './proof/run-proof.ts';
-import type { RunProof } from './proof/run-proof.ts';
+import { buildRunViolationProof } from './proof/run-proof.ts';
+import type { RunViolationProof } from './proof/run-proof.ts';
 import { seekToViolationCause } from './proof/show-moment.ts';
 import { evidenceContext } from '../../../ui/wording/evidence.ts';
 import type { EvidenceContext } from '../../../ui/wording/evidence.ts';
@@ -140,7 +140,7 @@ function Proof({
 }: EvidenceProps & { readonly violation: FoundViolation }) {
   const { app, screen } = useShell();
   const proof = useMemo(
-    () => buildRunProof(strings, evidence, violation, interventions),
+    () => buildRunViolationProof(strings, evidence, violation, interventions),
     [strings, evidence, violation, interventions],
   );
   return linkGlossaryTerms(
@@ -180,7 +180,7 @@ function Proof({
   );
 }
 
-const inOrder = ({ operations }: RunProof): RunProof['operations'] =>
+const inOrder = ({ operations }: RunViolationProof): RunViolationProof['operations'] =>
   operations.toSorted((a, b) => a.invokedIndex - b.invokedIndex);
 
 /**
@@ -189,7 +189,7 @@ const inOrder = ({ operations }: RunProof): RunProof['operations'] =>
  */
 function rolesOf(
   strings: ProofMessages,
-  { operations, orderSentences }: RunProof,
+  { operations, orderSentences }: RunViolationProof,
 ): ReadonlyMap<number, OperationProofRole> {
   if (!orderSentences) return new Map();
   return new Map(

@@ -9,13 +9,13 @@ import { useShell, useMessages } from '../../../ui/kit/context.ts';
 import { usePanelChunk } from '../../../ui/kit/lazy.ts';
 import { evidenceContext, clientName } from '../../../ui/wording/evidence.ts';
 import type { EvidenceContext } from '../../../ui/wording/evidence.ts';
-import { OperationsLink } from '../../../ui/meters/operations-link.tsx';
+import { OperationCountButton } from '../../../ui/meters/operations-link.tsx';
 import { Heading } from '../heading.tsx';
 import { useThrottledRun } from '../use-throttled-run.ts';
-import { DISPLAYED_GUARANTEES } from '../../../ui/meters/displayed.ts';
+import { DISPLAYED_SESSION_GUARANTEES } from '../../../ui/meters/displayed.ts';
 import './sessions.css';
 
-type Guarantee = (typeof DISPLAYED_GUARANTEES)[number];
+type Guarantee = (typeof DISPLAYED_SESSION_GUARANTEES)[number];
 type Status = SessionStatus[Guarantee];
 type Standing = 'held' | 'broken' | 'vacuous' | 'unknown';
 
@@ -100,7 +100,7 @@ function PhoneSession({
           </tr>
         </thead>
         <tbody>
-          {DISPLAYED_GUARANTEES.map((guarantee) => {
+          {DISPLAYED_SESSION_GUARANTEES.map((guarantee) => {
             const status = phone.session[guarantee];
             const { description: text, term } = metricsText.guarantees[guarantee];
             return (
@@ -122,9 +122,9 @@ function PhoneSession({
           })}
         </tbody>
       </table>
-      <OperationsLink count={answers.length} ids={() => answers.map(({ id }) => id)}>
+      <OperationCountButton count={answers.length} ids={() => answers.map(({ id }) => id)}>
         {metricsText.answersOf({ clientName, answerCount: answers.length })}
-      </OperationsLink>
+      </OperationCountButton>
     </div>
   );
 }
@@ -165,9 +165,9 @@ function Evidence({
           shown == null ? metricsText.nothing : evidence.words.outcome.sees({ valueSeen: shown }),
         writerName: other ? clientName(evidence, other) : who,
       })}{' '}
-      <OperationsLink count={ids.length} ids={() => ids}>
+      <OperationCountButton count={ids.length} ids={() => ids}>
         {metricsText.show({ operationCount: ids.length })}
-      </OperationsLink>
+      </OperationCountButton>
     </small>
   );
 }

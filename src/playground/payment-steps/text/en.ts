@@ -59,4 +59,4 @@ export const en = {
   playOn: 'Play on',
 };
 
-export type StepsText = typeof en;
+export type PaymentStepsText = typeof en;

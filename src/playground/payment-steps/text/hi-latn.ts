@@ -1,7 +1,7 @@
 import { plural, rupees } from '../../../ui/text/format.ts';
-import type { StepsText } from './en.ts';
+import type { PaymentStepsText } from './en.ts';
 
-export const hiLatn: StepsText = {
+export const hiLatn: PaymentStepsText = {
   headline: {
     onItsWay: (p) => `${p.clientName} ka ${rupees(p.amount)} ka payment raaste mein hai.`,
     held: (p) =>

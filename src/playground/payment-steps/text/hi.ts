@@ -1,7 +1,7 @@
 import { rupees } from '../../../ui/text/format.ts';
-import type { StepsText } from './en.ts';
+import type { PaymentStepsText } from './en.ts';
 
-export const hi: StepsText = {
+export const hi: PaymentStepsText = {
   headline: {
     onItsWay: (p) => `${p.clientName} का ${rupees(p.amount)} का पेमेंट रास्ते में है।`,
     held: (p) => `${p.clientName} का ${rupees(p.amount)} का पेमेंट ${p.have} replica पर है।`,

@@ -1,6 +1,6 @@
 import { catalogueLoader } from '../../../ui/text/catalogue.ts';
 
-export const loadStepsText = catalogueLoader({
+export const loadPaymentStepsText = catalogueLoader({
   en: () => import('./en.ts'),
   'hi-Latn': () => import('./hi-latn.ts'),
   hi: () => import('./hi.ts'),

@@ -1,5 +1,5 @@
 import type { ProtocolUi } from '../protocol.ts';
 import { DynamoInspector } from './inspector.tsx';
-import { dynamoModel } from './model.ts';
+import { dynamoModelCardText } from './model.ts';
 
-export const onScreen: ProtocolUi = { ...dynamoModel, Inspector: DynamoInspector };
+export const onScreen: ProtocolUi = { ...dynamoModelCardText, Inspector: DynamoInspector };

@@ -133,7 +133,7 @@ function speculative(
   return retry === 0 ? off : duration(retry);
 }
 
-export const dynamoModel: Omit<ProtocolUi, 'Inspector'> = {
+export const dynamoModelCardText: Omit<ProtocolUi, 'Inspector'> = {
   simulatedFeatures: (words, model) => {
     const config = model.config as DynamoConfig;
     return isSerialLevel(config.write)

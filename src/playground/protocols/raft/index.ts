@@ -1,5 +1,5 @@
 import type { ProtocolUi } from '../protocol.ts';
 import { RaftInspector } from './inspector.tsx';
-import { raftModel } from './model.ts';
+import { raftModelCardText } from './model.ts';
 
-export const onScreen: ProtocolUi = { ...raftModel, Inspector: RaftInspector };
+export const onScreen: ProtocolUi = { ...raftModelCardText, Inspector: RaftInspector };

@@ -59,7 +59,7 @@ function raftFacts(card: InspectorMessages['modelCard'], config: RaftConfig): Fa
   ];
 }
 
-export const raftModel: Omit<ProtocolUi, 'Inspector'> = {
+export const raftModelCardText: Omit<ProtocolUi, 'Inspector'> = {
   simulatedFeatures: ({ modelCard }, { config }) =>
     raftFeatures(modelCard.raft, config as RaftConfig),
   facts: ({ modelCard }, { config }) => raftFacts(modelCard, config as RaftConfig),

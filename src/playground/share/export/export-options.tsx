@@ -11,7 +11,7 @@ import type { ShareMessages } from '../../../ui/share/text/en.ts';
 import { saveFile } from '../../../ui/kit/save-file.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { toCsv, mergeTables } from '../../../formats/csv.ts';
-import type { Table } from '../../../formats/csv.ts';
+import type { CsvTable } from '../../../formats/csv.ts';
 import { QuietButton } from '../../../ui/kit/buttons.tsx';
 import { perSecondTable, totalsTable } from './metrics.ts';
 import type { MetricsExportSource } from './metrics.ts';
@@ -56,7 +56,7 @@ export function ExportOptions({ text, open }: ExportOptionsProps) {
    */
   const table = async (
     heading: string,
-    tableOf: (source: MetricsExportSource) => Table,
+    tableOf: (source: MetricsExportSource) => CsvTable,
   ): Promise<Blob> => {
     const metricsText = await loadMeterMessages(language);
     const tables = states().map((state, i) => ({

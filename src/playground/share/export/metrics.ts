@@ -1,5 +1,5 @@
 /** Exports the metrics as tables. Each row has an id, a value, its denominator, a unit and a localised label. */
-import { REQUEST_OUTCOMES, isServed } from '../../../engine/internal.ts';
+import { REQUEST_OUTCOMES, isAnswered } from '../../../engine/internal.ts';
 import type { Availability } from '../../../engine/internal.ts';
 import { windowLabelWithDuration } from '../../../ui/wording/outcome-parts.ts';
 import { displayedDataOf } from '../../../app/run/focus.ts';
@@ -18,8 +18,8 @@ import { createCityLookup, sideTitle } from '../../../ui/wording/sides.ts';
 import { convergenceAfterRepair } from '../../../ui/meters/convergence.ts';
 import { requestedAmountOf } from '../../../ui/wording/phone-text.ts';
 import { operationsWithReplies } from '../../../ui/wording/evidence.ts';
-import type { CsvCell, Table } from '../../../formats/csv.ts';
-import { DISPLAYED_GUARANTEES, shownReplicaCount } from '../../../ui/meters/displayed.ts';
+import type { CsvCell, CsvTable } from '../../../formats/csv.ts';
+import { DISPLAYED_SESSION_GUARANTEES, shownReplicaCount } from '../../../ui/meters/displayed.ts';
 
 export interface MetricsExportSource {
   readonly words: Messages;
@@ -33,7 +33,7 @@ const MICROS_A_MS = 1000;
 const inMs = (micros: number | null): number | null =>
   micros === null ? null : micros / MICROS_A_MS;
 
-export function totalsTable(source: MetricsExportSource): Table {
+export function totalsTable(source: MetricsExportSource): CsvTable {
   return [
     ['name', 'value', 'of', 'unit', 'means'],
     ...runRows(source),
@@ -236,7 +236,7 @@ function sessionRows({
   state: { summary },
 }: MetricsExportSource): readonly Row[] {
   return summary.phones.flatMap(({ client, session }) =>
-    DISPLAYED_GUARANTEES.map((guarantee): Row => {
+    DISPLAYED_SESSION_GUARANTEES.map((guarantee): Row => {
       const { checked, undecided, violations } = session[guarantee];
       return [
         `session.${client}.${guarantee}`,
@@ -253,7 +253,7 @@ function sessionRows({
  * Returns the charts' data as a table, with one row per chart column. A column covers one second,
  * or several seconds in a long run.
  */
-export function perSecondTable(source: MetricsExportSource, text: ShareMessages): Table {
+export function perSecondTable(source: MetricsExportSource, text: ShareMessages): CsvTable {
   const { summary } = source.state;
   const { operations } = summary;
   const { samples } = summary.meters;
@@ -270,7 +270,7 @@ export function perSecondTable(source: MetricsExportSource, text: ShareMessages)
       return [
         {
           head: text.keep.answeredAt({ place: name }),
-          values: own.map((column) => column.filter(isServed).length),
+          values: own.map((column) => column.filter(isAnswered).length),
         },
         { head: text.keep.askedAt({ place: name }), values: own.map(({ length }) => length) },
       ];

@@ -6,7 +6,7 @@ import type { ComponentType } from 'react';
 import type { Language } from '../../../ui/text/load.ts';
 import { usesUpstreamDefaults } from '../../../engine/internal.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
-import { preload, useLazy } from '../../../ui/kit/lazy.ts';
+import { preloadChunk, useLazy } from '../../../ui/kit/lazy.ts';
 import { loadShareMessages } from '../../../ui/share/text/load.ts';
 import { compareModes } from '../../../ui/compare/compare-modes.ts';
 import { ShareAndSettingsButtons } from '../../../ui/navigation/page-tools.tsx';
@@ -18,7 +18,7 @@ const fullPageUrl = (): string => location.href.replace(/\?[^#]*/, '');
 
 /** Resolves to the banner component once its messages have loaded, so that its first render is complete. */
 export async function loadSharedLinkBanner(language: Language): Promise<ComponentType> {
-  await preload(loadShareMessages, language);
+  await preloadChunk(loadShareMessages, language);
   return SharedLinkBanner;
 }
 

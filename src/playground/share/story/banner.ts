@@ -4,7 +4,7 @@
  */
 import type { State } from '../../../app/state/state.ts';
 import { storyOutcomes, countFailures, countLostWrites } from './counted.ts';
-import { faultsOf, attributeHarms } from './harm.ts';
+import { faultsOf, harmsWithCauses } from './harm.ts';
 import type { FaultSpan, Harm } from './harm.ts';
 import type { StoryMessages } from './text/en.ts';
 
@@ -41,7 +41,7 @@ export function storyBannerText({ banner, settings, results, blame }: StoryMessa
   };
   const [result, ...kinds] = worst();
   const { since, until } = counted.window;
-  const harms = attributeHarms(state).filter(
+  const harms = harmsWithCauses(state).filter(
     ({ kind, at, faults }) =>
       kinds.includes(kind) &&
       at >= since &&

@@ -15,13 +15,13 @@ import { TwoBalancesPicture } from '../../../ui/proof/two-balances.tsx';
 import type { ShownOutcomes } from '../../../worker/shared/metrics.ts';
 import { requestedAmountOf } from '../../../ui/wording/phone-text.ts';
 import { countFailures, countLostWrites, countOtherViolations } from './counted.ts';
-import type { StepText, StoryWording } from './step-text.ts';
+import type { StoryStepContent, StoryWording } from './step-text.ts';
 
 function Answers({
   words,
   label,
   rows,
-}: Pick<StoryWording, 'words'> & NonNullable<StepText['answers']>) {
+}: Pick<StoryWording, 'words'> & NonNullable<StoryStepContent['answers']>) {
   return (
     <table className="told-table">
       <caption>{label}</caption>
@@ -58,7 +58,7 @@ function Modes({
   text,
   label,
   columns,
-}: Pick<StoryWording, 'text'> & NonNullable<StepText['modes']>) {
+}: Pick<StoryWording, 'text'> & NonNullable<StoryStepContent['modes']>) {
   const rows = MEASURES.filter(
     ([name, measure]) => !isSubtotal(name) || columns.some(({ outcomes }) => measure(outcomes) > 0),
   );
@@ -97,7 +97,7 @@ export function StepFigure({
   narrated,
 }: {
   readonly wording: StoryWording;
-  readonly narrated: StepText;
+  readonly narrated: StoryStepContent;
 }) {
   const { answers, balances, modes } = narrated;
   if (balances) return <TwoBalancesPicture text={wording.proof.overwrite!} {...balances} />;
@@ -106,7 +106,7 @@ export function StepFigure({
 }
 
 /** Shows a client's latest request and the reply to it. */
-export function LastAnswer({
+export function LastRequestAndReply({
   wording,
   phone,
 }: {

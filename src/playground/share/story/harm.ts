@@ -81,7 +81,7 @@ const firstNonEmpty = (...choices: FaultSpan[][]): FaultSpan[] =>
   choices.find(({ length }) => length > 0) ?? [];
 
 /** Lists the harm done to the run's requests, each with the faults that may have caused it. */
-export function attributeHarms(state: State): Harm[] {
+export function harmsWithCauses(state: State): Harm[] {
   const { series, violations, lostWrites, operations } = state.summary;
   const faults = faultsOf(state);
   const during = (kinds: readonly WindowFaultKind[], from: Micros, to: Micros) =>

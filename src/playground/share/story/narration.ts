@@ -22,7 +22,7 @@ import { quorumLevelsOfMode } from '../../../ui/wording/caption-text.ts';
 import { faultTextContext } from '../../../ui/wording/fault-text-context.ts';
 import { isAcrossIndia } from '../../../ui/wording/map-choice.ts';
 import { otherModeText } from '../../../ui/wording/other-mode-text.ts';
-import { windowLabel } from '../../../ui/wording/outcomes.ts';
+import { windowLabelNamingCrash } from '../../../ui/wording/outcomes.ts';
 import { captionOfRun } from '../../../ui/wording/run-caption.ts';
 import {
   safeguardNames,
@@ -37,7 +37,7 @@ import type { Story, StoryStep } from './plan.ts';
 import { storyOutcomes, countsWholeRun, countLostWrites, countOtherViolations } from './counted.ts';
 import type { StoryPlayback } from './teller.ts';
 import { stepLines } from './step-text.ts';
-import type { StepText, StoryWording } from './step-text.ts';
+import type { StoryStepContent, StoryWording } from './step-text.ts';
 
 const modeName = ({ words }: StoryWording, end: State, mode: Mode): string =>
   modeWithoutSafeguardsText(
@@ -81,7 +81,7 @@ function nameAndMark({ words }: StoryWording, client: string): string {
   return initial && initial !== name ? `${name} (${initial})` : name;
 }
 
-function startOf(wording: StoryWording, { end, skippedCount, original }: Story): StepText {
+function startOf(wording: StoryWording, { end, skippedCount, original }: Story): StoryStepContent {
   const { words, text } = wording;
   const { scenario, summary } = end;
   const walletCount = Object.keys(displayedDataOf(scenario).settings.initial).length;
@@ -172,7 +172,7 @@ function situationOf(
   { end }: Story,
   { event, hitsLeader }: StoryStep,
   summary: RunSummary,
-): StepText {
+): StoryStepContent {
   const { unansweredPayment: _, outcomes, expectedBalance: right, ...rest } = summary;
   const isRepaired = outcomes.window.until !== null;
   // The caption can quote one request as an `example`. Keep the example only in the step that
@@ -211,7 +211,7 @@ function situationOf(
         right.least >= 0 &&
         text.shouldBe({ balance: right.least, time: formatSimTime(summary.time) }),
     ],
-    ...(isApart && { answers: { label: windowLabel(words, window), rows } }),
+    ...(isApart && { answers: { label: windowLabelNamingCrash(words, window), rows } }),
   };
 }
 
@@ -219,7 +219,7 @@ function otherModesOf(
   wording: StoryWording,
   story: Story,
   summaries: readonly RunSummary[],
-): StepText {
+): StoryStepContent {
   const { words, dashboard, text } = wording;
   const { end, others } = story;
   const isWholeRun = countsWholeRun(end.summary);
@@ -240,7 +240,7 @@ function otherModesOf(
     .join(' → ');
   const counted = [own, ...runs.map(({ outcomes }) => outcomes)];
   const hasOthers = counted.some((outcomes) => countOtherViolations(outcomes) > 0);
-  const label = windowLabel(words, own.window, isWholeRun);
+  const label = windowLabelNamingCrash(words, own.window, isWholeRun);
   const hasLater = counted.some(({ foundAfter = 0 }) => foundAfter > 0);
   return {
     ...(hasOthers && { note: text.otherViolations }),
@@ -265,11 +265,11 @@ export function narrateStep(
   story: Story,
   measured: readonly RunSummary[],
   index: number,
-): StepText | null {
+): StoryStepContent | null {
   const stretch = story.stretches[index]!;
   const { kind, skipped } = stretch;
   if (kind === 'start') return startOf(wording, story);
-  const withSkipped = (step: StepText): StepText => {
+  const withSkipped = (step: StoryStepContent): StoryStepContent => {
     if (!skipped) return step;
     const event = storyEventText(wording, story.end, { event: skipped });
     const line = wording.text.earlier({ time: formatSimTime(skipped.at), event });

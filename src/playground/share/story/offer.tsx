@@ -10,7 +10,7 @@ import { hasPanel } from '../../../app/state/panels.ts';
 import { QuietButton } from '../../../ui/kit/buttons.tsx';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
-import { preload, useLazy } from '../../../ui/kit/lazy.ts';
+import { preloadChunk, useLazy } from '../../../ui/kit/lazy.ts';
 import { findFeatureService } from '../../../ui/kit/registry.ts';
 import { BarButton } from '../../../ui/bar/bar.tsx';
 import { hasStory } from '../has-story.ts';
@@ -94,7 +94,7 @@ export function StoryButtons({ title }: { readonly title: string }) {
   const loadRecorder = hasPanel('learn') && findFeatureService('loadRecorderStage');
   const record = async (measured: StoryPlayback): Promise<void> => {
     const story = toCaptionedStory({ ...catalogues, words }, measured, title);
-    const recorder = loadRecorder && (await preload(loadRecorder, language));
+    const recorder = loadRecorder && (await preloadChunk(loadRecorder, language));
     if (!recorder || !teller.store.getState()) return;
     teller.stopMeasuring();
     setTooLong(recorder.openStoryInRecorder(app, story) !== null);

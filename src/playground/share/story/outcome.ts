@@ -13,12 +13,12 @@ import type { RunSummary } from '../../../worker/shared/summary-types.ts';
 import { hostNameList } from '../../../ui/wording/caption-facts.ts';
 import { clientName, evidenceContext } from '../../../ui/wording/evidence.ts';
 import { anomalyText } from '../../../ui/wording/anomaly-text.ts';
-import { windowLabel } from '../../../ui/wording/outcomes.ts';
+import { windowLabelNamingCrash } from '../../../ui/wording/outcomes.ts';
 import { requestedAmountOf } from '../../../ui/wording/phone-text.ts';
 import type { Story } from './plan.ts';
 import { storyOutcomes, countsWholeRun, countFailures, countLostWrites } from './counted.ts';
 import { SETTLING_MICROS } from './harm.ts';
-import type { StepText, StoryWording } from './step-text.ts';
+import type { StoryStepContent, StoryWording } from './step-text.ts';
 
 /** The maximum number of rows in the table of sites, which is as many as fit on a phone. */
 const MAX_ROWS = 5;
@@ -145,7 +145,7 @@ function anomaliesOf({ words, proof }: StoryWording, story: Story, { example }: 
   return { lines: [headline, cause], balances };
 }
 
-export function outcomeStepText(wording: StoryWording, story: Story): StepText {
+export function outcomeStepText(wording: StoryWording, story: Story): StoryStepContent {
   const { words, text } = wording;
   const { scenario, summary } = story.end;
   const counted = storyOutcomes(summary);
@@ -153,7 +153,7 @@ export function outcomeStepText(wording: StoryWording, story: Story): StepText {
   const failures = countFailures(counted);
   if (failures.total === 0 && anomalies === 0) return { headline: text.noRequests, lines: [] };
   const places = placesOf(scenario, counted);
-  const label = windowLabel(words, window, countsWholeRun(summary));
+  const label = windowLabelNamingCrash(words, window, countsWholeRun(summary));
   const answers = { label, rows: rowsOf(wording, places) };
   const served = failures.failed > 0 ? text.failed(failures) : text.allAnswered(failures);
   const victims = victimsText(wording, places);

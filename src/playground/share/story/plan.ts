@@ -10,7 +10,7 @@ import { SECOND, playedInterventions } from '../../../engine/internal.ts';
 import type { Micros } from '../../../engine/internal.ts';
 import { OtherModeRuns } from '../../../app/compare/alternatives.ts';
 import type { RunInOtherMode } from '../../../app/compare/alternatives.ts';
-import { PLAYBACK_START_TIME } from '../../../app/run/first-run.ts';
+import { DEFAULT_PLAYBACK_START_TIME } from '../../../app/run/first-run.ts';
 import { currentMode, isTunableMode } from '../../../app/run/main-service.ts';
 import { runAsPlayed } from '../../../app/run/played.ts';
 import { isPlayground } from '../../../app/state/destinations.ts';
@@ -22,7 +22,7 @@ import type { DivergedBalances } from '../../../ui/proof/split.ts';
 import type { StoryMomentsInput } from '../../../worker/run/story-moments.ts';
 import { groupIntoEvents, mostHarmfulEvents } from './events.ts';
 import type { StoryEvent } from './events.ts';
-import { attributeHarms } from './harm.ts';
+import { harmsWithCauses } from './harm.ts';
 import { storyOutcomes, countsWholeRun, countFailures, countLostWrites } from './counted.ts';
 
 /** One step of a story, with the span of simulated time that it plays. */
@@ -152,8 +152,8 @@ export function planStory(end: State, original?: Story): Story {
       !resolution?.transfers.some(({ at }) => at === intervention.at),
   );
   const events = groupIntoEvents(interventions, summary);
-  const chosen = mostHarmfulEvents(events, summary, attributeHarms(end), MAX_EVENTS);
-  const first = events[0]?.at ?? interventions[0]?.at ?? PLAYBACK_START_TIME + 1;
+  const chosen = mostHarmfulEvents(events, summary, harmsWithCauses(end), MAX_EVENTS);
+  const first = events[0]?.at ?? interventions[0]?.at ?? DEFAULT_PLAYBACK_START_TIME + 1;
   const start = Math.max(0, Math.min(time, first - 1));
   const stretches: StoryStep[] = [{ kind: 'start', from: start, until: start }];
   const skippedOf = (event?: StoryEvent) =>

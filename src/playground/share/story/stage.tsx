@@ -10,11 +10,11 @@ import { isAcrossIndia } from '../../../ui/wording/map-choice.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
 import { useLazy } from '../../../ui/kit/lazy.ts';
 import { linkGlossaryTerms } from '../../../ui/kit/terms.tsx';
-import type { MainButtonAction } from '../../../ui/story/main-button.tsx';
+import type { AdvanceButtonAction } from '../../../ui/story/main-button.tsx';
 import { StageBar, StageColumn, StageHeading } from '../../../ui/story/stage.tsx';
 import { CurrentStep, EarlierSteps } from '../../../ui/story/steps.tsx';
 import { useValueHeldDuringSeek } from '../../../ui/story/use-on-screen.ts';
-import { StepFigure, LastAnswer } from './figures.tsx';
+import { StepFigure, LastRequestAndReply } from './figures.tsx';
 import { activeClientIds, storyEventText, narrateStep } from './narration.ts';
 import type { Story } from './plan.ts';
 import { storyTellerOf } from './teller.ts';
@@ -136,13 +136,15 @@ function Step(props: Props) {
         {kind === 'event' &&
           phones
             .filter(isRelevant)
-            .map((phone) => <LastAnswer key={phone.client} wording={wording} phone={phone} />)}
+            .map((phone) => (
+              <LastRequestAndReply key={phone.client} wording={wording} phone={phone} />
+            ))}
       </div>
     </>
   );
 }
 
-function useMainAction(props: Props | null): MainButtonAction | null {
+function useMainAction(props: Props | null): AdvanceButtonAction | null {
   const { player } = useShell().app;
   const isPlaying = useApp(
     ({ guided }) => guided?.phase === 'playing' && guided.index === props?.index,

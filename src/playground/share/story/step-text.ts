@@ -26,7 +26,7 @@ export type StoryWording = Awaited<ReturnType<typeof loadStoryCatalogues>> & {
  * The content of one step of a story: its sentences, and at most one figure (`answers`, `balances`
  * or `modes`). A figure's `label` says which requests it counts.
  */
-export interface StepText {
+export interface StoryStepContent {
   readonly headline: string;
   readonly lines: readonly (string | false)[];
   readonly answers?: {
@@ -42,4 +42,5 @@ export interface StepText {
   };
 }
 
-export const stepLines = ({ lines }: StepText): string[] => lines.flatMap((line) => line || []);
+export const stepLines = ({ lines }: StoryStepContent): string[] =>
+  lines.flatMap((line) => line || []);

@@ -1,7 +1,7 @@
 /** A striped frame shown while a run has an injected bug, with the bug's name and a button to remove it. */
 import { useState } from 'react';
 import type { App } from '../../../app/state/app.ts';
-import { isPlayingAnswer } from '../../../app/player/guided.ts';
+import { isPlayingScriptedAnswer } from '../../../app/player/guided.ts';
 import { enabledBugs } from '../../../app/run/fault-status.ts';
 import { changesToDisableBugs } from '../../../app/run/bugs.ts';
 import { isBoardRun } from '../../../engine/internal.ts';
@@ -27,7 +27,7 @@ export function BugBanner() {
   const locked = useApp((state) => state.lock !== 'none');
   // Hide the banner during a scripted run that answers a question, and for a whiteboard run. Those
   // two views already name the bug, and they need the space for their diagrams.
-  const isNamed = useApp((state) => isPlayingAnswer(state) || isBoardRun(state.run));
+  const isNamed = useApp((state) => isPlayingScriptedAnswer(state) || isBoardRun(state.run));
   const disableBugs = () => {
     for (const { store, actions } of apps) {
       const changes = changesToDisableBugs(store.getState().run);

@@ -2,7 +2,7 @@ import { useId } from 'react';
 import type { ReactNode } from 'react';
 import { isSerialLevel } from '../../../engine/internal.ts';
 import type { QuorumField } from './tunable-text.ts';
-import { mainService } from '../../../worker/shared/groups.ts';
+import { mainServiceSettings } from '../../../worker/shared/groups.ts';
 import { useApp } from '../../../ui/kit/context.ts';
 import { Radio } from '../../../ui/kit/inputs.tsx';
 import { SettingOverrideNote } from './origin-note.tsx';
@@ -48,7 +48,9 @@ export function AdvancedQuorumSettings({ tuner }: { readonly tuner: ModeSettings
   const text = useTunableWords();
   const { values, quorumAnalysis } = tuner.tunable;
   const idle = values.quorum === 'sloppy' && !quorumAnalysis.standIns;
-  const isBare = useApp(({ scenario }) => mainService(scenario).dynamo?.rawTimestamps === true);
+  const isBare = useApp(
+    ({ scenario }) => mainServiceSettings(scenario).dynamo?.rawTimestamps === true,
+  );
   const serial = isSerialLevel(values.write);
   return (
     <>

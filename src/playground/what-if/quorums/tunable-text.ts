@@ -5,7 +5,7 @@ import type {
   PartitionSideAbility,
 } from '../../../engine/internal.ts';
 import type { QuorumSettings } from '../../../app/run/tunable.ts';
-import type { ModeField } from '../../../app/run/tuning.ts';
+import type { ModePresetField } from '../../../app/run/tuning.ts';
 import type { PossibleOperations } from '../../../ui/text/grammar/en.ts';
 import type { Messages } from '../../../ui/text/en.ts';
 import type { TunableMessages } from './text/en.ts';
@@ -130,7 +130,10 @@ export function allowsSplitBrain({ cuts }: QuorumAnalysis): boolean {
  * The mode's settings that the quorum tab edits. Hinted handoff and anti-entropy are switched in
  * the Safeguards tab instead.
  */
-export type QuorumField = Exclude<ModeField, 'dynamo.hintedHandoff' | 'dynamo.antiEntropyInterval'>;
+export type QuorumField = Exclude<
+  ModePresetField,
+  'dynamo.hintedHandoff' | 'dynamo.antiEntropyInterval'
+>;
 
 export function quorumSettingText(
   text: TunableMessages,

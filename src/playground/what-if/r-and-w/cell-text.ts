@@ -11,8 +11,8 @@ import type { MetricGrade } from '../../../ui/wording/figures.ts';
 import { slowedCablesText } from '../../../ui/wording/latency.ts';
 import { sideId, sideName } from '../../../ui/wording/sides.ts';
 import type { QuorumCell } from '../../../worker/run/quorum-cells.ts';
-import { mainService } from '../../../worker/shared/groups.ts';
-import type { GridText } from './text/en.ts';
+import { mainServiceSettings } from '../../../worker/shared/groups.ts';
+import type { QuorumGridText } from './text/en.ts';
 
 const answeredIn = ({ reads, payments }: QuorumCell): number => reads.answered + payments.answered;
 const closedIn = ({ reads, payments }: QuorumCell): number => reads.closed + payments.closed;
@@ -54,7 +54,7 @@ interface CellVerdict {
  */
 export function cellVerdict(
   { outcomes: { count, verdict: said } }: Messages,
-  { labels, verdicts }: GridText,
+  { labels, verdicts }: QuorumGridText,
   cell: QuorumCell,
   overlaps: boolean,
 ): CellVerdict {
@@ -91,13 +91,13 @@ export function cellVerdict(
  */
 function whoText(
   words: Messages,
-  text: GridText,
+  text: QuorumGridText,
   scenario: Scenario,
   { sides }: QuorumCell,
   hosts: readonly string[],
 ): string {
   if (hosts.length === 0) return text.nobody;
-  if (hosts.length === mainService(scenario).hosts.length) return text.everybody;
+  if (hosts.length === mainServiceSettings(scenario).hosts.length) return text.everybody;
   const served = sides.filter((side) => side.hosts.some((host) => hosts.includes(host)));
   if (served.flatMap((side) => side.hosts).length > hosts.length)
     return hostsAsSubject(words, hosts).names;
@@ -114,7 +114,7 @@ export const medianText = (median: number | null): string =>
  */
 export function mediansNote(
   words: Messages,
-  text: GridText,
+  text: QuorumGridText,
   scenario: Scenario,
   cells: readonly QuorumCell[],
 ): string {
@@ -130,7 +130,7 @@ export function mediansNote(
  */
 export function cellAvailabilityText(
   words: Messages,
-  text: GridText,
+  text: QuorumGridText,
   scenario: Scenario,
   cell: QuorumCell,
 ): string {
@@ -150,7 +150,11 @@ export function cellAvailabilityText(
 }
 
 /** Returns a remark that explains a result that may be surprising, or '' if the cell needs none. */
-export function cellRemark(text: GridText, cell: QuorumCell, { read, write }: QuorumSizes): string {
+export function cellRemark(
+  text: QuorumGridText,
+  cell: QuorumCell,
+  { read, write }: QuorumSizes,
+): string {
   if (isAvailableAndConsistent(cell)) return text.hasBoth;
   const { answered, closed } = cell.payments;
   return read > write && answered < closed ? text.readsFirst({ read }) : '';
@@ -161,7 +165,7 @@ export function cellRemark(text: GridText, cell: QuorumCell, { read, write }: Qu
  * requests, the run had a partition, and no cell was both available and consistent.
  */
 export function gridConclusion(
-  { conclusions: text }: GridText,
+  { conclusions: text }: QuorumGridText,
   cells: readonly QuorumCell[],
   isEverySetting: boolean,
 ): readonly [headline: string, line: string] {

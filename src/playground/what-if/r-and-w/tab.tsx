@@ -8,7 +8,7 @@ import { usePanelChunk } from '../../../ui/kit/lazy.ts';
 import { useModeSettingsEditor } from '../../../ui/mode/use-tunable.ts';
 import { QuorumGrid } from '../../../ui/quorum-grid/quorum-grid.tsx';
 import type { QuorumSizes } from '../../../ui/quorum-grid/quorum-grid.tsx';
-import { windowLabel } from '../../../ui/wording/outcomes.ts';
+import { windowLabelNamingCrash } from '../../../ui/wording/outcomes.ts';
 import type { QuorumCell } from '../../../worker/run/quorum-cells.ts';
 import { ReplayProgress } from '../replay-progress.tsx';
 import { useReplays } from '../use-replays.ts';
@@ -28,8 +28,8 @@ import {
   runWithQuorumSizes,
   currentQuorumSizes,
 } from './options.ts';
-import type { GridText } from './text/en.ts';
-import { loadGridText } from './text/load.ts';
+import type { QuorumGridText } from './text/en.ts';
+import { loadQuorumGridText } from './text/load.ts';
 import './r-and-w.css';
 
 const isSame = (a: QuorumSizes, b: QuorumSizes | null): boolean =>
@@ -59,7 +59,7 @@ function moveFocus(event: KeyboardEvent<HTMLTableElement>): void {
  * while this panel is open.
  */
 const withWindow = (words: Messages, { window }: QuorumCell, lead: string): string =>
-  window.partial ? `${windowLabel(words, window)}: ${lead}` : lead;
+  window.partial ? `${windowLabelNamingCrash(words, window)}: ${lead}` : lead;
 
 function useCells(tunable: TunableService, sizes: readonly number[]) {
   const run = useApp((state) => state.run);
@@ -83,7 +83,7 @@ function Legend({
   text,
   replicaCount,
 }: {
-  readonly text: GridText;
+  readonly text: QuorumGridText;
   readonly replicaCount: number;
 }) {
   return (
@@ -115,7 +115,13 @@ function Conclusion(props: {
   );
 }
 
-function Grid({ text, tunable }: { readonly text: GridText; readonly tunable: TunableService }) {
+function Grid({
+  text,
+  tunable,
+}: {
+  readonly text: QuorumGridText;
+  readonly tunable: TunableService;
+}) {
   const words = useMessages();
   const { changeSettings } = useActions();
   const scenario = useApp((state) => state.scenario);
@@ -210,7 +216,7 @@ function Grid({ text, tunable }: { readonly text: GridText; readonly tunable: Tu
  * quorum size (R and W).
  */
 export function QuorumGridTab() {
-  const text = usePanelChunk(loadGridText);
+  const text = usePanelChunk(loadQuorumGridText);
   const tunable = useModeSettingsEditor()?.tunable;
   return text && tunable && <Grid text={text} tunable={tunable} />;
 }

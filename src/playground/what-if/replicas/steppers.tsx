@@ -13,7 +13,7 @@ import {
 import { placeName } from '../../../ui/text/names.ts';
 import { useApp, useShell, useScreen } from '../../../ui/kit/context.ts';
 import { useBreakpoint } from '../../../ui/kit/use-breakpoint.ts';
-import { useTagBoxes } from '../../../ui/map/components/map-tags.tsx';
+import { usePlacedTags } from '../../../ui/map/components/map-tags.tsx';
 import { stepperTags } from './stepper-tags.ts';
 import type { ReplicasText } from './text/en.ts';
 import { useAdoptLayout } from './use-layouts.ts';
@@ -76,7 +76,7 @@ function Stepper({
 
 function OnMap({ text, onPlaced }: { text: ReplicasText; onPlaced: (fits: boolean) => void }) {
   const places = usePlaces();
-  const boxes = useTagBoxes('controls', stepperTags(places));
+  const boxes = usePlacedTags('controls', stepperTags(places));
   const fits = boxes.every((box) => box !== undefined);
   useEffect(() => {
     onPlaced(fits);

@@ -11,7 +11,7 @@ import { ReplicaCountSteppers } from './steppers.tsx';
 import { loadReplicasText } from './text/load.ts';
 import { useLayoutOptions } from './use-layouts.ts';
 import { useBreakpoint } from '../../../ui/kit/use-breakpoint.ts';
-import { captionText } from '../../../ui/wording/run-caption.ts';
+import { currentCaption } from '../../../ui/wording/run-caption.ts';
 import { placeName } from '../../../ui/text/names.ts';
 import './replicas.css';
 
@@ -21,7 +21,7 @@ import './replicas.css';
  */
 function Headline() {
   const { words } = useShell();
-  const { main, secondLine } = useApp(useShallow((state) => captionText(words, state)));
+  const { main, secondLine } = useApp(useShallow((state) => currentCaption(words, state)));
   return (
     <p className="layouts-caption">
       <b>{main}</b> {secondLine}

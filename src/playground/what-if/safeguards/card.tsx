@@ -1,5 +1,5 @@
 import { useId } from 'react';
-import { safeguardChanges, withSafeguards } from '../../../engine/internal.ts';
+import { settingsToSwitchSafeguard, withSafeguards } from '../../../engine/internal.ts';
 import type { SafeguardRow, SafeguardScope, SafeguardState } from '../../../engine/internal.ts';
 import { upperFirst } from '../../../ui/text/datatypes/record.ts';
 import { SAFEGUARD_NAMES } from '../../../ui/text/safeguard-names.ts';
@@ -29,7 +29,7 @@ export function SafeguardCard(props: {
   const matters = row !== undefined && row.harms.length > 0;
   const [result, note] = row ? safeguardResultText(shell.words, text, row, isOn) : ['…', ''];
   const toggle = (): void => {
-    const changes = safeguardChanges(store.getState().run, scope, id, !isOn);
+    const changes = settingsToSwitchSafeguard(store.getState().run, scope, id, !isOn);
     if (changes) actions.changeSettings(changes);
     else
       (shell.mainApp ?? shell.app).store.setState({

@@ -1,7 +1,7 @@
 import { snippetCompletion } from '@codemirror/autocomplete';
 import type { Completion, CompletionSource } from '@codemirror/autocomplete';
 import { completionPath } from '@codemirror/lang-javascript';
-import { requiresExport, protocolApiMembers } from '../interface.ts';
+import { isCalledOnlyIfExported, protocolApiMembers } from '../interface.ts';
 import type { ProtocolApiObject } from '../interface.ts';
 import type { CodeMessages } from '../text/en.ts';
 
@@ -33,10 +33,10 @@ export function protocolApiCompletions({ members }: CodeMessages): CompletionSou
     if (!/^(export )?(function )?$/.test(before) || line.to > context.pos) return null;
     const options = optionsOf('handlers').map((option) => {
       const keywords = [
-        before === '' && requiresExport(option.label) ? 'export ' : '',
+        before === '' && isCalledOnlyIfExported(option.label) ? 'export ' : '',
         before.endsWith('function ') ? '' : 'function ',
       ].join('');
-      const body = requiresExport(option.label)
+      const body = isCalledOnlyIfExported(option.label)
         ? 'return { role, term, votedFor, log, commitIndex };'
         : '';
       return snippetCompletion(

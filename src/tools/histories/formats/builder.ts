@@ -13,7 +13,7 @@
  * arrays `events`, `lineNumbers` and `origins` are parallel, and must always be extended and
  * reordered together.
  */
-import { isTransactional } from '../../../engine/internal.ts';
+import { isTransactionalModel } from '../../../engine/internal.ts';
 import type { RecordedEvent, RecordedModel } from '../../../engine/internal.ts';
 import { checkCompletionValues, expandEventValue, expandShortReads } from './answers.ts';
 import { withBalanceMaps } from './balances.ts';
@@ -243,7 +243,7 @@ export class HistoryBuilder {
   private completeExcerpt(startsLate: boolean, model: RecordedModel): BuiltHistory['excerpt'] {
     const hasGaps = this.hasIndexGaps();
     const isPart = this.extent === 'part' || this.earlyInvocations.size > 0;
-    const lacksWrites = (isPart || hasGaps || startsLate) && isTransactional(model);
+    const lacksWrites = (isPart || hasGaps || startsLate) && isTransactionalModel(model);
     const writes = lacksWrites ? synthesizeOutsideWrites(this.events, !isPart && !hasGaps) : [];
     if (!isPart && writes.length === 0) return undefined;
     const own = [...this.events.keys()];
@@ -384,7 +384,7 @@ export class HistoryBuilder {
     const model = named ?? register?.model ?? inferModel(this.events, origin);
     if (exact) this.events = disambiguateEdnValues(model, this.events, split(exact));
     const isUntimed = this.lateInvokeError !== null;
-    if (this.lateInvokeError && !isTransactional(model)) throw this.lateInvokeError;
+    if (this.lateInvokeError && !isTransactionalModel(model)) throw this.lateInvokeError;
     if (isUntimed) this.warnings.add('no-invocations', null);
     // Treat the history as an excerpt if its first index is above 1. An index of 1 is normal,
     // because some tools count from 1. If the file gives the initial state, assume that nothing is
@@ -411,7 +411,7 @@ export class HistoryBuilder {
     const stamps = this.origins.map((origin) => origin?.stamp ?? null);
     const isFit = (candidate: RecordedModel): boolean =>
       !isUncheckedModel(candidate) &&
-      (!isUntimed || isTransactional(candidate)) &&
+      (!isUntimed || isTransactionalModel(candidate)) &&
       events.every((event) => findModelMismatch(candidate, event) === null);
     return {
       history: { id, model, init: initial.state, events, ...(isUntimed && { isUntimed }) },

@@ -12,7 +12,7 @@ import type {
   RecordedModel,
   Verdict,
 } from '../../../engine/internal.ts';
-import type { Explanation } from '../../../formats/history/explain.ts';
+import type { HistoryExplanation } from '../../../formats/history/explain.ts';
 import type { InitialValueCandidates } from './initial.ts';
 import { isTransaction } from '../../../formats/history/transaction-steps.ts';
 import { findModelMismatch } from './models.ts';
@@ -24,7 +24,7 @@ import type { HistoryWarning, HistoryWarningKind } from './warnings.ts';
  * Returns true if any operation returned a result. Under `cas-strict`, a failed compare-and-set
  * also counts as a result.
  */
-export const hasResults = ({ model, events }: RecordedHistory): boolean =>
+export const hasAnyResult = ({ model, events }: RecordedHistory): boolean =>
   events.some(
     ({ type, f }) => type === 'ok' || (model === 'cas-strict' && type === 'fail' && f === 'cas'),
   );
@@ -69,7 +69,7 @@ export function initialValueWarnings(
 export function timeoutWarnings(
   timeouts: readonly number[],
   lines: readonly number[] | null,
-  explanation: Explanation | null,
+  explanation: HistoryExplanation | null,
 ): readonly HistoryWarning[] {
   const isRefused = explanation?.flaw === 'refused';
   const event = timeouts.find(
@@ -92,7 +92,7 @@ export function missingReadWarnings(
     return why === 'unsettled' && n > 0 ? [createHistoryWarning('unchecked', { n })] : [];
   }
   if (judgement.verdict !== 'ok') return [];
-  if (!hasResults(history)) return [createHistoryWarning('no-answers')];
+  if (!hasAnyResult(history)) return [createHistoryWarning('no-answers')];
   const sees = (event: RecordedEvent): boolean =>
     event.type === 'ok' && (isRead(event) || event.f === 'cas' || event.f === 'update');
   if (history.model === 'set' && [...groupByKey(history.events).values()].some(isNeverRead))

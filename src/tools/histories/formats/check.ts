@@ -9,7 +9,7 @@
  * longer history can show a violation, but can never pass.
  */
 
-import { isTransactional, markAnomalies } from '../../../engine/internal.ts';
+import { isTransactionalModel, markAnomalies } from '../../../engine/internal.ts';
 import type { Verdict } from '../../../engine/internal.ts';
 import { assumedZeroKeys } from '../../model/textbook/history.ts';
 import { printTextbookHistory } from '../../model/textbook/print.ts';
@@ -21,9 +21,9 @@ import type { JudgedRecord } from './judged.ts';
 import { isUncheckedModel } from './models.ts';
 import { withLiteralNil } from './nil-reads.ts';
 import { HistoryFileError } from './problem.ts';
-import { toBrokenRecord, historiesPerLog, alternativeOrderings } from './record.ts';
+import { toBrokenRecord, splitIntoLogHistories, alternativeOrderings } from './record.ts';
 import type { ParsedHistoryRecord } from './record.ts';
-import { hasResults, mayHideViolation } from './caveats.ts';
+import { hasAnyResult, mayHideViolation } from './caveats.ts';
 import { judgeTextbookHistory } from './textbook.ts';
 import {
   unreadFieldOfWarning,
@@ -117,7 +117,7 @@ function downgradeDoubtfulPass(
 function judgeAsRead(record: ParsedHistoryRecord, options: HistoryCheckOptions): JudgedRecord {
   if (record.kind === 'broken') return record;
   const model = record.kind === 'history' ? record.history.model : null;
-  if (options.requestedModels && !(model && isTransactional(model)))
+  if (options.requestedModels && !(model && isTransactionalModel(model)))
     return toBrokenRecord(
       new HistoryFileError('not-transactional', record.line, { model: model ?? 'sessions' }),
       record.id,
@@ -215,7 +215,7 @@ function doubtAbout(
   // of transactions, `explainsAllReadValues` must hold too, because a missing write could cause a
   // false violation.
   const isShown =
-    verdict === 'violated' && (isTransactional(model) || explainsAllReadValues(model, events));
+    verdict === 'violated' && (isTransactionalModel(model) || explainsAllReadValues(model, events));
   if (record.excerpt && (!isShown || record.excerpt.hasGap)) return 'excerpt';
   const verdictOf = (other: ParsedHistoryRecord) => bareVerdict(other, options);
   const disagrees = (other: ParsedHistoryRecord): boolean =>
@@ -223,12 +223,12 @@ function doubtAbout(
   if (verdict !== 'unknown' && alternativeOrderings(record).some(disagrees)) return 'out-of-order';
   if (
     verdict === 'violated' &&
-    historiesPerLog(record)?.every((log) => verdictOf(log) !== 'violated')
+    splitIntoLogHistories(record)?.every((log) => verdictOf(log) !== 'violated')
   )
     return 'out-of-order';
   if (verdict !== 'ok') return null;
   // Doubt a pass if no operation has a result, because the file may have been misparsed.
-  if (!hasResults(record.history) && !record.declaresModel) return 'unanswered';
+  if (!hasAnyResult(record.history) && !record.declaresModel) return 'unanswered';
   if (isUntimed && !options.requestedModels && !options.weakerModel) return 'no-real-time';
   return record.otherReadings?.some((other) => verdictOf(other) !== 'ok') ? 'ambiguous' : null;
 }

@@ -164,7 +164,7 @@ export function splitConcatenatedLogs(events: readonly RecordedEvent[], indexes:
  * logs are pending. A pending operation may take effect at any time or never. So a violation in
  * this history is real, no matter how the logs interleave.
  */
-export function withOtherLogsPending(
+export function withOtherLogsUnordered(
   events: readonly RecordedEvent[],
   log: readonly number[],
 ): RecordedEvent[] {

@@ -5,7 +5,7 @@
 import { initialValueFor } from '../../../engine/internal.ts';
 import type { RecordedOperation } from '../../../engine/internal.ts';
 import { createOperationDescriber } from '../../../formats/history/explain.ts';
-import type { ExplainedOperation, Explanation } from '../../../formats/history/explain.ts';
+import type { ExplainedOperation, HistoryExplanation } from '../../../formats/history/explain.ts';
 import { isTransaction } from '../../../formats/history/transaction-steps.ts';
 
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
@@ -33,7 +33,7 @@ function hasSeen({ f, invokedValue, returnedValue }: ExplainedOperation, value: 
   return [returnedValue, ...itemsOf(returnedValue)].some((seen) => isSame(seen, value));
 }
 
-const UNEXPLAINED: readonly Explanation['flaw'][] = [
+const UNEXPLAINED: readonly HistoryExplanation['flaw'][] = [
   null,
   'thin-air',
   'unexpected-element',
@@ -45,10 +45,10 @@ const UNEXPLAINED: readonly Explanation['flaw'][] = [
  * explanation that names that write. Otherwise returns `explanation` unchanged.
  */
 export function traceToFailedWrite(
-  explanation: Explanation,
+  explanation: HistoryExplanation,
   operations: readonly RecordedOperation[],
   init: unknown,
-): Explanation {
+): HistoryExplanation {
   const reader = explanation.operations[explanation.offendingIndex];
   if (
     !reader?.at ||

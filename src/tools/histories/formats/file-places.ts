@@ -4,13 +4,13 @@
  * events may have been reordered or added.
  */
 import type { BuiltHistory } from './built-history.ts';
-import type { Explanation } from '../../../formats/history/explain.ts';
+import type { HistoryExplanation } from '../../../formats/history/explain.ts';
 
 /** Adds to each operation the event numbers and times that it has in the imported file. */
 export function withFilePositions(
-  explanation: Explanation,
+  explanation: HistoryExplanation,
   { eventNumbers, timing }: BuiltHistory,
-): Explanation {
+): HistoryExplanation {
   const placeOf = (at: number) => ({
     event: eventNumbers[at] ?? null,
     time: timing?.stamps[at]?.writtenTime ?? null,

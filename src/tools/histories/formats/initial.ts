@@ -10,7 +10,7 @@
  * accepting it as the initial value would hide that bug.
  */
 
-import { groupByKey, operationsOf } from '../../../engine/internal.ts';
+import { groupByKey, recordedOperationsOf } from '../../../engine/internal.ts';
 import type { RecordedEvent, RecordedModel } from '../../../engine/internal.ts';
 
 /** Maximum number of candidate initial values to check per key. */
@@ -274,7 +274,7 @@ interface Transfer {
 function firstBalances(events: readonly RecordedEvent[]): readonly unknown[] {
   const at = events.findIndex(({ type, f }) => type === 'ok' && f === 'read');
   if (at < 0) return [];
-  const operations = operationsOf(events);
+  const operations = recordedOperationsOf(events);
   const read = operations.find(({ end }) => end === at)!;
   const begun = operations.filter(
     ({ f, type, call }) => f === 'transfer' && type !== 'fail' && call < at,

@@ -4,7 +4,7 @@
 import {
   groupByKey,
   isEventuallyConsistentModel,
-  isTransactional,
+  isTransactionalModel,
   judgeConvergence,
   judgeIsolation,
   judgeLinearizable,
@@ -88,6 +88,6 @@ export function runCheckerForModel(
   if (options.requestedModels)
     return judgeRequestedModels(history, options.requestedModels, options);
   if (isEventuallyConsistentModel(history.model)) return judgeConvergence(history);
-  if (isTransactional(history.model)) return judgeIsolation(history, options);
+  if (isTransactionalModel(history.model)) return judgeIsolation(history, options);
   return judgeLinearizable(history, options);
 }

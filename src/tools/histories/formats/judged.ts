@@ -12,7 +12,7 @@ import type {
   AnomalyCounts,
   IsolationModel,
 } from '../../../engine/internal.ts';
-import type { DivergenceKind, Explanation } from '../../../formats/history/explain.ts';
+import type { DivergenceKind, HistoryExplanation } from '../../../formats/history/explain.ts';
 import type { HistoryFileProblem } from './problem.ts';
 import type { HistoryWarning } from './warnings.ts';
 
@@ -76,7 +76,7 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
        * allow counting any of them.
        */
       readonly counts?: AnomalyCounts;
-      readonly explanation: Explanation | null;
+      readonly explanation: HistoryExplanation | null;
       /** Line of the first violating event. Null if there is none or the history is on a single line. */
       readonly violationLine: number | null;
       /**
@@ -117,7 +117,7 @@ export type JudgedRecord = { readonly id: string; readonly line: number } & (
       readonly kind: 'transactions';
       readonly verdicts: Readonly<Record<TransactionLevel, Verdict>>;
       /** Explains the violation. If several consistency levels fail, it covers the weakest one. */
-      readonly explanation: Explanation | null;
+      readonly explanation: HistoryExplanation | null;
     }
   | { readonly kind: 'broken'; readonly problem: HistoryFileProblem }
 );

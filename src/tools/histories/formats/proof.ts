@@ -2,15 +2,15 @@
  * Builds the explanation of a violation in a history: a few operations that together prove it. The
  * method depends on the data model and on the kind of violation.
  */
-import { initialValueFor, operationsOf } from '../../../engine/internal.ts';
+import { initialValueFor, recordedOperationsOf } from '../../../engine/internal.ts';
 import type { RecordedHistory, RecordedOperation } from '../../../engine/internal.ts';
 import {
   explainDivergence,
-  explainHistory,
+  explainViolationFromWitness,
   explainUnprovenViolation,
   flawOfAnomaly,
 } from '../../../formats/history/explain.ts';
-import type { Explanation } from '../../../formats/history/explain.ts';
+import type { HistoryExplanation } from '../../../formats/history/explain.ts';
 import type { AnyJudgement, HistoryCheckOptions } from './judge.ts';
 import { findShortSetProof } from './set-proof.ts';
 
@@ -25,7 +25,7 @@ function inventedElement(
   { init }: RecordedHistory,
   operations: readonly RecordedOperation[],
   firstBad: number | null,
-): Explanation | null {
+): HistoryExplanation | null {
   const read = operations.find(
     ({ f, type, end }) => end === firstBad && f === 'read' && type === 'ok',
   );
@@ -49,8 +49,8 @@ export function explainHistoryViolation(
   history: RecordedHistory,
   judgement: AnyJudgement,
   options: HistoryCheckOptions,
-): Explanation | null {
-  const operations = operationsOf(history.events);
+): HistoryExplanation | null {
+  const operations = recordedOperationsOf(history.events);
   const { witness, firstBad } = judgement;
   if ('divergence' in judgement) return explainDivergence(judgement.divergence!, operations);
   const invented = history.model === 'set' && inventedElement(history, operations, firstBad);
@@ -65,7 +65,7 @@ export function explainHistoryViolation(
     findShortSetProof(history, firstBad, options);
   if (short) return short;
   if (!witness) return firstBad === null ? null : explainUnprovenViolation(firstBad, operations);
-  const proof = explainHistory(witness, operations);
+  const proof = explainViolationFromWitness(witness, operations);
   const flaw = 'anomalies' in judgement ? flawOfAnomaly(judgement.anomalies[0]?.name) : null;
   const members = proof.operations.map((operation) =>
     history.isUntimed ? { ...operation, at: null } : operation,

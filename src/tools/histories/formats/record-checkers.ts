@@ -9,8 +9,8 @@ import {
   judgeRecordedWeakModel,
   judgeRecordedDomain,
   judgeWeakIsolation,
-  operationsOf,
-  transactionsOf,
+  recordedOperationsOf,
+  transactionsOfSessions,
   needsRealTime,
 } from '../../../engine/internal.ts';
 import type {
@@ -24,7 +24,7 @@ import type {
 import {
   divergenceKindOf,
   explainCausalViolation,
-  explainTransactions,
+  explainTransactionViolation,
 } from '../../../formats/history/explain.ts';
 import { explainHistoryViolation } from './proof.ts';
 import { traceToFailedWrite } from './failed-writes.ts';
@@ -78,7 +78,7 @@ export function judgeHistory(record: HistoryRecord, options: HistoryCheckOptions
   // returns only a total, which does not show which additions it includes.
   const explanation =
     proof && !model.endsWith('counter')
-      ? traceToFailedWrite(proof, operationsOf(history.events), init)
+      ? traceToFailedWrite(proof, recordedOperationsOf(history.events), init)
       : proof;
   const isEmpty = EMPTY_AT_FIRST.has(model) || (model === 'bank' && init === null);
   return {
@@ -98,7 +98,7 @@ export function judgeHistory(record: HistoryRecord, options: HistoryCheckOptions
         divergenceKind: divergenceKindOf(
           judgement.divergence,
           judgement.isDiffering,
-          operationsOf(history.events),
+          recordedOperationsOf(history.events),
         ),
       }),
     violationLine: lineOf(eventLines, firstBad),
@@ -126,7 +126,7 @@ export function resultForUncheckedHistory({
 }: HistoryRecord): JudgedRecord {
   const { model, init, events } = history;
   const isMerging = model === 'merging';
-  const operations = operationsOf(events).length;
+  const operations = recordedOperationsOf(events).length;
   const judgement = unsearched(model, 'unknown', operations, null);
   return {
     ...NOT_SEARCHED,
@@ -177,7 +177,7 @@ export function judgeSessions({
   line,
   sessions,
 }: ParsedHistoryRecord & { kind: 'transactions' }): JudgedRecord {
-  const transactions = transactionsOf(sessions);
+  const transactions = transactionsOfSessions(sessions);
   const judged: Readonly<Record<TransactionLevel, ModelVerdict>> = judgeWeakIsolation(transactions);
   const first = TRANSACTION_LEVELS.find((level) => judged[level].proof !== null);
   return {
@@ -185,7 +185,7 @@ export function judgeSessions({
     id,
     line,
     verdicts: { rc: judged.rc.verdict, ra: judged.ra.verdict, cc: judged.cc.verdict },
-    explanation: first ? explainTransactions(judged[first].proof!, transactions) : null,
+    explanation: first ? explainTransactionViolation(judged[first].proof!, transactions) : null,
   };
 }
 
@@ -215,7 +215,7 @@ export function judgeAgainstWeakerModel(
   const isLinearizable =
     found.why === 'budget' && judgeLinearizable(history, { explained: false }).verdict === 'ok';
   const { verdict, why: unknownBecause, proof } = isLinearizable ? IMPLIED : found;
-  const operations = operationsOf(events);
+  const operations = recordedOperationsOf(events);
   const holds = (until: number): boolean => judge(until)?.verdict !== 'violated';
   const bad = verdict === 'violated' ? firstBad(events.length, holds) : null;
   return {

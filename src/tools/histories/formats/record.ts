@@ -2,7 +2,7 @@ import type { RecordedModel } from '../../../engine/internal.ts';
 import type { TextbookHistory } from '../../model/textbook/history.ts';
 import type { HistoryBuilder } from './builder.ts';
 import type { BuiltHistory, HistoryMetadata } from './built-history.ts';
-import { withOtherLogsPending } from './event-order.ts';
+import { withOtherLogsUnordered } from './event-order.ts';
 import type { HistoryFormat } from './models.ts';
 import { HistoryFileError } from './problem.ts';
 import type { HistoryFileProblem } from './problem.ts';
@@ -105,13 +105,13 @@ export function alternativeOrderings({
  * In each, only that log's operations are ordered, and all others are pending. Returns undefined
  * for any other file.
  */
-export const historiesPerLog = ({
+export const splitIntoLogHistories = ({
   disorder,
   ...record
 }: ParsedHistoryRecord & { readonly kind: 'history' }): ParsedHistoryRecord[] | undefined =>
   disorder?.logs?.map((log) => ({
     ...record,
-    history: { ...record.history, events: withOtherLogsPending(record.history.events, log) },
+    history: { ...record.history, events: withOtherLogsUnordered(record.history.events, log) },
   }));
 
 /**

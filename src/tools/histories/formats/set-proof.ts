@@ -9,10 +9,13 @@
  * This module removes elements for as long as the violation remains, and explains the violation on
  * those that are left.
  */
-import { judgeLinearizable, operationsOf } from '../../../engine/internal.ts';
+import { judgeLinearizable, recordedOperationsOf } from '../../../engine/internal.ts';
 import type { JudgeOptions, RecordedEvent, RecordedHistory } from '../../../engine/internal.ts';
-import { explainHistory, createOperationDescriber } from '../../../formats/history/explain.ts';
-import type { Explanation } from '../../../formats/history/explain.ts';
+import {
+  explainViolationFromWitness,
+  createOperationDescriber,
+} from '../../../formats/history/explain.ts';
+import type { HistoryExplanation } from '../../../formats/history/explain.ts';
 
 const nameOf = (element: unknown): string => JSON.stringify(element);
 
@@ -91,7 +94,7 @@ export function findShortSetProof(
   history: RecordedHistory,
   firstBad: number,
   options: JudgeOptions,
-): Explanation | null {
+): HistoryExplanation | null {
   if (!Array.isArray(history.init)) return null;
   const events = history.events.slice(0, firstBad + 1);
   const clash = shrinkToConflictingElements({
@@ -102,8 +105,8 @@ export function findShortSetProof(
     maxSteps: options.maxSteps ?? 4 * STEPS_PER_TRY,
   });
   if (!witness) return null;
-  const proof = explainHistory(witness, operationsOf(clash.history.events));
-  const operations = operationsOf(history.events);
+  const proof = explainViolationFromWitness(witness, recordedOperationsOf(clash.history.events));
+  const operations = recordedOperationsOf(history.events);
   const indexByCall = new Map(operations.map(({ call }, index) => [call, index]));
   const describe = createOperationDescriber(operations);
   return {

@@ -2,7 +2,7 @@
  * Parses a history in textbook notation, such as `P1: W(x)a R(x)a`, and checks it with the same
  * checkers as the whiteboard.
  */
-import { initialValueFor, operationsOf } from '../../../engine/internal.ts';
+import { initialValueFor, recordedOperationsOf } from '../../../engine/internal.ts';
 import { explainCausalViolation } from '../../../formats/history/explain.ts';
 import { explainTextbookProblem } from '../../model/textbook/examples.ts';
 import { textbookKeysOf, recordedHistoryOf } from '../../model/textbook/history.ts';
@@ -86,7 +86,7 @@ export function judgeTextbookHistory(
   weakerModel: WeakerModel | undefined,
 ): JudgedRecord {
   const rung = checkTextbookHistoryModels(typed)[weakerModel ?? 'linearizable'];
-  const operations = operationsOf(history.events);
+  const operations = recordedOperationsOf(history.events);
   const explanation =
     rung.verdict === 'violated'
       ? explainCausalViolation(

@@ -1,13 +1,16 @@
 import {
   modelReportOfRecorded,
   modelReportOfTransactions,
-  operationsOf,
-  transactionsOf,
+  recordedOperationsOf,
+  transactionsOfSessions,
 } from '../../../engine/internal.ts';
 import type { ModelProof } from '../../../engine/internal.ts';
 import type { JudgedRecord } from '../formats/check.ts';
-import { explainCausalViolation, explainTransactions } from '../../../formats/history/explain.ts';
-import type { Explanation } from '../../../formats/history/explain.ts';
+import {
+  explainCausalViolation,
+  explainTransactionViolation,
+} from '../../../formats/history/explain.ts';
+import type { HistoryExplanation } from '../../../formats/history/explain.ts';
 import { isUncheckedModel } from '../formats/models.ts';
 import type { ParsedHistoryRecord } from '../formats/record.ts';
 import { withExplanations } from '../../../worker/check/explained-report.ts';
@@ -22,8 +25,9 @@ export function buildConsistencyModelReport(
   judged: JudgedRecord,
 ): ExplainedModelReport | null {
   if (record.kind === 'transactions') {
-    const transactions = transactionsOf(record.sessions);
-    const explain = (proof: ModelProof): Explanation => explainTransactions(proof, transactions);
+    const transactions = transactionsOfSessions(record.sessions);
+    const explain = (proof: ModelProof): HistoryExplanation =>
+      explainTransactionViolation(proof, transactions);
     return withExplanations(modelReportOfTransactions(transactions), explain);
   }
   if (record.kind === 'broken' || judged.kind !== 'history') return null;
@@ -34,7 +38,7 @@ export function buildConsistencyModelReport(
   if (record.textbook || model === 'causal' || model === 'sequential' || isUncheckedModel(model))
     return null;
   const report = modelReportOfRecorded({ ...record.history, init }, { ...judgement, model });
-  const operations = operationsOf(record.history.events);
+  const operations = recordedOperationsOf(record.history.events);
   const found =
     report && withExplanations(report, (proof) => explainCausalViolation(proof, operations));
   if (!found) return null;

@@ -6,14 +6,14 @@ import { raftFailureOf } from './play.ts';
 import type {
   RaftProperty,
   RaftSafetyChecker,
-  RaftSubject,
+  RaftPropertySubject,
 } from '../../../engine/measure/raft-safety.ts';
 
 /**
  * The subjects of each property: what a run must contain to put the property to the test. For
  * example, election safety needs a `leader`, because it holds trivially if none is ever elected.
  */
-const SUBJECTS_OF: Record<RaftProperty, readonly RaftSubject[]> = {
+const SUBJECTS_OF: Record<RaftProperty, readonly RaftPropertySubject[]> = {
   'election-safety': ['leader'],
   'leader-append-only': ['leader', 'entry'],
   'log-matching': ['entry'],
@@ -28,7 +28,7 @@ export class PropertyCoverage {
    * does not require.
    */
   excusedRuns = 0;
-  private readonly seen = new Set<RaftSubject>();
+  private readonly seen = new Set<RaftPropertySubject>();
   private readonly properties: readonly RaftProperty[];
 
   constructor(properties: readonly RaftProperty[]) {

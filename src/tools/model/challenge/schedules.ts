@@ -85,7 +85,7 @@ const LONG_DEADLINE = 8 * SECOND;
  * Returns the scenario for the search for bugs. It has three or five replicas, and each has a
  * second client with a long deadline.
  */
-export function searchScenario(replicas: 3 | 5, duration: Micros): Scenario {
+export function scenarioForBugSearch(replicas: 3 | 5, duration: Micros): Scenario {
   const whole = challengeScenario(duration);
   const has = (site: string): boolean => replicas === 5 || THREE_SITES.has(site);
   const hosts = hostIds().filter(has);

@@ -44,7 +44,7 @@ import {
   ELECTION_CHECK_TIME,
   challengeScenario,
   capProofSchedule,
-  searchScenario,
+  scenarioForBugSearch,
 } from './schedules.ts';
 import { missesTimeLimit, slowdownFactorOf, slowDownTrial } from './time-limits.ts';
 
@@ -342,7 +342,7 @@ export function* testAgainstRules(
 
   const { searchGoals: goals, faults } = rules;
   const explorer = new SafetySearch({
-    runOf: (replicas, seed) => runOf(source, searchScenario(replicas, RUN_TIME_MAX), seed),
+    runOf: (replicas, seed) => runOf(source, scenarioForBugSearch(replicas, RUN_TIME_MAX), seed),
     model: faults,
     goals,
     properties,
@@ -442,7 +442,7 @@ export function testChallenge({ challenge, custom: { source }, search: options }
  * Like `testChallenge`, but runs only the search, with every kind of fault. It checks safety, but
  * not that clients get answers.
  */
-export const searchProtocol = ({
+export const searchForProtocolBugs = ({
   custom: { source },
   search: options = {},
 }: Omit<ChallengeInput, 'challenge'>) =>

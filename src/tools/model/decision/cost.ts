@@ -20,7 +20,7 @@ import {
 import type { Estimate } from './estimate.ts';
 import type { CellSummary, GridCells, GridPlan, SiteSummary } from './grid.ts';
 import { isConflictFree, usesPaxos } from './placement.ts';
-import { yearlyHoursByColumn, hoursLeftFor } from './year.ts';
+import { yearlyHoursByColumn, maxYearlyHoursOf } from './year.ts';
 import type { BreakEvenPoint } from './year.ts';
 
 /**
@@ -189,7 +189,7 @@ export function yearlyLevelCostsOf(
         totalOutcomeCost(losses(row, siteIsolated)),
         totalOutcomeCost(losses(baseline, siteIsolated)),
       );
-    const breakEven = ranking && breakEvenOf(gapAt, hoursLeftFor(hours, 'siteIsolated'));
+    const breakEven = ranking && breakEvenOf(gapAt, maxYearlyHoursOf(hours, 'siteIsolated'));
     const total = weightedSum([own, exactEstimate(machines)]);
     return { level, ...costs, machines, total, ranking, breakEven };
   });

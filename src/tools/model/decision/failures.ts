@@ -6,7 +6,7 @@ import type { Micros } from '../../../engine/model.ts';
 import {
   dataCentreBlockInterventions,
   isolationInterventions,
-  failureDomainsOf,
+  dataCentresOf,
 } from '../../../engine/scenario/failures.ts';
 import type { Intervention, Scenario } from '../../../engine/scenario/types.ts';
 import { SITE_DESTROYED_AT, FAILURE_PERIOD, simulatesPairPartitions } from './decision.ts';
@@ -61,7 +61,7 @@ export function interventionsForColumn(
   slowSite: number,
 ): Intervention[] {
   const { from, to } = FAILURE_PERIOD;
-  const places = failureDomainsOf(scenario);
+  const places = dataCentresOf(scenario);
   const place = places[affectedSites[0] ?? slowSite]!;
   switch (kind) {
     case 'none':

@@ -34,7 +34,7 @@ import { sortByClosestFit } from './recommend.ts';
 import type { Recommendation } from './recommend.ts';
 import { assessLevel } from './standing.ts';
 import type { LevelAssessment } from './standing.ts';
-import { hoursLeftFor, scaleHoursToLayout, layoutSizeOf } from './year.ts';
+import { maxYearlyHoursOf, scaleHoursToLayout, layoutSizeOf } from './year.ts';
 
 /**
  * The most seeds with which a candidate change is simulated. It is small so that trying changes
@@ -250,6 +250,6 @@ export function evaluateLayoutChange(
     yearlyCost,
     yearlySaving: savingAt(hours.siteLost),
     paysFromLostHours:
-      perHour > 0 && lostHours < hoursLeftFor(hours, 'siteLost') ? lostHours : null,
+      perHour > 0 && lostHours < maxYearlyHoursOf(hours, 'siteLost') ? lostHours : null,
   };
 }

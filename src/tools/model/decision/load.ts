@@ -1,6 +1,6 @@
 /** Finds the highest write rate at which a consistency level answers 99% of writes in time. */
 import { sum } from 'd3-array';
-import { isServed } from '../../../engine/history/history.ts';
+import { isAnswered } from '../../../engine/history/history.ts';
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
 import { createSimulation } from '../../../engine/run/create.ts';
@@ -88,7 +88,7 @@ function loadAt(
   }
   simulation.runUntil(TO + deadline);
   const sent = simulation.history.filter(({ invokedAt }) => invokedAt >= FROM);
-  const answered = sent.filter(isServed);
+  const answered = sent.filter(isAnswered);
   const share = answered.length / Math.max(1, sent.length);
   const busy = Math.max(...working) / Math.ceil((TO - FROM) / SAMPLE_INTERVAL);
   // Find the requests that a client abandoned early in order to send its next request. They

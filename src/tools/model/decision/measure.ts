@@ -10,9 +10,9 @@
 import { sum } from 'd3-array';
 import { LinearizabilityChecker } from '../../../engine/checker/linearizability.ts';
 import type { OperationRecord } from '../../../engine/history/history.ts';
-import { eventsOf } from '../../../engine/history/recorder.ts';
+import { historyEventsOf } from '../../../engine/history/recorder.ts';
 import { NoopTrace } from '../../../engine/kernel/no-trace.ts';
-import { isServed } from '../../../engine/history/history.ts';
+import { isAnswered } from '../../../engine/history/history.ts';
 import { Measurer } from '../../../engine/measure/measurer.ts';
 import { stalenessByRead } from '../../../engine/measure/read-back.ts';
 import { INITIAL_VERSION_ID, SECOND } from '../../../engine/model.ts';
@@ -120,7 +120,7 @@ function lostWritesIn(simulation: Simulation, { parentVersions }: MessageTally):
 function doubledIn(history: readonly OperationRecord[]): Set<OperationId> {
   const checker = new LinearizabilityChecker();
   const doubled = new Set<OperationId>();
-  for (const event of eventsOf(history)) {
+  for (const event of historyEventsOf(history)) {
     const violation = checker.push(event);
     if (violation?.kind === 'fork') doubled.add(violation.blame);
   }
@@ -133,13 +133,13 @@ function outageMsOf(requests: readonly OperationRecord[]): number {
   for (const request of requests) {
     if (request.outcome === null || request.invokedAt < FAILURE_PERIOD.from) continue;
     longest = Math.max(longest, request.invokedAt - since);
-    since = isServed(request) ? Infinity : Math.min(since, request.invokedAt);
+    since = isAnswered(request) ? Infinity : Math.min(since, request.invokedAt);
   }
   return longest / 1000;
 }
 
 export const latencyMsOf = (request: OperationRecord): number =>
-  isServed(request) ? (request.finishedAt - request.invokedAt) / 1000 : Infinity;
+  isAnswered(request) ? (request.finishedAt - request.invokedAt) / 1000 : Infinity;
 
 const hasMergingKeys = ({ services }: Scenario): boolean =>
   Object.values(services['main']!.keys ?? {}).some(({ join }) => join);
@@ -179,7 +179,7 @@ function staleIn(simulation: Simulation): Set<OperationId> {
 }
 
 const isRead = ({ op }: OperationRecord): boolean => op.f === 'read';
-const isMiss = (request: OperationRecord): boolean => !isServed(request);
+const isMiss = (request: OperationRecord): boolean => !isAnswered(request);
 const isTimedOutWrite = (request: OperationRecord): boolean =>
   !isRead(request) && request.outcome === 'unknown';
 
@@ -239,7 +239,7 @@ function figuresOf(simulation: Simulation, sites: number, isCalm: boolean): RunM
     const destroyedWrites = all.filter(isDestroyed).length;
     // If only reads were answered, measure the outage on the writes alone, so that answered reads
     // do not hide it.
-    const isReadOnly = settled.some(isServed) && settled.filter(isServed).every(isRead);
+    const isReadOnly = settled.some(isAnswered) && settled.filter(isAnswered).every(isRead);
     const count = (is: (request: OperationRecord) => unknown): number => exposed.filter(is).length;
     return {
       readMs: settled.filter(isRead).map(latencyMsOf),
@@ -251,7 +251,7 @@ function figuresOf(simulation: Simulation, sites: number, isCalm: boolean): RunM
       contendedTimeouts: contended.filter(isTimedOutWrite).length,
       outageMs: outageMsOf(isReadOnly ? all.filter((request) => !isRead(request)) : all),
       requestsDuringFailure: exposed.length,
-      answeredReads: count((request) => isRead(request) && isServed(request)),
+      answeredReads: count((request) => isRead(request) && isAnswered(request)),
       staleReads: count(({ id }) => stale.has(id)),
       lostWrites: destroyedWrites + count((request) => lost.has(request) && !isDestroyed(request)),
       doubledWrites: count(({ id }) => doubled.has(id)),

@@ -22,7 +22,7 @@ import {
   ACTUAL_FAILURE_KINDS,
   yearlyHoursByColumn,
   yearlyDowntimeOf,
-  hoursLeftFor,
+  maxYearlyHoursOf,
   unansweredSharesOf,
 } from './year.ts';
 import type { BreakEvenPoint } from './year.ts';
@@ -166,7 +166,7 @@ function rivalOf(
       }));
       return bestOf(plan.decision, then)[0]!.level;
     };
-    return [0, hoursLeftFor(hours, kind)].flatMap((end) => {
+    return [0, maxYearlyHoursOf(hours, kind)].flatMap((end) => {
       const at = firstChange(hours[kind], end, (changed) => winnerAt(changed) !== chosen.level);
       return at === null ? [] : { kind, hours: at, more: end > 0, level: winnerAt(at) };
     });

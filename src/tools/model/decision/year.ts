@@ -72,7 +72,7 @@ export function scaleHoursToLayout(
  * Returns the most hours a year that failures of this `kind` can last: the whole year, minus the
  * hours that are assumed for all other kinds.
  */
-export const hoursLeftFor = (hours: DecisionInput['hours'], kind: ActualFailureKind): number =>
+export const maxYearlyHoursOf = (hours: DecisionInput['hours'], kind: ActualFailureKind): number =>
   HOURS_A_YEAR - sum(ACTUAL_FAILURE_KINDS, (other) => (other === kind ? 0 : hours[other]));
 
 /**

@@ -1,5 +1,5 @@
 import type { OperationRecord } from '../../../engine/history/history.ts';
-import { operationId, ordinalOf } from '../../../engine/model.ts';
+import { packOperationId, ordinalOf } from '../../../engine/model.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 
 /**
@@ -11,6 +11,6 @@ export function isAbandoned(
   request: OperationRecord,
 ): boolean {
   if (request.why !== 'timed-out' || request.finishedAt >= request.deadline) return false;
-  const next = simulation.operation(operationId(request.client, ordinalOf(request.id) + 1));
+  const next = simulation.operation(packOperationId(request.client, ordinalOf(request.id) + 1));
   return next?.invokedAt === request.finishedAt;
 }

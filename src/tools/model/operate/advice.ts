@@ -3,7 +3,7 @@
  * consistency level or strategy. This module lists the alternatives, and the caller simulates the
  * incident again with each of them. The alternatives that did clearly better become advice.
  */
-import { MODES } from '../../../engine/protocol/modes.ts';
+import { SWITCHABLE_MODES } from '../../../engine/protocol/modes.ts';
 import type { Mode } from '../../../engine/protocol/modes.ts';
 import { modePreset } from '../../../engine/scenario/presets.ts';
 import { strategyOf } from '../../../engine/scenario/strategies.ts';
@@ -49,7 +49,7 @@ export function alternativeRunsFor(run: Run, scenario: Scenario) {
   // services.
   const isFixed = switchable.length === 0 && Object.keys(strategies).length === 0;
   const varied = isFixed ? Object.keys(services) : switchable;
-  const modes = varied.length > 0 ? MODES : [];
+  const modes = varied.length > 0 ? SWITCHABLE_MODES : [];
   const tunable = modes.find((mode) => modePreset(mode).numbers === 'chosen');
   const paths = (...fields: string[]): string[] =>
     varied.flatMap((id) => fields.map((field) => `services.${id}.${field}`));

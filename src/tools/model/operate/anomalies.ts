@@ -45,7 +45,7 @@ function declares({ scenario, run }: Simulation, id: string, property: string): 
  * Overdrafts and money errors are always kept. They come from audits, which also cover replies that
  * no consistency checker sees.
  */
-export function relabelByOutcome(
+export function relabelAnomaliesByOutcome(
   simulation: Simulation,
   wrong: ReadonlyMap<OperationId, WrongAnswer>,
 ) {

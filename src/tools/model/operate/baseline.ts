@@ -3,7 +3,7 @@
  * the same run without its faults.
  */
 import { group } from 'd3-array';
-import { isServed } from '../../../engine/history/history.ts';
+import { isAnswered } from '../../../engine/history/history.ts';
 import { nearestRankQuantile } from '../../../engine/measure/latency.ts';
 import type { AnyRequest } from '../../../engine/measure/outcomes/judge.ts';
 import { SECOND } from '../../../engine/model.ts';
@@ -75,7 +75,7 @@ export class LatencyBaseline {
       while (simulation.operation(id)!.outcome === null && simulation.now <= deadline)
         simulation.runUntil(simulation.now + SECOND);
     const answers = sent().filter(
-      (request) => isServed(request) && request.finishedAt <= request.deadline,
+      (request) => isAnswered(request) && request.finishedAt <= request.deadline,
     );
     return new Map(
       Array.from(group(answers, siteServiceKeyOf), ([origin, own]) => {

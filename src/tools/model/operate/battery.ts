@@ -10,12 +10,12 @@ import { createSimulation } from '../../../engine/run/create.ts';
 import {
   dataCentreBlockInterventions,
   isolationInterventions,
-  failureDomainsOf,
+  dataCentresOf,
   interDataCentreFibreIds,
-  failureDomainsWithHosts,
+  dataCentresWithHosts,
   dataCentreStormInterventions,
 } from '../../../engine/scenario/failures.ts';
-import type { FailureSpan, FailureDomain } from '../../../engine/scenario/failures.ts';
+import type { FailureSpan, DataCentre } from '../../../engine/scenario/failures.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import type { Intervention, Run, Scenario } from '../../../engine/scenario/types.ts';
 import { typicalLatencyOf } from '../../../engine/analysis/typical.ts';
@@ -172,7 +172,7 @@ export function planBattery(given: Run): BatteryPlan {
   const before = createSimulation(calm.run, { measured: false });
   before.runUntil(from - 1);
   const leader = leaderIn(before);
-  const all = failureDomainsWithHosts(scenario);
+  const all = dataCentresWithHosts(scenario);
   const home = all.find(({ hosts }) => hosts.includes(leader.host))!;
   const places = [home, ...all.filter((place) => place !== home)];
   const { hosts: peers } = scenario.services[leader.service]!;
@@ -205,7 +205,7 @@ export function planBattery(given: Run): BatteryPlan {
     );
     cases.push({ test, failureTargets, run: { ...base.run, interventions }, until, ...more });
   };
-  const ids = (some: readonly FailureDomain[]): string[] => some.map(({ id }) => id);
+  const ids = (some: readonly DataCentre[]): string[] => some.map(({ id }) => id);
   add('split-brain', side, other ? partition : [], calm, { split });
   add('latency-spike', [], spike(scenario, span));
   for (const place of other ? all : [])
@@ -242,7 +242,7 @@ export function planBattery(given: Run): BatteryPlan {
   (twice ? [calm, twice, underLoad(calm, 4)] : []).forEach((loaded, doublings) => {
     if (loaded) add('load', [String(1 << doublings)], null, loaded);
   });
-  for (const { id } of failureDomainsOf(scenario)) {
+  for (const { id } of dataCentresOf(scenario)) {
     const faults = interventionsForFailure(scenario, { kind: 'lost', sites: [id] }, from);
     add('site-loss', [id], [...faults, ...repairsForFaults(faults, to)]);
   }

@@ -8,10 +8,7 @@
  */
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
-import {
-  isolationInterventions,
-  failureDomainsWithHosts,
-} from '../../../engine/scenario/failures.ts';
+import { isolationInterventions, dataCentresWithHosts } from '../../../engine/scenario/failures.ts';
 import type { FailureSpan } from '../../../engine/scenario/failures.ts';
 import type { Intervention, Run, Scenario } from '../../../engine/scenario/types.ts';
 import { SeededRandom } from '../../../engine/dice.ts';
@@ -26,11 +23,11 @@ import {
 } from '../survival/calm.ts';
 import { MIN_OUTAGE_MICROS } from './goals.ts';
 import type {
-  BreakProgress,
-  BreakSearchInput,
-  BreakFault,
-  BreakFinding,
-  BreakGoal,
+  FaultSearchProgress,
+  FaultSearchInput,
+  HarmfulFault,
+  HarmfulFaultsFinding,
+  FaultSearchGoal,
 } from './goals.ts';
 import { buildIncidentReport } from './incident.ts';
 import type { IncidentReport } from './incident.ts';
@@ -42,7 +39,7 @@ interface FaultTrial {
    * The faults to inject. Each affects one fibre (network connection) or host, so their count
    * measures a counterexample's size.
    */
-  readonly faults: readonly BreakFault[];
+  readonly faults: readonly HarmfulFault[];
   readonly requests: readonly Intervention[];
 }
 
@@ -59,7 +56,7 @@ const FAULTS_MAX = 4;
 const PHONES_MAX = 4;
 
 function interventionsOf(
-  { kind, target, from, to }: BreakFault,
+  { kind, target, from, to }: HarmfulFault,
   { hosts }: Scenario,
 ): Intervention[] {
   if (kind === 'cut') {
@@ -93,13 +90,13 @@ const between = (dice: SeededRandom, min: Micros, max: Micros): Micros =>
 function drawFaults(
   dice: SeededRandom,
   scenario: Scenario,
-  goal: BreakGoal,
+  goal: FaultSearchGoal,
   span: FailureSpan,
   most: number,
-): BreakFault[] {
+): HarmfulFault[] {
   const { fibres, hosts, sites, cuts } = scenario;
   const around = [
-    ...failureDomainsWithHosts(scenario),
+    ...dataCentresWithHosts(scenario),
     ...sites.map(({ id }) => ({ id, sites: [id], hosts: [] })),
   ];
   const partitions = [
@@ -110,8 +107,8 @@ function drawFaults(
       ),
     ),
   ].filter(({ length }) => length > 0 && length <= most);
-  const faults = new Map<string, BreakFault>();
-  const add = (kind: BreakFault['kind'], target: string, when = span): void => {
+  const faults = new Map<string, HarmfulFault>();
+  const add = (kind: HarmfulFault['kind'], target: string, when = span): void => {
     if (faults.size < most) faults.set(`${kind === 'cut'} ${target}`, { kind, target, ...when });
   };
   if (partitions.length > 0 && dice.chance(50))
@@ -140,7 +137,7 @@ const RETRY = 5 * GRAIN;
 function drawRequests(
   dice: SeededRandom,
   scenario: Scenario,
-  goal: BreakGoal,
+  goal: FaultSearchGoal,
   span: FailureSpan,
 ): Intervention[] {
   const { from } = span;
@@ -169,7 +166,7 @@ function drawRequests(
 
 function draw(
   scenario: Scenario,
-  goal: BreakGoal,
+  goal: FaultSearchGoal,
   seed: number,
   most: number,
   start: Micros,
@@ -184,7 +181,7 @@ function draw(
   return { seed, faults, requests: drawRequests(dice, scenario, goal, span) };
 }
 
-const REACHED: Record<BreakGoal, (incident: IncidentReport) => boolean> = {
+const REACHED: Record<FaultSearchGoal, (incident: IncidentReport) => boolean> = {
   violation: ({ violations, violatedInvariants, violatedGuarantees }) =>
     violations > 0 ||
     violatedGuarantees.length > 0 ||
@@ -207,7 +204,7 @@ const clientOf = (intervention: Intervention): string =>
  */
 function shrunk(
   found: FaultTrial,
-  goal: BreakGoal,
+  goal: FaultSearchGoal,
   reached: (trial: FaultTrial) => IncidentReport | null,
 ): FaultTrial {
   let trial = found;
@@ -257,13 +254,13 @@ function shrunk(
  * failures that the random search never draws, such as a destroyed disk or a restart of every
  * machine.
  */
-function lossIn(table: SurvivalTable): BreakFinding | null {
+function lossIn(table: SurvivalTable): HarmfulFaultsFinding | null {
   const outcome = table.flatMap(({ outcomes }) => outcomes).find(losesWrites);
   if (!outcome) return null;
   const { run } = outcome.replay;
   const { timeline, duration: until } = run.scenario as Scenario;
   const to = timeline.find(({ kind }) => /heal|restart|resume|unblock/.test(kind))?.at ?? until;
-  const faults = timeline.flatMap(({ at: from, ...event }): BreakFault[] => {
+  const faults = timeline.flatMap(({ at: from, ...event }): HarmfulFault[] => {
     if (event.kind === 'cut')
       return event.fibres.map((target) => ({ kind: 'cut', target, from, to }));
     return event.kind === 'crash' || event.kind === 'pause'
@@ -292,7 +289,7 @@ export function* searchForHarmfulFaults({
   maxRuns,
   firstSeed = 1,
   table = [],
-}: BreakSearchInput): Generator<BreakProgress> {
+}: FaultSearchInput): Generator<FaultSearchProgress> {
   const withTraffic = faultFreeRunOf(given);
   // Two user-controlled clients (`phones`) that share a key are enough to cause a conflict. In that
   // case, turn off the background clients (`crowd`) to get a smaller counterexample.
@@ -327,7 +324,7 @@ export function* searchForHarmfulFaults({
     return REACHED[goal](incident) ? incident : null;
   };
   const known = goal === 'lost-write' ? lossIn(table) : null;
-  let counterexample: BreakFinding | null = null;
+  let counterexample: HarmfulFaultsFinding | null = null;
   for (let runsTried = 1; runsTried <= maxRuns; runsTried++) {
     const most: number = counterexample ? counterexample.faults.length - 1 : Infinity;
     const drawn = draw(scenario, goal, firstSeed + runsTried - 1, most, start);

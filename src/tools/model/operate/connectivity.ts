@@ -9,7 +9,7 @@ import type { RunObserver, ReplicaView, Slot } from '../../../engine/kernel/port
 import type { ResolvedIntervention } from '../../../engine/kernel/spec.ts';
 import { ReplicaReachability } from '../../../engine/measure/reachability.ts';
 import { formsMajority } from '../../../engine/measure/voters.ts';
-import type { World } from '../../../engine/measure/world.ts';
+import type { IndexedScenario } from '../../../engine/measure/world.ts';
 import type { Micros } from '../../../engine/model.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
 import { blackholedRoutes } from '../survival/reach.ts';
@@ -47,7 +47,7 @@ export function lastIndexAtOrBefore<T>(
 const LEADERSHIP_NOTES = new Set(['became-leader', 'stepped-down', 'changed-members', 'took-over']);
 
 export class ConnectivityObserver implements RunObserver {
-  readonly world: World;
+  readonly world: IndexedScenario;
   private readonly replicas: () => readonly ReplicaView[];
   private readonly reachability: ReplicaReachability;
   private readonly blockedPairs = new Map<string, HostPair>();
@@ -58,7 +58,7 @@ export class ConnectivityObserver implements RunObserver {
   private readonly deadLinks: Set<number>;
   private silenced: ReadonlySet<number>;
 
-  constructor(world: World, scenario: Scenario, replicas: () => readonly ReplicaView[]) {
+  constructor(world: IndexedScenario, scenario: Scenario, replicas: () => readonly ReplicaView[]) {
     this.world = world;
     this.scenario = scenario;
     this.deadLinks = new Set(scenario.fibres.flatMap(({ loss }, i) => (loss === 1 ? i : [])));

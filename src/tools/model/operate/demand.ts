@@ -2,7 +2,7 @@
  * Lists every request that a client was due to send, including those that it skipped or still has
  * queued. Each entry has the times that are needed to compute alerts and outages.
  */
-import { isServed } from '../../../engine/history/history.ts';
+import { isAnswered } from '../../../engine/history/history.ts';
 import { isSent, finishOrDueTimeOf } from '../../../engine/measure/outcomes/judge.ts';
 import type { AnyRequest } from '../../../engine/measure/outcomes/judge.ts';
 import type { ClientId, Micros, OperationId } from '../../../engine/model.ts';
@@ -75,7 +75,7 @@ export function dueRequestsOf(simulation: Simulation): DueRequest[] {
     ...simulation.history.map((operation) =>
       timed(
         operation,
-        operation.outcome === null ? 'waiting' : isServed(operation) ? 'answered' : 'unanswered',
+        operation.outcome === null ? 'waiting' : isAnswered(operation) ? 'answered' : 'unanswered',
       ),
     ),
     ...Array.from({ length: log.skipped.length }, (_, at) =>

@@ -12,7 +12,7 @@ import type { Alert } from './alerts.ts';
 import type { UnansweredReason } from './classes.ts';
 import type { DueRequest } from './demand.ts';
 import { ALERT_TICK_MICROS } from './targets.ts';
-import { unreachableReasonAt, reasonDespiteReachability } from './unanswered.ts';
+import { unreachableReasonAt, reasonWhenReachable } from './unanswered.ts';
 import type { MonitoredSimulation } from './watch.ts';
 
 /** Maps each kind of fault to the ways in which it can cause a consistency violation. */
@@ -47,12 +47,12 @@ function reasonAt(
 ): UnansweredReason {
   if (!isSent(request)) return watch.skippedRequests.get(request) ?? 'client-busy';
   if (state === 'unanswered' && settledAt <= time)
-    return watch.outOfReach.get(request.id) ?? reasonDespiteReachability(watch, request);
+    return watch.outOfReach.get(request.id) ?? reasonWhenReachable(watch, request);
   if (request.invokedAt > time) return 'client-busy';
   const finishedAt = Math.min(time, settledAt);
   return (
     unreachableReasonAt(watch, request, finishedAt) ??
-    reasonDespiteReachability(watch, { ...request, finishedAt, why: 'timed-out' })
+    reasonWhenReachable(watch, { ...request, finishedAt, why: 'timed-out' })
   );
 }
 

@@ -7,7 +7,7 @@ import { isSent } from '../../../engine/measure/outcomes/judge.ts';
 import type { Micros } from '../../../engine/model.ts';
 import type { UnansweredReason } from './classes.ts';
 import type { DueRequest } from './demand.ts';
-import { duringStallPredicate } from './stalls.ts';
+import { createDuringStallTest } from './stalls.ts';
 import type { Stall } from './stalls.ts';
 import { DEFAULT_ALERT_THRESHOLDS } from './targets.ts';
 import { unreachableReasonAt } from './unanswered.ts';
@@ -63,7 +63,7 @@ export function longestDowntime(
   stalls: readonly Stall[],
   excluded: Reasons = [],
 ): Micros {
-  const isInStall = duringStallPredicate(stalls);
+  const isInStall = createDuringStallTest(stalls);
   const hasFailed = (dueRequest: DueRequest): boolean => {
     const { request, state, settledAt } = dueRequest;
     if (state === 'unanswered' || isInStall(dueRequest)) return true;

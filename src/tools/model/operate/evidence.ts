@@ -1,6 +1,6 @@
 /** Records what happened to the messages of each request and service, to explain unanswered requests. */
 import type { Flight, RunObserver, Slot } from '../../../engine/kernel/ports.ts';
-import { parentOperation } from '../../../engine/model.ts';
+import { parentOperationId } from '../../../engine/model.ts';
 import type { Micros, OperationId, Request } from '../../../engine/model.ts';
 import { lastIndexAtOrBefore } from './connectivity.ts';
 import type { ConnectivityObserver } from './connectivity.ts';
@@ -41,7 +41,7 @@ export class EvidenceObserver implements RunObserver {
   }
 
   forRequest(id: OperationId): RequestEvidence {
-    const parent = parentOperation(id);
+    const parent = parentOperationId(id);
     let known = this.requests.get(parent);
     if (!known)
       this.requests.set(

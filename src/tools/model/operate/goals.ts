@@ -5,19 +5,19 @@ import type { FailureOutcome, SurvivalTable } from '../survival/table.ts';
 import type { IncidentReport } from './incident.ts';
 import type { TimedRun } from '../../../engine/scenario/types.ts';
 
-export const BREAK_GOALS = ['violation', 'lost-write', 'outage'] as const;
+export const FAULT_SEARCH_GOALS = ['violation', 'lost-write', 'outage'] as const;
 /** The kind of harm that the search for harmful faults tries to cause. */
-export type BreakGoal = (typeof BREAK_GOALS)[number];
+export type FaultSearchGoal = (typeof FAULT_SEARCH_GOALS)[number];
 
 /** Minimum duration of an outage, long enough that an ordinary failover does not count. */
 export const MIN_OUTAGE_MICROS: Micros = 3_000_000;
 /** The number of random runs that a search for harmful faults tries. */
-export const BREAK_SEARCH_RUN_COUNT = 200;
+export const FAULT_SEARCH_RUN_COUNT = 200;
 
 /** The input of the search for the fewest faults that break a system. */
-export interface BreakSearchInput {
+export interface FaultSearchInput {
   readonly run: Run;
-  readonly goal: BreakGoal;
+  readonly goal: FaultSearchGoal;
   readonly maxRuns: number;
   /** The first seed that the search tries. */
   readonly firstSeed?: number;
@@ -33,7 +33,7 @@ export interface BreakSearchInput {
  * A cut network connection, or a host that is crashed, paused, or blocked from receiving the other
  * hosts' messages.
  */
-export interface BreakFault {
+export interface HarmfulFault {
   readonly kind: 'cut' | 'crash' | 'pause' | 'block';
   readonly target: string;
   readonly from: Micros;
@@ -41,21 +41,21 @@ export interface BreakFault {
 }
 
 /** A run in which the search's injected faults caused the harm that it looked for. */
-export interface BreakFinding extends TimedRun {
+export interface HarmfulFaultsFinding extends TimedRun {
   /** The simulated time at which the map best shows the failure that was found. */
   readonly showAt: Micros;
-  readonly faults: readonly BreakFault[];
+  readonly faults: readonly HarmfulFault[];
   readonly addedRequestCount: number;
   readonly incident: IncidentReport;
-  /** Set if the finding comes from `BreakSearchInput.table` instead of the random search. */
+  /** Set if the finding comes from `FaultSearchInput.table` instead of the random search. */
   readonly outcome?: FailureOutcome;
 }
 
 /** The progress of a search for harmful faults. */
-export interface BreakProgress {
+export interface FaultSearchProgress {
   readonly runsTried: number;
   /** The smallest counterexample found so far; null if none. */
-  readonly counterexample: BreakFinding | null;
+  readonly counterexample: HarmfulFaultsFinding | null;
   readonly isOver: boolean;
   /** Set if no run contained a client request. A search that finds no failure then proves nothing. */
   readonly isUntested?: true;

@@ -3,7 +3,7 @@
  * showed an anomaly.
  */
 import { promisesLinearizability } from '../../../engine/analysis/promises-linearizability.ts';
-import { activeRules } from '../../../engine/protocol/policy/config.ts';
+import { enabledPolicyRules } from '../../../engine/protocol/policy/config.ts';
 import { isInvariantGuaranteed, hasForcedFailover } from '../../../engine/run/guarantees.ts';
 import { modePreset, resolveServiceInMode } from '../../../engine/scenario/presets.ts';
 import type { Mode } from '../../../engine/scenario/types.ts';
@@ -50,7 +50,7 @@ export function guaranteesOf(simulation: Simulation): Guarantees {
       ofMode(simulation, id, serviceMode).filter((name) => pays || name !== 'no-double-spend');
     const isOverridden =
       hasForcedFailover(simulation) ||
-      activeRules(policy).some(({ read, write, takeover }) => read ?? write ?? takeover);
+      enabledPolicyRules(policy).some(({ read, write, takeover }) => read ?? write ?? takeover);
     return [
       [`${id} at first`, inMode(mode)],
       [`${id} at last`, inMode(simulation.mode(id))],

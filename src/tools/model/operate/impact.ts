@@ -8,9 +8,9 @@ import type { AnswerAnomaly, IncidentClass, UnansweredReason } from './classes.t
 import { isAnsweredLate, isSkipped } from './demand.ts';
 import type { DueRequest } from './demand.ts';
 import { longestDowntime } from './downtime.ts';
-import { duringStallPredicate } from './stalls.ts';
+import { createDuringStallTest } from './stalls.ts';
 import type { Stall } from './stalls.ts';
-import { reasonDespiteReachability } from './unanswered.ts';
+import { reasonWhenReachable } from './unanswered.ts';
 import type { MonitoredSimulation } from './watch.ts';
 
 /** A group of requests that were unanswered or inconsistent for the same reason. */
@@ -78,7 +78,7 @@ function classify(
   if (found && found.violatedGuarantee) return ['bug', found.anomaly];
   if (state === 'answered') return found ? ['chosen-availability', found.anomaly] : null;
   const reason = isSent(request)
-    ? (watch.outOfReach.get(request.id) ?? reasonDespiteReachability(watch, request))
+    ? (watch.outOfReach.get(request.id) ?? reasonWhenReachable(watch, request))
     : watch.skippedRequests.get(request)!;
   return [CLASS_BY_UNANSWERED_REASON[reason], reason];
 }
@@ -123,7 +123,7 @@ export function impactOf(
 ): IncidentImpact {
   const causes = causesOf(watch, due, wrong);
   const byPlace = group(due, ({ request }) => request.place);
-  const isInStall = duringStallPredicate(stalls);
+  const isInStall = createDuringStallTest(stalls);
   const sites = watch.simulation.scenario.sites
     .map(({ id: site }, place): SiteImpact => {
       const own = byPlace.get(place) ?? [];

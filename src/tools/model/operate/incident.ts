@@ -10,13 +10,13 @@ import { isSent } from '../../../engine/measure/outcomes/judge.ts';
 import type { Micros } from '../../../engine/model.ts';
 import { FAILOVER_MEASURES } from '../../../engine/reading/failover.ts';
 import type { InvariantResult } from '../../../engine/run/invariants.ts';
-import { reportedOutcomes } from '../../../engine/analysis/outcomes.ts';
-import type { ReportedOutcomes } from '../../../engine/analysis/outcomes.ts';
+import { outcomesForReport } from '../../../engine/analysis/outcomes.ts';
+import type { OutcomesForReport } from '../../../engine/analysis/outcomes.ts';
 import { resolveScenario } from '../../../engine/run/resolve.ts';
 import type { Intervention, TimedRun } from '../../../engine/scenario/types.ts';
 import { alertsOf } from './alerts.ts';
 import type { Alert } from './alerts.ts';
-import { anomaliesOf, relabelByOutcome } from './anomalies.ts';
+import { anomaliesOf, relabelAnomaliesByOutcome } from './anomalies.ts';
 import { beginsFault, repairsFault } from './classes.ts';
 import { dueRequestsOf } from './demand.ts';
 import type { DueRequest } from './demand.ts';
@@ -68,7 +68,7 @@ interface IncidentCoverage {
 }
 
 export interface IncidentReport extends IncidentImpact {
-  readonly outcomes: ReportedOutcomes;
+  readonly outcomes: OutcomesForReport;
   readonly at: Micros;
   /**
    * The number of requests that are still queued in the waiting room. They are not counted in
@@ -244,7 +244,7 @@ function firstViolationOf({ simulation }: MonitoredSimulation, { violations: [fi
 function coverageOf(
   { simulation: { scenario, history, replicas }, evidence, audit }: MonitoredSimulation,
   due: readonly DueRequest[],
-  { wholeRun, latestFault }: ReportedOutcomes,
+  { wholeRun, latestFault }: OutcomesForReport,
 ): IncidentCoverage {
   const { since, until } = (latestFault ?? wholeRun).window;
   const asked = new Set<string>();
@@ -269,11 +269,11 @@ export function buildIncidentReport(
   const { simulation } = watch;
   const { scenario, now } = simulation;
   const measures = simulation.measures();
-  const outcomes = reportedOutcomes(simulation);
+  const outcomes = outcomesForReport(simulation);
   const due = dueRequestsOf(simulation);
   const stalls = stallsOf(due, watch.baseline, DEFAULT_ALERT_THRESHOLDS.outage);
   const { wrong, breached: violatedInvariants } = anomaliesOf(watch, measures);
-  const impact = impactOf(watch, due, stalls, relabelByOutcome(simulation, wrong));
+  const impact = impactOf(watch, due, stalls, relabelAnomaliesByOutcome(simulation, wrong));
   const { availability, anomalies, unchecked, lostWrite, notSent } = outcomes.wholeRun;
   // Count the answers whose consistency was checked. No consistency checker covers the `unchecked`
   // answers, so they are normally subtracted. They do count if the audit of balances found errors

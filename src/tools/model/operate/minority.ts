@@ -6,7 +6,7 @@ import {
   dataCentreBlockInterventions,
   isolationInterventions,
 } from '../../../engine/scenario/failures.ts';
-import type { FailureSpan, FailureDomain } from '../../../engine/scenario/failures.ts';
+import type { FailureSpan, DataCentre } from '../../../engine/scenario/failures.ts';
 import { partitionSidesOf } from '../../../engine/scenario/sides.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import type { Intervention } from '../../../engine/scenario/types.ts';
@@ -27,7 +27,7 @@ export interface MinorityPartition {
 export function planSplitBrain(
   simulation: Simulation,
   { service, host: leader }: { readonly service: string; readonly host: string },
-  places: readonly FailureDomain[],
+  places: readonly DataCentre[],
   span: FailureSpan,
 ): MinorityPartition & { failureTargets: string[]; faults: Intervention[] } {
   const { scenario } = simulation;
@@ -41,7 +41,7 @@ export function planSplitBrain(
       voters.every((group) => 2 * group.filter((id) => own.includes(id)).length > group.length)
     );
   };
-  const cutAround = (side: readonly FailureDomain[]) => {
+  const cutAround = (side: readonly DataCentre[]) => {
     const faults = isolationInterventions(scenario, side, span);
     const minorityHosts = side.flatMap(({ hosts }) => hosts);
     const links = faults.flatMap((fault) => (fault.kind === 'cut' ? fault.fibres : []));
@@ -54,7 +54,7 @@ export function planSplitBrain(
   };
   // Prefer to cut off data centres (`places`) that have clients, because a deposed leader can give
   // a wrong answer only if it gets requests.
-  const hasClients = ({ hosts }: FailureDomain): number =>
+  const hasClients = ({ hosts }: DataCentre): number =>
     Number(scenario.clients.some(({ host }) => hosts.includes(host)));
   const side = places.slice(0, 1);
   for (const place of places.slice(1).sort((a, b) => hasClients(b) - hasClients(a))) {
@@ -67,7 +67,7 @@ export function planSplitBrain(
   if (cut.othersKeepQuorum || !isQuorum(others)) return cut;
   // The leader's whole data centre cannot be cut off, because it is a network hub or holds too many
   // replicas. Block only the leader's host, so that the other hosts keep their routes.
-  const group = (hosts: string[]): FailureDomain => ({ id: '', sites: [], hosts });
+  const group = (hosts: string[]): DataCentre => ({ id: '', sites: [], hosts });
   const faults = dataCentreBlockInterventions(group([leader]), group(others), span);
   return { failureTargets: [leader], faults, minorityHosts: [leader], othersKeepQuorum: true };
 }

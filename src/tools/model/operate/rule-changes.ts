@@ -3,7 +3,7 @@
  * primary.
  */
 import type { RunObserver, Slot } from '../../../engine/kernel/ports.ts';
-import type { World } from '../../../engine/measure/world.ts';
+import type { IndexedScenario } from '../../../engine/measure/world.ts';
 import type { Micros } from '../../../engine/model.ts';
 import type { PolicyNote } from '../../../engine/protocol/policy/notes.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
@@ -22,9 +22,9 @@ export class RuleObserver implements RunObserver {
   readonly changes: RuleChange[] = [];
   private readonly leaders = new Set<Slot>();
   private readonly scenario: Scenario;
-  private readonly world: World;
+  private readonly world: IndexedScenario;
 
-  constructor(scenario: Scenario, world: World) {
+  constructor(scenario: Scenario, world: IndexedScenario) {
     this.scenario = scenario;
     this.world = world;
   }

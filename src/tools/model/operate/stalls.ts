@@ -88,7 +88,7 @@ export const stallsOf = (requests: readonly DueRequest[], limits: Limits, least:
     .sort((a, b) => a.since - b.since);
 
 /** Returns a predicate that tests whether a request was waiting during a stall of its site. */
-export function duringStallPredicate(
+export function createDuringStallTest(
   stalls: readonly Stall[],
 ): (dueRequest: DueRequest) => boolean {
   const byOrigin = group(stalls, ({ request }) => siteServiceKeyOf(request));

@@ -1,7 +1,7 @@
 /** Tracks which replicas suspect which others of having failed, and whether they are right. */
 import type { Flight, RunObserver, ReplicaView, Slot } from '../../../engine/kernel/ports.ts';
 import { branchRankOf } from '../../../engine/measure/branches.ts';
-import type { Input, Micros, ProtocolTypes } from '../../../engine/model.ts';
+import type { ReplicaInput, Micros, ProtocolTypes } from '../../../engine/model.ts';
 import type { ConnectivityObserver } from './connectivity.ts';
 
 export interface Suspicion {
@@ -57,7 +57,7 @@ export class SuspicionObserver implements RunObserver {
     else if (kind === 'took-over') this.lastLeaderOf.delete(by);
   }
 
-  stepped(now: Micros, by: Slot, input: Input<ProtocolTypes>): void {
+  stepped(now: Micros, by: Slot, input: ReplicaInput<ProtocolTypes>): void {
     if (input.kind === 'timeout' && input.timer === 'election' && this.lastLeaderOf.has(by))
       this.begin(now, by, this.lastLeaderOf.get(by)!);
     if (input.kind !== 'deliver') return;

@@ -2,7 +2,7 @@
  * Finds the reason why a request went unanswered, in two stages.
  *
  * `unreachableReasonOf` checks whether a crash or a network fault separated the request from something
- * that it needed: its replica, a quorum, the leader or another service. If not, `reasonDespiteReachability`
+ * that it needed: its replica, a quorum, the leader or another service. If not, `reasonWhenReachable`
  * looks for other causes, such as overload, an election, a false suspicion or contention. In both
  * stages the first reason that applies is returned, so the order of the checks matters.
  */
@@ -196,7 +196,7 @@ function whyLeaderless(
 }
 
 /** Returns why a request went unanswered although everything that it needed was reachable. */
-export function reasonDespiteReachability(
+export function reasonWhenReachable(
   watched: RunObservers,
   record: OperationRecord,
 ): UnansweredReason {

@@ -1,7 +1,7 @@
 /** Simulates a run with the observers that an incident report needs. They do not change the run or its trace hash. */
 import type { OperationRecord } from '../../../engine/history/history.ts';
 import type { RequestLog, UnsentRequest } from '../../../engine/history/request-log.ts';
-import { isServed } from '../../../engine/history/history.ts';
+import { isAnswered } from '../../../engine/history/history.ts';
 import { LeadershipMeter } from '../../../engine/measure/leadership.ts';
 import { SECOND } from '../../../engine/model.ts';
 import type { ClientId, Micros, OperationId } from '../../../engine/model.ts';
@@ -127,7 +127,7 @@ export class MonitoredSimulation {
     this.pendingOperations = this.pendingOperations.filter((id) => {
       const record: OperationRecord = simulation.operation(id)!;
       if (record.outcome === null) return true;
-      const reason = isServed(record) ? null : unreachableReasonOf(this, record);
+      const reason = isAnswered(record) ? null : unreachableReasonOf(this, record);
       if (reason) this.outOfReach.set(id, reason);
       return false;
     });

@@ -32,7 +32,7 @@ export const failuresThatStopSite = (table: SurvivalTable, site: string): SiteWr
  * and the resulting latency. Returns null if the protocol has no leader, or if only one site can
  * lead.
  */
-export const worstLeaderFor = (
+export const slowestLeaderFor = (
   table: SurvivalTable,
   site: string,
 ): { readonly leader: string; readonly latency: Micros } | null =>

@@ -13,7 +13,7 @@ import { measureFailureFamily } from './measure.ts';
 import { withMoreCables, withTolerantLayout } from './relayout.ts';
 import {
   FAILURE_FAMILIES,
-  extraSurvivedFamilies,
+  familiesSurvivedOnlyBy,
   goalStatusOf,
   losesWrites,
   stopsWrites,
@@ -126,7 +126,7 @@ export function findSurvivalFix({
     // survived before. Accept such a change only if it is needed to meet the user's goal. A change
     // of voters (`promoted`) never counts as spoiling, because spreading voters over sites always
     // makes writes depend on the network between them.
-    const spoils = !candidate.promoted && extraSurvivedFamilies(before, table).length > 0;
+    const spoils = !candidate.promoted && familiesSurvivedOnlyBy(before, table).length > 0;
     const isNeeded = goalStatusOf(before, subject.goal) === 'missed';
     if ((isNeeded || !spoils) && isSurvivalImproved(before, table, subject.goal))
       return { ...candidate, table };

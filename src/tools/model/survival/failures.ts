@@ -7,9 +7,9 @@ import type { Micros } from '../../../engine/model.ts';
 import {
   dataCentreBlockInterventions,
   isolationInterventions,
-  failureDomainsOf,
+  dataCentresOf,
 } from '../../../engine/scenario/failures.ts';
-import type { FailureDomain } from '../../../engine/scenario/failures.ts';
+import type { DataCentre } from '../../../engine/scenario/failures.ts';
 import type { Intervention, Scenario } from '../../../engine/scenario/types.ts';
 import type { LayoutFailure, FailureFamily } from './table.ts';
 
@@ -19,7 +19,7 @@ import type { LayoutFailure, FailureFamily } from './table.ts';
  * sites at its ends, and the worse case that they lose all contact is tested anyway.
  */
 function cablesOf(scenario: Scenario): LayoutFailure[] {
-  const domains = failureDomainsOf(scenario);
+  const domains = dataCentresOf(scenario);
   const cables = scenario.fibres.flatMap(({ id: fibre, a, b }): LayoutFailure[] => {
     const sites = domains.flatMap((domain) =>
       domain.sites.includes(a) || domain.sites.includes(b) ? domain.id : [],
@@ -38,7 +38,7 @@ function cablesOf(scenario: Scenario): LayoutFailure[] {
 const SITE_FAILURES = ['lost', 'cut-off', 'cut-off-and-lost'] as const;
 
 export function failuresInFamily(scenario: Scenario, family: FailureFamily): LayoutFailure[] {
-  const places = failureDomainsOf(scenario).filter(
+  const places = dataCentresOf(scenario).filter(
     ({ hosts, sites }) =>
       family !== 'link' || hosts[0] || scenario.clients.some(({ site }) => sites.includes(site)),
   );
@@ -110,10 +110,10 @@ export function interventionsForFailure(
 ): Intervention[] {
   const { kind, sites, machine, fibre } = failure;
   if (fibre) return [{ kind: 'cut', at, fibres: [fibre] }];
-  const places = failureDomainsOf(scenario);
+  const places = dataCentresOf(scenario);
   const [place, other] = sites.map((id) => places.find((candidate) => candidate.id === id)) as [
-    FailureDomain,
-    FailureDomain,
+    DataCentre,
+    DataCentre,
   ];
   const span = { from: at, to: at };
   const crash = (host: string): Intervention => ({ kind: 'crash', at, host });

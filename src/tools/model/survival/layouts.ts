@@ -4,7 +4,12 @@
  */
 import { sum } from 'd3-array';
 import { majorityThreshold } from '../../../engine/quorum.ts';
-import { familiesOfGoal, extraSurvivedFamilies, goalStatusOf, countPassedChecks } from './table.ts';
+import {
+  familiesOfGoal,
+  familiesSurvivedOnlyBy,
+  goalStatusOf,
+  countPassedChecks,
+} from './table.ts';
 import type { FailureFamily, SurvivalTable } from './table.ts';
 
 export interface LayoutSite {
@@ -128,5 +133,5 @@ export const isSurvivalImproved = (
   goal?: FailureFamily,
 ) =>
   goalStatusOf(after, goal) === 'met' &&
-  (extraSurvivedFamilies(after, before).length > 0 ||
+  (familiesSurvivedOnlyBy(after, before).length > 0 ||
     countPassedChecks(after) > countPassedChecks(before));

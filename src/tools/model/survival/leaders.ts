@@ -3,8 +3,8 @@
  * the result must not depend on which leader one seed happened to elect.
  */
 import type { Micros } from '../../../engine/model.ts';
-import { failureDomainsWithHosts } from '../../../engine/scenario/failures.ts';
-import type { FailureDomain } from '../../../engine/scenario/failures.ts';
+import { dataCentresWithHosts } from '../../../engine/scenario/failures.ts';
+import type { DataCentre } from '../../../engine/scenario/failures.ts';
 import { modePreset } from '../../../engine/scenario/presets.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
 import type { ProbeDriver } from './driver.ts';
@@ -18,16 +18,16 @@ const logsOf = ({ services }: Scenario) =>
     modePreset(mode).agreesBy === 'log' ? { service, index, voters: raft?.members ?? hosts } : [],
   );
 
-const among = (voters: readonly string[], place?: FailureDomain): string[] =>
+const among = (voters: readonly string[], place?: DataCentre): string[] =>
   voters.filter((host) => place?.hosts.includes(host));
 
 /** Returns true if the site `place` has a majority of the voters of some Raft service. */
-export const holdsMajority = (scenario: Scenario, place?: FailureDomain): boolean =>
+export const holdsMajority = (scenario: Scenario, place?: DataCentre): boolean =>
   logsOf(scenario).some(({ voters }) => 2 * among(voters, place).length > voters.length);
 
 /** Returns the sites that have some, but not all, of a Raft service's voters. */
-export const possibleLeaderSites = (scenario: Scenario): FailureDomain[] =>
-  failureDomainsWithHosts(scenario).filter((place) =>
+export const possibleLeaderSites = (scenario: Scenario): DataCentre[] =>
+  dataCentresWithHosts(scenario).filter((place) =>
     logsOf(scenario).some(({ voters }) => among(voters, place).length % voters.length > 0),
   );
 
@@ -38,7 +38,7 @@ export const possibleLeaderSites = (scenario: Scenario): FailureDomain[] =>
  * - confirm writes using only replicas in the failed site, or
  * - lose contact with all clients.
  */
-export function dependsOnLeader(
+export function mayDependOnLeader(
   { simulation: { scenario }, probes }: ProbeDriver,
   failure: LayoutFailure,
 ) {
@@ -61,7 +61,7 @@ export function dependsOnLeader(
  * Moves the leader of every Raft service to the site `place`, if the service has a voter there. It
  * waits for the transfers to complete, but no longer than `longest`.
  */
-export function moveLeaders(driver: ProbeDriver, place: FailureDomain, longest: Micros): void {
+export function moveLeaders(driver: ProbeDriver, place: DataCentre, longest: Micros): void {
   const { simulation } = driver;
   const { scenario } = simulation;
   const latest = simulation.now + longest;

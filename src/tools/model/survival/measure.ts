@@ -15,8 +15,8 @@ import { NoopTrace } from '../../../engine/kernel/no-trace.ts';
 import { SECOND } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
 import { createSimulation } from '../../../engine/run/create.ts';
-import { failureDomainsOf, failureDomainsWithHosts } from '../../../engine/scenario/failures.ts';
-import type { FailureDomain } from '../../../engine/scenario/failures.ts';
+import { dataCentresOf, dataCentresWithHosts } from '../../../engine/scenario/failures.ts';
+import type { DataCentre } from '../../../engine/scenario/failures.ts';
 import { modePreset, resolveServices } from '../../../engine/scenario/presets.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
 import { LIMITS } from '../../../engine/validation/limits.ts';
@@ -28,7 +28,7 @@ import {
   repairsForFaults,
   sampleFailures,
 } from './failures.ts';
-import { dependsOnLeader, possibleLeaderSites, holdsMajority, moveLeaders } from './leaders.ts';
+import { mayDependOnLeader, possibleLeaderSites, holdsMajority, moveLeaders } from './leaders.ts';
 import {
   ArrivalLog,
   writesHeldOnlyBy,
@@ -97,7 +97,7 @@ function intervalOf(probes: readonly WriteProbe[], { longest }: Timing): Micros 
  * Returns the probe in `site` whose confirmed writes take the longest to be replicated to another
  * site.
  */
-function mostExposedIn(calm: ProbeDriver, site?: FailureDomain): WriteProbe {
+function mostExposedIn(calm: ProbeDriver, site?: DataCentre): WriteProbe {
   const own = calm.probes.filter(({ client }) => site?.hosts.includes(client.host));
   if (own.length < 2) return own[0] ?? calm.probes[0]!;
   const windows = own.map((probe) => {
@@ -119,7 +119,7 @@ function mostExposedIn(calm: ProbeDriver, site?: FailureDomain): WriteProbe {
 function standInsFor(
   { probes, reach }: ProbeDriver,
   all: readonly WriteProbe[],
-  places: readonly FailureDomain[],
+  places: readonly DataCentre[],
   away?: string,
 ) {
   const reached = ({ coordinators, client }: WriteProbe): number[] =>
@@ -143,7 +143,7 @@ function standInsFor(
  */
 interface Start {
   readonly calm: ProbeDriver;
-  readonly leader?: FailureDomain;
+  readonly leader?: DataCentre;
 }
 
 /**
@@ -151,7 +151,7 @@ interface Start {
  * which is when the standby's lag is greatest. Returns the run at that time. The wait is capped, so
  * that the writes still fit in the timeline that replays the run.
  */
-function beforeBatch(calm: ProbeDriver, { hosts }: FailureDomain, { longest }: Timing) {
+function beforeBatch(calm: ProbeDriver, { hosts }: DataCentre, { longest }: Timing) {
   const { simulation, interval } = calm;
   if (!Object.values(simulation.scenario.services).some(({ raft }) => raft?.shipEvery)) return calm;
   const since = writesHeldOnlyBy(simulation, hosts).writes[0]?.finishedAt ?? simulation.now;
@@ -174,7 +174,7 @@ function tryFailure(
 ) {
   const { scenario, run } = calm.simulation;
   const { kind } = failure;
-  const places = failureDomainsOf(scenario);
+  const places = dataCentresOf(scenario);
   const placeOf = (host: string): string => places.find(({ hosts }) => hosts.includes(host))!.id;
   const hit = places.find(({ id }) => id === failure.sites[0]);
   const isFinal = destroysSite(failure);
@@ -311,7 +311,7 @@ function worstOf(outcomes: readonly FailureOutcome[]): FailureOutcome {
 
 const isCertain = (outcome: FailureOutcome): boolean => stopsWrites(outcome) && !outcome.leader;
 
-const leads = ({ calm: { simulation } }: Start, { hosts }: FailureDomain): boolean =>
+const leads = ({ calm: { simulation } }: Start, { hosts }: DataCentre): boolean =>
   hosts.includes(leadersOf(simulation)[0]!);
 
 /**
@@ -368,7 +368,7 @@ function measureRow(task: FamilyTask, late?: readonly LayoutFailure[]): Survival
     writesByLeader: [],
     levels: levelsIn(scenario),
     clientSites: [...new Set(judges.map(({ place }) => place))],
-    layout: failureDomainsWithHosts(scenario).map(({ id, hosts }) => [id, hosts.length] as const),
+    layout: dataCentresWithHosts(scenario).map(({ id, hosts }) => [id, hosts.length] as const),
   };
   if (judges.length === 0 || all.length === 0) return row;
 
@@ -387,7 +387,7 @@ function measureRow(task: FamilyTask, late?: readonly LayoutFailure[]): Survival
   };
   warmUp(first, timing.warmUp);
   const failures = task.family === task.goal ? all : sampleFailures(scenario, task.family, all);
-  const dependent = late ?? failures.filter((failure) => dependsOnLeader(first, failure));
+  const dependent = late ?? failures.filter((failure) => mayDependOnLeader(first, failure));
   // When the connection between two sites breaks, the leader's position decides which of them stops
   // writing. If each site's traffic (`rates`) is known, try the leader at both ends, because one
   // end may have more traffic to lose.

@@ -10,7 +10,7 @@ import type { Key } from '../../../engine/model.ts';
 import { faultFreeRunOf, manualClientRequest } from './calm.ts';
 import { createSimulation } from '../../../engine/run/create.ts';
 import { dataKindLookupFor } from '../../../engine/scenario/built-in-kinds.ts';
-import { failureDomainsOf } from '../../../engine/scenario/failures.ts';
+import { dataCentresOf } from '../../../engine/scenario/failures.ts';
 import { modePreset, resolveService } from '../../../engine/scenario/presets.ts';
 import { ENGINE_REVISION } from '../../../engine/scenario/types.ts';
 import type {
@@ -125,7 +125,7 @@ function originsOf(scenario: Scenario, service: string, clients: readonly Client
     modePreset(settings.mode).numbers !== 'none' &&
     [read, write].some((level) => String(level).startsWith('LOCAL_')) &&
     write !== 'EACH_QUORUM';
-  const places = failureDomainsOf(scenario);
+  const places = dataCentresOf(scenario);
   const { distance } = reachabilityUnder(scenario, []);
   const placeOf = (site: string) => places.find(({ sites }) => sites.includes(site))!.id;
   const regionOf = (site: string) => scenario.sites.find(({ id }) => id === site)!.region;

@@ -1,5 +1,5 @@
 import { expectedDelay } from '../../../engine/kernel/delay.ts';
-import type { World } from '../../../engine/measure/world.ts';
+import type { IndexedScenario } from '../../../engine/measure/world.ts';
 import { distancesToSite, routingTable } from '../../../engine/network/routing.ts';
 import type { Intervention, Scenario } from '../../../engine/scenario/types.ts';
 
@@ -61,7 +61,7 @@ export function longestRoundTripOf(scenario: Scenario, faults: readonly Interven
  * notice packet loss. Each pair is encoded as `from * world.sites + to`.
  */
 export function blackholedRoutes(
-  world: Pick<World, 'sites' | 'fibres'>,
+  world: Pick<IndexedScenario, 'sites' | 'fibres'>,
   { fibres }: Scenario,
   deadLinks: ReadonlySet<number>,
   cutLinks: ReadonlySet<number>,

@@ -2,7 +2,7 @@
  * Builds variants of a scenario that may survive more failures, by changing its machines, voters
  * and cables.
  */
-import { failureDomainsOf, failureDomainsWithHosts } from '../../../engine/scenario/failures.ts';
+import { dataCentresOf, dataCentresWithHosts } from '../../../engine/scenario/failures.ts';
 import { modePreset, resolveService } from '../../../engine/scenario/presets.ts';
 import type { Fibre, Scenario } from '../../../engine/scenario/types.ts';
 import { distanceToNewSite, findTolerantSiteSizes } from './layouts.ts';
@@ -42,7 +42,7 @@ export function withTolerantLayout(
   const voters = (!hasLevels && service.raft?.members) || service.hosts;
   const { distance } = reachabilityUnder(scenario, []);
   const hostOf = (id: string) => scenario.hosts.find((host) => host.id === id)!;
-  const places = failureDomainsWithHosts({ ...scenario, hosts: service.hosts.map(hostOf) });
+  const places = dataCentresWithHosts({ ...scenario, hosts: service.hosts.map(hostOf) });
   const sites = places.map(({ hosts }, nth) => ({
     voters: hosts.filter((id) => voters.includes(id)).length,
     serves:
@@ -56,7 +56,7 @@ export function withTolerantLayout(
   );
   if (!sizes || others.length > 0 || (places.length === 1 && sizes.length > 1)) return null;
   const farness = (site: string) => Math.max(...voters.map((host) => distance(site, host)));
-  const empty = failureDomainsOf(scenario).filter(({ hosts }) => hosts.length === 0);
+  const empty = dataCentresOf(scenario).filter(({ hosts }) => hosts.length === 0);
   const [spare] = [...scenario.clients, ...empty.map((domain) => ({ site: domain.sites[0]! }))]
     .filter(({ site }) => usesEmptySite && !places.some((place) => place.sites.includes(site)))
     .sort((a, b) => farness(a.site) - farness(b.site));
@@ -111,7 +111,7 @@ const CABLES_MAX = 6;
 export function withMoreCables(scenario: Scenario): { scenario: Scenario; cables: string[][] }[] {
   const { distance } = reachabilityUnder(scenario, []);
   const fibres = [...scenario.fibres];
-  const used = failureDomainsOf(scenario).filter(({ sites }) =>
+  const used = dataCentresOf(scenario).filter(({ sites }) =>
     [...scenario.clients, ...scenario.hosts].some(({ site }) => sites.includes(site)),
   );
   const cablesAt = ({ sites }: (typeof used)[0]) =>

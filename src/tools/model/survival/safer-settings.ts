@@ -3,7 +3,7 @@
  * layout or mode.
  */
 import { raftTiming } from '../../../engine/protocol/raft/timing.ts';
-import { activeRules } from '../../../engine/protocol/policy/config.ts';
+import { enabledPolicyRules } from '../../../engine/protocol/policy/config.ts';
 import { SAFEGUARDS, safeguardsOf } from '../../../engine/safeguards/list.ts';
 import type { SafeguardId } from '../../../engine/safeguards/list.ts';
 import { modePreset, protocolSettingsOf } from '../../../engine/scenario/presets.ts';
@@ -21,7 +21,7 @@ export function withoutTakeovers(
 ) {
   const isTakeover = ({ kind }: Intervention): boolean => kind === 'takeover';
   const rulesOff = Object.entries(services).flatMap(([service, { policy }]) =>
-    activeRules(policy)
+    enabledPolicyRules(policy)
       .filter(({ takeover }) => takeover)
       .map(({ id }) => ({ path: `services.${service}.policy.rules.${id}.off`, value: true })),
   );

@@ -249,7 +249,7 @@ export const countPassedChecks = (table: SurvivalTable): number =>
     .filter((status) => status === 'met').length;
 
 /** Returns the families of failures that `table` survives and `other` does not. */
-export const extraSurvivedFamilies = (
+export const familiesSurvivedOnlyBy = (
   table: SurvivalTable,
   other: SurvivalTable,
 ): FailureFamily[] =>

@@ -5,7 +5,7 @@
 import type { Micros } from '../../../engine/model.ts';
 import { InvariantError, withAssertions } from '../../../engine/run/assertions.ts';
 import { createSimulation } from '../../../engine/run/create.ts';
-import { drawSwarmRun } from './draw.ts';
+import { generateSwarmRun } from './draw.ts';
 import type { SwarmRun } from './draw.ts';
 import type { RandomRunProfile } from '../../../engine/bugs/profile.ts';
 import { shrinkFaults, checkSwarmSeed } from './swarm.ts';
@@ -52,7 +52,7 @@ export function trySeedWithAssertions(
   const { assertion } = outcome;
   // Generate the run again with assertions off, because drawing its faults may simulate the run and
   // would throw again.
-  const run = withAssertions(false, () => drawSwarmRun(seed, profile));
+  const run = withAssertions(false, () => generateSwarmRun(seed, profile));
   return { seed, property: assertion.invariant, kind: 'safety', run, assertion };
 }
 

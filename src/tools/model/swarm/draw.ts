@@ -22,19 +22,19 @@ import { isSerialLevel } from '../../../engine/validation/level.ts';
 import { adaptToBlockchain } from './blocks.ts';
 import { SeededRandom } from '../../../engine/dice.ts';
 import {
-  drawCrdtEdits,
-  drawMembershipChanges,
-  drawFaults,
+  generateCrdtEdits,
+  generateMembershipChanges,
+  generateFaults,
   repairAllFaults,
-  drawModeSwitches,
-  drawMessageFaults,
-  drawLeadershipTransfers,
+  generateModeSwitches,
+  generateMessageFaults,
+  generateLeadershipTransfers,
 } from './faults.ts';
 import { withContention } from './dynamo/serial.ts';
 import { withPartitionsAfterElections } from './nemesis.ts';
 import { withPayments } from './raft/paying.ts';
 import type { RandomRunProfile } from '../../../engine/bugs/profile.ts';
-import { drawTendermintSettings } from './tendermint/draw.ts';
+import { generateTendermintSettings } from './tendermint/draw.ts';
 
 /**
  * A randomly generated run for swarm testing, which checks a protocol under many random mixes of
@@ -261,7 +261,7 @@ function merged(scenario: Scenario, dice: SeededRandom): Scenario {
     const { blind: _, removeShare: __, ...pays } = workload!;
     return { ...client, workload: { ...pays, keys: ['red'], change: dice.oneOf(['pay', 'add']) } };
   });
-  const interventions = drawCrdtEdits(
+  const interventions = generateCrdtEdits(
     dice,
     clients.map(({ id }) => id),
     REPAIRED_AT,
@@ -286,7 +286,7 @@ function onBlocks(scenario: Scenario, dice: SeededRandom, profile: RandomRunProf
   const own = {
     nakamoto: { blockInterval: 300 * MS, confirmations: dice.between(1, 3) },
     tendermint: {
-      ...drawTendermintSettings(dice, scenario.services['main']!.hosts),
+      ...generateTendermintSettings(dice, scenario.services['main']!.hosts),
       ...profile.tendermint,
     },
   };
@@ -297,7 +297,7 @@ function onBlocks(scenario: Scenario, dice: SeededRandom, profile: RandomRunProf
  * Generates the random run for a seed. The same seed and profile give the same run on every
  * platform.
  */
-export function drawSwarmRun(seed: number, profile: RandomRunProfile): SwarmRun {
+export function generateSwarmRun(seed: number, profile: RandomRunProfile): SwarmRun {
   const dice = new SeededRandom(seed);
   // Use a separate random stream for clock drift, some Raft options and membership changes.
   // Changing these draws then leaves each seed's sites, clients and faults as they are.
@@ -311,13 +311,18 @@ export function drawSwarmRun(seed: number, profile: RandomRunProfile): SwarmRun 
   const options = drawOptions(new SeededRandom(seed, 1), mode, profile);
   const pace = profile.changes ?? more.oneOf([0, 0, 2, 8]) * SECOND;
   const changes = isLogged(mode)
-    ? drawMembershipChanges(more, ids.hosts, pace, REPAIRED_AT, profile.rolling)
+    ? generateMembershipChanges(more, ids.hosts, pace, REPAIRED_AT, profile.rolling)
     : [];
   // Mode switches use a separate random stream. More than half of the runs have no switch.
   const rare = new SeededRandom(seed, 4);
   const times = profile.switches ?? rare.oneOf([0, 0, 0, 0, 1, 2, 3]);
-  const switches = drawModeSwitches(rare, mode, isBlockchainMode(mode) ? 0 : times, REPAIRED_AT);
-  const transfers = drawLeadershipTransfers(
+  const switches = generateModeSwitches(
+    rare,
+    mode,
+    isBlockchainMode(mode) ? 0 : times,
+    REPAIRED_AT,
+  );
+  const transfers = generateLeadershipTransfers(
     new SeededRandom(seed, 12),
     ids.hosts,
     profile.transfers,
@@ -339,13 +344,15 @@ export function drawSwarmRun(seed: number, profile: RandomRunProfile): SwarmRun 
     clients: drawClients(dice, sites, profile, options),
     cuts: [],
     timeline: [
-      ...[...drawFaults(dice, ids, profile, REPAIRED_AT), ...meant].toSorted((a, b) => a.at - b.at),
+      ...[...generateFaults(dice, ids, profile, REPAIRED_AT), ...meant].toSorted(
+        (a, b) => a.at - b.at,
+      ),
       ...repairAllFaults(ids, REPAIRED_AT),
     ],
   };
   const clientIds = scenario.clients.map(({ id }) => id);
   // Add faults on individual messages. Each takes effect when its target message is sent.
-  const touches = drawMessageFaults(
+  const touches = generateMessageFaults(
     new SeededRandom(seed, 6),
     ids.hosts,
     clientIds,

@@ -4,7 +4,7 @@
  */
 
 import type { Micros } from '../../../engine/model.ts';
-import { MODES } from '../../../engine/protocol/modes.ts';
+import { SWITCHABLE_MODES } from '../../../engine/protocol/modes.ts';
 import type { Intervention, MessageSelector, Mode } from '../../../engine/scenario/types.ts';
 import type { SeededRandom } from '../../../engine/dice.ts';
 import { DEFAULT_FAULT_WEIGHTS } from '../../../engine/bugs/profile.ts';
@@ -86,7 +86,7 @@ function drawFault(
   }
 }
 
-export function drawFaults(
+export function generateFaults(
   dice: SeededRandom,
   breakable: FaultTargets,
   profile: RandomRunProfile,
@@ -116,7 +116,7 @@ export function drawFaults(
   return faults.filter(({ at }) => at < end).toSorted((a, b) => a.at - b.at);
 }
 
-export function drawMembershipChanges(
+export function generateMembershipChanges(
   dice: SeededRandom,
   hosts: readonly string[],
   pace: Micros,
@@ -133,7 +133,7 @@ export function drawMembershipChanges(
   return changes;
 }
 
-export function drawLeadershipTransfers(
+export function generateLeadershipTransfers(
   dice: SeededRandom,
   hosts: readonly string[],
   pace: Micros,
@@ -148,7 +148,7 @@ export function drawLeadershipTransfers(
   return transfers;
 }
 
-export function drawModeSwitches(
+export function generateModeSwitches(
   dice: SeededRandom,
   mode: Mode,
   times: number,
@@ -159,7 +159,7 @@ export function drawModeSwitches(
   return moments
     .toSorted((a, b) => a - b)
     .map((at): Intervention => {
-      now = dice.oneOf(MODES.filter((other) => other !== now));
+      now = dice.oneOf(SWITCHABLE_MODES.filter((other) => other !== now));
       return { kind: 'switch', at, service: 'main', mode: now };
     });
 }
@@ -180,7 +180,7 @@ const BETWEEN: readonly MessageSelector['class'][] = [
 const OF_CLIENTS: readonly MessageSelector['class'][] = ['request', 'answer'];
 
 /** Randomly generates `times` faults that drop, duplicate or temporarily hold individual messages. */
-export function drawMessageFaults(
+export function generateMessageFaults(
   dice: SeededRandom,
   hosts: readonly string[],
   clients: readonly string[],
@@ -208,7 +208,7 @@ export function drawMessageFaults(
 const ITEMS = ['diyas', 'lamps', 'sweets', 'rangoli', 'flowers'];
 
 /** Draws random edits to the set and text CRDTs, about two per second. */
-export function drawCrdtEdits(
+export function generateCrdtEdits(
   dice: SeededRandom,
   clients: readonly string[],
   until: number,

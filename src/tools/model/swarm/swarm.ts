@@ -9,7 +9,7 @@ import type { Micros } from '../../../engine/model.ts';
 import { createSimulation } from '../../../engine/run/create.ts';
 import { isBlockchainMode } from '../../../engine/scenario/presets.ts';
 import type { Scenario } from '../../../engine/scenario/types.ts';
-import { RECOVERED_AT, drawSwarmRun } from './draw.ts';
+import { RECOVERED_AT, generateSwarmRun } from './draw.ts';
 import type { SwarmRun } from './draw.ts';
 import { observeNakamoto } from './nakamoto/properties.ts';
 import type { RandomRunProfile } from '../../../engine/bugs/profile.ts';
@@ -89,7 +89,7 @@ export function checkSwarmSeed(
   profile: RandomRunProfile,
   only?: string,
 ): SwarmFailure | null {
-  const run = drawSwarmRun(seed, profile);
+  const run = generateSwarmRun(seed, profile);
   const broken = firstViolatedProperty(run, only);
   return broken && { seed, property: broken.name, kind: broken.kind, run };
 }

@@ -68,7 +68,7 @@ export function textAfterMove(history: TextbookHistory, move: OperationMove): st
  * Sets whether the history's columns represent real time, by removing or adding the line `untimed`.
  * The rest of the text is unchanged.
  */
-export function textWithRealTime(text: string, isTimed: boolean): string {
+export function withRealTimeSetting(text: string, isTimed: boolean): string {
   const lines = text.split(/\r\n?|\n/).filter((line) => !UNTIMED_LINE_PATTERN.test(line));
   return (isTimed ? lines : [...lines, 'untimed']).join('\n');
 }

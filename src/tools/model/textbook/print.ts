@@ -45,14 +45,14 @@ export function printTextbookHistory(history: TextbookHistory): string {
   ].join('\n');
 }
 
-/** `textWithoutGaps` shortens each idle period to this many columns. */
+/** `printWithShortGaps` shortens each idle period to this many columns. */
 const GAP = 2;
 
 /**
  * Formats a history with its long idle periods shortened. The real-time order of the operations
  * does not change.
  */
-export function textWithoutGaps(history: TextbookHistory): string {
+export function printWithShortGaps(history: TextbookHistory): string {
   let busyUntil = firstOperationColumn(history) - GAP;
   let shift = 0;
   const operations = history.operations.map((operation) => {

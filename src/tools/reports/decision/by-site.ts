@@ -6,7 +6,7 @@ import {
   MIN_SERVED_SHARE,
   failuresThatStopSite,
   totalRateOf,
-  worstLeaderFor,
+  slowestLeaderFor,
 } from '../../model.ts';
 import type { Scenario } from '../../../engine/internal.ts';
 import type { CellSummary, GridPlan, LevelAssessment, SiteWriteOutage } from '../../model.ts';
@@ -24,7 +24,7 @@ export function siteOutcomesOf(plan: GridPlan, { survival }: LevelAssessment, ca
   const hubs = (plan.rows[0]!.run.scenario as Scenario).sites.map(({ id }) => id);
   return decision.sites.flatMap(({ id, rate }, i) => {
     if (rate === 0) return [];
-    const worst = worstLeaderFor(survival, hubs[i]!);
+    const worst = slowestLeaderFor(survival, hubs[i]!);
     return {
       site: id,
       share: rate / totalRateOf(decision),

@@ -9,7 +9,7 @@ import {
   totalRateOf,
 } from '../../model.ts';
 import { requiredFailover } from '../survival.ts';
-import { ETCD_MEMBERS_MAX, needsOrdinaryColumn, usesCounters } from './settings.ts';
+import { ETCD_MEMBERS_MAX, needsNonCounterColumn, usesCounters } from './settings.ts';
 import { NEAR_CEILING_SHARE, cellsOfLevel } from './verdict.ts';
 import type { MeasuredGrid, DecisionNote } from './text.ts';
 
@@ -51,7 +51,7 @@ export function caveatsOf(outcome: MeasuredGrid) {
     'late-p99': isP99OverDeadline(cellsOfLevel(outcome, shown)[0]!),
     'stale-reads': cellsOfLevel(outcome, shown).some(({ staleReads }) => staleReads > 0),
     'retries-double': usesCounters(decision, level),
-    'ordinary-column': needsOrdinaryColumn(decision, level),
+    'ordinary-column': needsNonCounterColumn(decision, level),
     'goal-untested': goalStatusOf(survival, decision.survive) === 'not-tested',
     'needs-failover': survival.some(requiredFailover),
     'stand-in': cases.some(({ standIn }) => standIn),

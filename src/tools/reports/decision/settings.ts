@@ -68,7 +68,7 @@ function etcdClientLines(decision: DecisionInput): string[] {
  * Returns true if the data must be stored in an ordinary column. Mergeable data is normally a
  * counter, but Cassandra's counters do not support the conditional writes of the SERIAL levels.
  */
-export const needsOrdinaryColumn = ({ data }: DecisionInput, level: DecisionLevel): boolean =>
+export const needsNonCounterColumn = ({ data }: DecisionInput, level: DecisionLevel): boolean =>
   data === 'merges' && level.endsWith('SERIAL');
 
 export const usesCounters = ({ data }: DecisionInput, level: DecisionLevel): boolean =>

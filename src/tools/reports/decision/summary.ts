@@ -24,7 +24,7 @@ import { siteOutcomeTable, changedWriteLatenciesText } from './by-site.ts';
 import { undecidedText } from './doubts.ts';
 import { witnessRoundTripsText } from './layout-change.ts';
 import { missedRequirementsText, requirementLines } from './requirements.ts';
-import { needsOrdinaryColumn } from './settings.ts';
+import { needsNonCounterColumn } from './settings.ts';
 import { decisionLevelName, joinSentences, siteName, writeP99Text } from './text.ts';
 import type { MeasuredGrid, DecisionNote } from './text.ts';
 import { cellsOfLevel } from './verdict.ts';
@@ -151,7 +151,7 @@ export function decisionSummary(
       why,
       chosen && runnerUpText(text, outcome),
       !undecided && shown.exceedsAssumedCeiling && verdict.assumedCeiling,
-      needsOrdinaryColumn(decision, shown.level) && text.settings.ordinaryColumn,
+      needsNonCounterColumn(decision, shown.level) && text.settings.ordinaryColumn,
     ),
     change: changeText(text, outcome, shown),
     title: survival.titleOf({ level }),

@@ -21,7 +21,7 @@ import {
   requirementText,
 } from './requirements.ts';
 import { formatHoursEstimate, formatRoughNumber, formatRoughHours } from './rounding.ts';
-import { needsOrdinaryColumn } from './settings.ts';
+import { needsNonCounterColumn } from './settings.ts';
 import { columnName, decisionLevelName, formatFlooredPercent, hoursText } from './text.ts';
 import { failureHoursText, failureHoursListText, machineSourceLabel } from './text.ts';
 import { joinSentences, siteName, siteNames, writeP99Text } from './text.ts';
@@ -140,7 +140,7 @@ export function safetyRequirementText(
 ): string {
   const { decision } = plan;
   const { level } = recommendation.chosen ?? recommendation.leastUnsafe[0]!;
-  const isCounter = decision.data === 'merges' && !needsOrdinaryColumn(decision, level);
+  const isCounter = decision.data === 'merges' && !needsNonCounterColumn(decision, level);
   return joinSentences(text.never[decision.data], isCounter && text.isCounter);
 }
 

@@ -34,7 +34,7 @@ import {
   checklistAnswerText,
   availabilityLegend,
   batteryRunText,
-  guaranteeLines,
+  violationSentences,
 } from './wording.ts';
 import { toSurvivalWording } from './wording.ts';
 import type { OperateWording } from './wording.ts';
@@ -55,7 +55,7 @@ export interface BatteryResult {
 
 function harmText(w: OperateWording, run: BatteryRun): string {
   const { tests, otherRuns, loses } = w.messages.battery;
-  if (run.verdict === 'broken') return guaranteeLines(w, run.incident)[0]!;
+  if (run.verdict === 'broken') return violationSentences(w, run.incident)[0]!;
   const testName = { ...tests, ...otherRuns }[run.test];
   return loses({ testName, writeCount: run.incident.kpis.lostWrites! });
 }

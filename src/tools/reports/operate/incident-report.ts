@@ -20,7 +20,7 @@ import type { Report, ReportElement } from '../report.ts';
 import {
   adviceText,
   describeIntervention,
-  guaranteeLines,
+  violationSentences,
   hasImpact,
   kpiText,
   abbreviatedNames,
@@ -125,7 +125,7 @@ export function incidentSummary(w: OperateWording, incident: IncidentReport): Re
       (incident.harmfulPromotions.length === 0 || largest !== 'chosen-availability') &&
       el('p', report.mostly({ causeName: name, description })),
     windowLines(w, incident),
-    guaranteeLines(w, incident).map((line) => el('p', line)),
+    violationSentences(w, incident).map((line) => el('p', line)),
   );
 }
 

@@ -1,5 +1,5 @@
 /** Text about incidents, fault test suites and fault searches, shared by the UI and the CLI. */
-import { parseSetPath } from '../../../engine/internal.ts';
+import { parseSetInterventionPath } from '../../../engine/internal.ts';
 import {
   KPI_UNITS,
   isAboutSafety,
@@ -14,9 +14,9 @@ import type {
   Advice,
   BatteryPlan,
   BatteryRun,
-  BreakProgress,
+  FaultSearchProgress,
   ChecklistAnswer,
-  BreakGoal,
+  FaultSearchGoal,
   HostSuspicion,
   IncidentReport,
   KpiName,
@@ -73,7 +73,7 @@ export function describeIntervention(
   { messages, name }: OperateWording,
   intervention: Intervention,
 ): [string, string[]] {
-  const set = intervention.kind === 'set' ? parseSetPath(intervention.path) : null;
+  const set = intervention.kind === 'set' ? parseSetInterventionPath(intervention.path) : null;
   if (set) {
     const label = messages.events[repairsFault(intervention) ? 'normal' : set.what];
     return [label, set.id ? [name(set.what === 'disk' ? 'place' : 'link', set.id)] : []];
@@ -110,7 +110,7 @@ export function suspicionText(
  * Describes an incident's violations in up to two sentences. The first lists the guarantees that the system broke. The
  * second lists violated invariants that it never promised to keep.
  */
-export function guaranteeLines(
+export function violationSentences(
   w: OperateWording,
   { violatedGuarantees, violatedInvariants }: IncidentReport,
 ): string[] {
@@ -236,7 +236,7 @@ export function batteryRunText(w: OperateWording, run: BatteryRun) {
   return {
     title: (joint ? places.join(joint) : abbreviatedList(w, places)) || battery.everywhere,
     text: [
-      ...guaranteeLines(w, incident).slice(0, isNamed ? 1 : 0),
+      ...violationSentences(w, incident).slice(0, isNamed ? 1 : 0),
       ...splitBrainLines(w, incident),
       ...cost,
       ...waitingIn(w, incident),
@@ -288,7 +288,8 @@ export function checklistAnswerText(
   if (!run && name === 'capacity') return plan.hasQueues ? messages.noLoad : messages.noQueues;
   if (!run && name === 'recovery') return battery.whyUntested['no-writes'];
   if (!run) return name === 'consensus' ? messages.noLeader : battery.untested;
-  if (run.verdict === 'broken' && isAboutSafety(name)) return guaranteeLines(w, run.incident)[0]!;
+  if (run.verdict === 'broken' && isAboutSafety(name))
+    return violationSentences(w, run.incident)[0]!;
   const isOfSeveralTests =
     name === 'quorum' || name === 'detection' || name === 'conflicts' || name === 'site-loss';
   if (name === 'site-loss' && value === null)
@@ -326,7 +327,11 @@ export const worstAnswerOf = (answers: readonly ChecklistAnswer[]): ChecklistAns
  * Describes the result so far of a search for harmful faults: a headline, the faults that were
  * found, and their effect.
  */
-export function faultSearchLines(w: OperateWording, goal: BreakGoal, progress: BreakProgress) {
+export function faultSearchLines(
+  w: OperateWording,
+  goal: FaultSearchGoal,
+  progress: FaultSearchProgress,
+) {
   const { runsTried, counterexample, isOver, isUntested } = progress;
   const { break: messages, events, report } = w.messages;
   if (!counterexample && isUntested) return [w.messages.battery.untested];
@@ -342,7 +347,7 @@ export function faultSearchLines(w: OperateWording, goal: BreakGoal, progress: B
       ? (firstViolation.isRace ? messages.race : messages.disagree)({
           clientNames: abbreviatedNames(w, 'person', firstViolation.clients),
         })
-      : guaranteeLines(w, incident).at(-1),
+      : violationSentences(w, incident).at(-1),
     'lost-write': loser && messages.lost({ clientName: w.name('person', loser.client) }),
     outage: messages.silenced({
       durationText: duration(kpis.longestOutage!),
@@ -355,7 +360,7 @@ export function faultSearchLines(w: OperateWording, goal: BreakGoal, progress: B
   };
   const guarantee =
     violatedGuarantees.length > 0
-      ? guaranteeLines(w, incident)[0]
+      ? violationSentences(w, incident)[0]
       : goal !== 'outage' && messages.allowed;
   const lines = [
     faults.length === 0

@@ -15,7 +15,7 @@ import { MAX_LOCAL_ROUND_TRIP_MS, DECISION_LIMITS } from '../../model.ts';
 import { decisionErrorResult } from './decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from './decision-notes.ts';
 import { FILE_TOO_LONG_PROBLEM } from '../../../formats/scenario/json.ts';
-import { isNameCell, isTimeCell, parseTimeCell } from './table/cell.ts';
+import { isNameCell, isLatencyCell, parseLatencyCell } from './table/cell.ts';
 import { SITE_NAME_MARKER, isScopeLabel } from './table/entries.ts';
 import type { LatencyEntries, LatencyEntry, LatencyTableRow } from './table/entries.ts';
 import { readLatencyMatrix } from './table/grid.ts';
@@ -85,7 +85,7 @@ function unreadTimes(
   const isUnread = (cell: string): boolean =>
     TIME_IN_TEXT.test(cell) &&
     !used.has(cell) &&
-    !isTimeCell(cell) &&
+    !isLatencyCell(cell) &&
     wordsIn(cell).some((word) => siteWords.has(word));
   return rows
     .flatMap(({ cells, line }) =>
@@ -103,16 +103,16 @@ function unreadTimes(
 function withNamesMarked(rows: readonly LatencyTableRow[]): LatencyTableRow[] {
   const wide = rows.filter(({ cells }) => cells.length > 1);
   const firsts = new Set(wide.map(({ cells }) => cells[0]!));
-  const heading = wide[wide.findIndex(({ cells }) => cells.some(isTimeCell)) - 1];
+  const heading = wide[wide.findIndex(({ cells }) => cells.some(isLatencyCell)) - 1];
   const top = [wide[0], heading].find(
     (row) =>
       row &&
-      !row.cells.some(isTimeCell) &&
+      !row.cells.some(isLatencyCell) &&
       row.cells.slice(1).some((cell) => cell && firsts.has(cell)),
   );
   const nameColumns = [0, 1]
     .slice(0, top ? 1 : 2)
-    .filter((at) => !wide.some(({ cells }) => isTimeCell(cells[at]!)));
+    .filter((at) => !wide.some(({ cells }) => isLatencyCell(cells[at]!)));
   return rows.map((row) => {
     const isPlace = (at: number) =>
       row === top || (row.cells.length > 1 && nameColumns.includes(at));
@@ -169,7 +169,7 @@ const withoutMarks = (read: LatencyEntries): LatencyEntries => ({
 /** Returns the label of a row such as `Within one region: 2 ms`, or undefined for any other row. */
 function scopeOf({ cells }: LatencyTableRow): string | undefined {
   const [label = '', ...others] = cells.filter(Boolean);
-  const isTimed = others.some(isTimeCell) || (others.length === 0 && TIME_IN_TEXT.test(label));
+  const isTimed = others.some(isLatencyCell) || (others.length === 0 && TIME_IN_TEXT.test(label));
   return isTimed && isScopeLabel(label) ? label.slice(0, 80) : undefined;
 }
 
@@ -282,7 +282,7 @@ export function roundTripsAmong(
     });
     let ms: number | null = null;
     for (const entry of from.entries.get(to) ?? []) {
-      const time = parseTimeCell(entry.text, entry.scale);
+      const time = parseLatencyCell(entry.text, entry.scale);
       if (typeof time === 'string') problem ??= { kind: time, parameters: about(entry) };
       // Treat 0 as missing: cloud providers' tables use it for "not measured".
       if (typeof time === 'string' || !time?.ms) continue;

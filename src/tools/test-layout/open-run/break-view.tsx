@@ -1,6 +1,6 @@
 import { sum } from 'd3-array';
 import { useCallback } from 'react';
-import { BREAK_SEARCH_RUN_COUNT, BREAK_GOALS, MIN_OUTAGE_MICROS } from '../../model.ts';
+import { FAULT_SEARCH_RUN_COUNT, FAULT_SEARCH_GOALS, MIN_OUTAGE_MICROS } from '../../model.ts';
 import type { Run } from '../../../engine/internal.ts';
 import type { TaskResultRequester, SurvivalTable } from '../../model.ts';
 import { duration } from '../../../ui/text/format.ts';
@@ -12,7 +12,7 @@ import { OpenOnMapButton } from './parts.tsx';
 import type { OperateViewProps } from './parts.tsx';
 import { ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 
-const cache = createMeasurementCache(BREAK_GOALS.length);
+const cache = createMeasurementCache(FAULT_SEARCH_GOALS.length);
 const UNTRIED = { runsTried: 0, counterexample: null, isOver: false };
 
 /**
@@ -27,10 +27,10 @@ export function FailureSearchView(
   const { openPanel } = useActions();
   const measure = useCallback(
     (need: TaskResultRequester) => {
-      const questions = BREAK_GOALS.map((goal) => ({
+      const questions = FAULT_SEARCH_GOALS.map((goal) => ({
         run,
         goal,
-        maxRuns: BREAK_SEARCH_RUN_COUNT,
+        maxRuns: FAULT_SEARCH_RUN_COUNT,
         table,
       }));
       return need('break', questions, 1).map((results) => results?.[0] ?? UNTRIED);
@@ -38,17 +38,17 @@ export function FailureSearchView(
     [run, table],
   );
   const { value: goals, progress: search } = useMeasurement(cache, measure);
-  const done = sum(goals, ({ runsTried, isOver }) => (isOver ? BREAK_SEARCH_RUN_COUNT : runsTried));
+  const done = sum(goals, ({ runsTried, isOver }) => (isOver ? FAULT_SEARCH_RUN_COUNT : runsTried));
   return (
     <>
       <p className="second">{text.lead}</p>
       <MeasurementProgress
         {...search}
         doneCount={done}
-        totalCount={BREAK_GOALS.length * BREAK_SEARCH_RUN_COUNT}
+        totalCount={FAULT_SEARCH_GOALS.length * FAULT_SEARCH_RUN_COUNT}
       />
       {goals.map((progress, at) => {
-        const goal = BREAK_GOALS[at]!;
+        const goal = FAULT_SEARCH_GOALS[at]!;
         const { counterexample, isOver } = progress;
         const [headline, ...details] = faultSearchLines(wording, goal, progress);
         return (

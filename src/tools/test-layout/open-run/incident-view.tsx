@@ -12,12 +12,12 @@ import {
   timelineSection,
 } from '../../reports/operate/incident-report.ts';
 import { adviceText, hasImpact, noAdviceText } from '../../reports/operate/wording.ts';
-import { linkTo } from '../../../formats/link/link-to.ts';
+import { linkFragmentForRun } from '../../../formats/link/link-to.ts';
 import { QuietButton } from '../../../ui/kit/buttons.tsx';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
-import { systemMessage, useRunName } from '../../../ui/choices/controls.ts';
+import { lookUpSystemText, useRunName } from '../../../ui/choices/controls.ts';
 import { PrintedReport, renderReportNode } from '../../reports/report-view.tsx';
-import { OperationsLink } from '../../../ui/meters/operations-link.tsx';
+import { OperationCountButton } from '../../../ui/meters/operations-link.tsx';
 import { usePageAddress } from '../../../ui/share/page-address.ts';
 import { MeasurementProgress } from '../progress.tsx';
 import { createMeasurementCache, useMeasurement } from '../use-measurement.ts';
@@ -26,9 +26,9 @@ import type { OperateViewProps } from './parts.tsx';
 import { ANNOUNCED_PROPS } from '../../../ui/kit/announced.ts';
 
 const linked = (ids: readonly number[], text: ReactNode) => (
-  <OperationsLink count={ids.length} ids={() => ids} fallback={text}>
+  <OperationCountButton count={ids.length} ids={() => ids} fallback={text}>
     {text}
-  </OperationsLink>
+  </OperationCountButton>
 );
 
 function AsOf({ wording, at }: Pick<OperateViewProps, 'wording'> & { readonly at: number }) {
@@ -75,7 +75,9 @@ export function IncidentView({ wording, operate, state }: OperateViewProps) {
   const { name: setupName } = useRunName();
   const { url } = usePageAddress();
   const fragment = useMemo(
-    () => liveIncident && linkTo({ run: liveIncident.run, until: liveIncident.incident.at }),
+    () =>
+      liveIncident &&
+      linkFragmentForRun({ run: liveIncident.run, until: liveIncident.incident.at }),
     [liveIncident],
   );
   const { value: advice, progress } = useAdvice(state);
@@ -89,7 +91,7 @@ export function IncidentView({ wording, operate, state }: OperateViewProps) {
   };
   const report = incidentReport(wording, {
     language: shell.language,
-    system: systemMessage(shell, 'name') ?? placeName(shell.words, scenario),
+    system: lookUpSystemText(shell, 'name') ?? placeName(shell.words, scenario),
     setupName,
     seed: run.seed,
     incident,

@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
-import { MODES } from '../../../engine/internal.ts';
+import { SWITCHABLE_MODES } from '../../../engine/internal.ts';
 import { fibreName, personName } from '../../../ui/text/names.ts';
 import type { OperateMessages } from '../text/operate/en.ts';
 import type { OperateWording } from '../../reports/operate/wording.ts';
 import { useApp, useShell } from '../../../ui/kit/context.ts';
-import { systemMessage } from '../../../ui/choices/controls.ts';
+import { lookUpSystemText } from '../../../ui/choices/controls.ts';
 import { createHostLookup } from '../../../ui/wording/places.ts';
 
 /**
@@ -20,13 +20,14 @@ export function useOperateWording(messages: OperateMessages): OperateWording {
       place: hostName,
       link: (id: string) => fibreName(words, id),
       person: (id: string) => personName(words, id),
-      mode: (id: string) => words.rules[MODES.find((mode) => mode === id)!].technicalName,
+      mode: (id: string) =>
+        words.rules[SWITCHABLE_MODES.find((mode) => mode === id)!].technicalName,
       strategy: (id: string) =>
         [
           `choice.${id}`,
           ...(system?.record.sliders ?? []).map((slider) => `slider.${slider.id}.${id}`),
         ]
-          .flatMap((key) => systemMessage({ system }, key) ?? [])
+          .flatMap((key) => lookUpSystemText({ system }, key) ?? [])
           .at(0) ?? id,
     };
     return { messages, name: (kind, id) => names[kind](id) };

@@ -1,6 +1,6 @@
 import { count, list } from '../../text/format.ts';
 import { compactDuration, formatPercent, signedDuration } from './amounts.ts';
-import type { LinkState, HostPairNames, HostPairSummary } from './shapes.ts';
+import type { HostReachability, HostPairNames, HostPairSummary } from './shapes.ts';
 
 const cablesOf = (cables: readonly string[]): string =>
   cables.length > 3 ? `${count(cables.length)} cables` : list(cables, 'and');
@@ -99,7 +99,7 @@ export const en = {
     holdsMeans: 'Messages in that direction wait, and are delivered when you release them.',
     allSentBy: (p: { place: string }) => `All that ${p.place} sends`,
     heard: (p: { place: string }) => `All that ${p.place} receives`,
-    cell: (p: { from: string; to: string; linkState: LinkState }) => {
+    cell: (p: { from: string; to: string; linkState: HostReachability }) => {
       const { from, to } = p;
       switch (p.linkState) {
         case 'hears':

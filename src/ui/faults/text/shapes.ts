@@ -17,4 +17,4 @@ export interface HostPairNames {
  * - `both`: one fault blocks the messages, and another holds them back.
  * - `still`: one of the two hosts has crashed or is paused.
  */
-export type LinkState = 'hears' | 'blocked' | 'held' | 'both' | 'cut' | 'still';
+export type HostReachability = 'hears' | 'blocked' | 'held' | 'both' | 'cut' | 'still';

@@ -2,7 +2,7 @@ import { useRef, useState } from 'react';
 import type { ReactNode, RefObject } from 'react';
 import type { PlacementOptions } from './placement.ts';
 import { usePlacement } from './use-placement.ts';
-import { usePopup } from './use-popup.ts';
+import { usePopupDismissal } from './use-popup.ts';
 import './dropdown.css';
 
 const isInAction = (target: EventTarget): boolean =>
@@ -23,7 +23,11 @@ export function Dropdown(props: {
   const list = useRef<HTMLDivElement>(null);
   const ownRef = useRef<HTMLButtonElement>(null);
   const button = props.buttonRef ?? ownRef;
-  usePopup(list, { isOpen: open, trigger: () => button.current, onClose: () => setOpen(false) });
+  usePopupDismissal(list, {
+    isOpen: open,
+    trigger: () => button.current,
+    onClose: () => setOpen(false),
+  });
   usePlacement(list, open ? button : null, {
     preferredSides: ['bottom-start', 'top-start'],
     shrinksToFit: true,

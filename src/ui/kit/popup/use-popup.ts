@@ -35,7 +35,7 @@ function focus(element: Element | null | undefined): void {
  * Returns a function that closes the popup and restores the focus. The popup's own buttons should
  * call this function.
  */
-export function usePopup(
+export function usePopupDismissal(
   popup: RefObject<HTMLElement | null>,
   { isOpen = true, trigger, initialFocus, allowsFocusOn, onClose }: PopupOptions,
 ): () => void {

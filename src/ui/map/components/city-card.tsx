@@ -5,7 +5,7 @@
 import { useRef, useState } from 'react';
 import type { SignModel } from '../render/map-model.ts';
 import type { SignBox } from '../render/layout.ts';
-import { usePopup } from '../../kit/popup/use-popup.ts';
+import { usePopupDismissal } from '../../kit/popup/use-popup.ts';
 import { usePlacement } from '../../kit/popup/use-placement.ts';
 import { ActionMenu } from './picked-button.tsx';
 import type { MapAction } from './picked-button.tsx';
@@ -97,7 +97,7 @@ export function CityCard({
   const [chosen, setChosen] = useState<string | null>(null);
   const card = useCardAt(box);
   const chosenRow = useRef<HTMLButtonElement>(null);
-  const close = usePopup(all, {
+  const close = usePopupDismissal(all, {
     trigger: () => all.current?.closest('.map-stage')?.querySelector(`[data-host="${sign.host}"]`),
     initialFocus: 'first-button',
     onClose: onDone,

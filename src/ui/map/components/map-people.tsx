@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react';
 import type { Point } from '../render/geometry.ts';
-import { PIN_FOOT_RADIUS, PIN_HIT_RADIUS, pinRadius } from '../render/pins.ts';
+import { CLIENT_LOCATION_DOT_RADIUS, PIN_HIT_RADIUS, pinRadius } from '../render/pins.ts';
 import type { ClientPinModel } from '../render/map-model.ts';
 import type { MapLayout } from '../render/layout.ts';
 import { BUTTON_ROLE_PROPS, IMAGE_ROLE_PROPS } from './roles.ts';
@@ -74,7 +74,7 @@ export function MapClientPins({
           className="map-person-foot"
           cx={anchor.x}
           cy={anchor.y}
-          r={PIN_FOOT_RADIUS * layout.unitPx}
+          r={CLIENT_LOCATION_DOT_RADIUS * layout.unitPx}
         />
         {Figure ? (
           <Figure client={client} at={pin} radius={r} />

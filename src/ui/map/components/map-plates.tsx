@@ -9,7 +9,7 @@ import {
   SIDE_LABEL_FORMS,
   sideLabelFontSizes,
   counterFontSize,
-  nameLinesOf,
+  sideNameLines,
 } from '../render/plates.ts';
 import { textWidth } from '../render/text-width.ts';
 import { IMAGE_ROLE_PROPS } from './roles.ts';
@@ -39,7 +39,7 @@ export function PartitionSideLabels(props: {
     // After the partition heals, the label reports how many writes the side lost. If the label has
     // room for only one line, that count replaces the side's name.
     const loss = chip.writesOutcome && !form.line && chip.statement?.brief;
-    const names = loss ? [loss] : nameLinesOf(chip.name, form);
+    const names = loss ? [loss] : sideNameLines(chip.name, form);
     const { statement } = chip;
     // If the second line lists the lost payments, show their count after the side's name. Use the
     // full wording if it fits, and otherwise the brief one.
@@ -115,7 +115,7 @@ function Pointer({ layout, counter, rect, labels }: CounterProps) {
 }
 
 /** Draws a count on the map as a row of dots, some of which are filled. */
-export function MapCounter(props: CounterProps & { readonly className?: string }) {
+export function DotCounter(props: CounterProps & { readonly className?: string }) {
   const { layout, counter, rect, className = 'map-counter' } = props;
   const { unitPx } = layout;
   const middle = rect.y + rect.height / 2;
@@ -145,7 +145,7 @@ export function MapCounter(props: CounterProps & { readonly className?: string }
 }
 
 /** Draws the quorum counter, and each candidate's votes. */
-export function MapCounters(props: {
+export function QuorumAndVoteCounters(props: {
   layout: MapLayout;
   model: MapModel;
   labels: PlacedLabelsById;
@@ -156,7 +156,7 @@ export function MapCounters(props: {
     const rect = labels.get(id)?.rect;
     return (
       rect && (
-        <MapCounter
+        <DotCounter
           layout={layout}
           labels={labels}
           rect={rect}

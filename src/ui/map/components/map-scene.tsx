@@ -111,7 +111,7 @@ export function MapLayerStack(props: MapLayerStackProps) {
         {drawn && (
           <drawn.PartitionSideLabels layout={layout} chips={model.sideLabels} labels={labels} />
         )}
-        {drawn && <drawn.MapCounters layout={layout} model={model} labels={labels} />}
+        {drawn && <drawn.QuorumAndVoteCounters layout={layout} model={model} labels={labels} />}
         {props.showsCutHint && asked.length > 0 && !isDrawingCut && (
           <LazyCutGestureHint
             viewport={viewport}

@@ -2,7 +2,7 @@
 
 import type { SignModel } from '../render/map-model.ts';
 import { centreOf, inflateRect } from '../render/geometry.ts';
-import { ageLineHeight, fontSizeForLineHeight } from '../render/age-line.ts';
+import { valueAgeLineHeight, fontSizeForLineHeight } from '../render/age-line.ts';
 import {
   FLAG_WIDTH_RATIO,
   statusBadgeRects,
@@ -168,8 +168,10 @@ export function ReplicaSign({
   const round = `V${bottom - r}a${r} ${r} 0 0 1 ${-r} ${r}`;
   const corner = isFolded ? `V${bottom - fold}L${right - fold} ${bottom}` : round;
   const line =
-    (sign.ageText ?? sign.note) === undefined ? 0 : ageLineHeight(unitPx, layout.isPresenterView);
-  const statusLine = sign.status ? ageLineHeight(unitPx, layout.isPresenterView) : 0;
+    (sign.ageText ?? sign.note) === undefined
+      ? 0
+      : valueAgeLineHeight(unitPx, layout.isPresenterView);
+  const statusLine = sign.status ? valueAgeLineHeight(unitPx, layout.isPresenterView) : 0;
   const valueEnd = bottom - (sign.status?.lines.length ?? 0) * statusLine;
   const centreY = (band + valueEnd - line) / 2;
   const lamps = statusLampsOf(sign);

@@ -38,13 +38,13 @@ import { usePinDrag } from './use-pin-drag.ts';
 import { useMapGestures } from './use-gestures.ts';
 import { useCanvasPainter, usePainterTargets } from './use-painter.ts';
 import type { SubscribeToFrames, FrameSource } from './use-painter.ts';
-import { LabelsContext, useLabels } from './use-labels.ts';
+import { LabelPlacementContext, useLabelPlacement } from './use-labels.ts';
 import { useMapViewport } from './use-viewport.ts';
 import { useViewportSize } from './use-viewport-size.ts';
 import { useCutGesture } from './use-stroke.ts';
 import type { CutGesture } from './use-stroke.ts';
 import { ResetZoomButton } from './reset-zoom-button.tsx';
-import { useArrowKeys } from './use-arrow-keys.ts';
+import { useMapArrowKeyNavigation } from './use-arrow-keys.ts';
 import './map.css';
 
 export interface MapStageProps {
@@ -132,7 +132,7 @@ export interface MapStageProps {
   readonly onPerson?: (client: string) => void;
   readonly onMoveClient?: ((client: string, host: string) => void) | undefined;
   readonly layers?: MapLayers | undefined;
-  /** HTML controls drawn over the map. They get their positions from `useTagBoxes`. */
+  /** HTML controls drawn over the map. They get their positions from `usePlacedTags`. */
   readonly controls?: ReactNode;
   readonly Traffic?: ComponentType<TrafficProps> | undefined;
   /** A component that draws a client, instead of the default pin. */
@@ -290,7 +290,7 @@ function useStagePainter(
   props: MapStageProps,
   layout: MapLayout,
   model: MapModel,
-  labels: ReturnType<typeof useLabels>['labels'],
+  labels: ReturnType<typeof useLabelPlacement>['labels'],
   stroke: CutGesture,
 ) {
   const targets = usePainterTargets();
@@ -326,7 +326,7 @@ export function MapStage(props: MapStageProps) {
   const at = { layout, model, cutBefore, pick, setPicked, setFocused, showDetails };
   const { stroke, pinDrag, shown } = useCutting(props, at);
   const { strokeCrossings, sides } = partitionOf(model, layout, stroke, shown);
-  const placed = useLabels(viewport, layout, model, resetZoomLabel);
+  const placed = useLabelPlacement(viewport, layout, model, resetZoomLabel);
   const { labels } = placed;
   const { targets, probe } = useStagePainter(props, layout, model, labels, stroke);
   const trafficProps = { layout, tagLayer, signs: model.signs, needsNames: !!PersonFigure };
@@ -339,11 +339,11 @@ export function MapStage(props: MapStageProps) {
       aria-description={props.keysHint}
       data-drawing={stroke.isDrawingCut || undefined}
       data-carries={pinDrag.ready || undefined}
-      {...useArrowKeys(stage)}
+      {...useMapArrowKeyNavigation(stage)}
       {...useMapGestures(stage, viewport, props, stroke, pinDrag)}
     >
       <span ref={probe} className="map-probe" />
-      <LabelsContext value={placed}>
+      <LabelPlacementContext value={placed}>
         <MapLayerStack
           model={model}
           sides={sides}
@@ -373,7 +373,7 @@ export function MapStage(props: MapStageProps) {
           signOverlay={both(layers?.signOverlay(layout), highlights?.signOverlay(layout))}
         />
         {props.controls}
-      </LabelsContext>
+      </LabelPlacementContext>
       {layers?.topOverlay(layout)}
       <LazyMapPopups
         layout={layout}

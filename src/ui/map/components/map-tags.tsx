@@ -5,7 +5,7 @@ import { TAG_HEIGHT_EM, maskDigits } from '../render/labels.ts';
 import type { TagModel, TagShape } from '../render/map-model.ts';
 import type { HighlightLayers } from './map-stage.tsx';
 import { IMAGE_ROLE_PROPS } from './roles.ts';
-import { LabelsContext } from './use-labels.ts';
+import { LabelPlacementContext } from './use-labels.ts';
 import type { TagLayer } from './use-labels.ts';
 import './map-tags.css';
 
@@ -13,8 +13,8 @@ import './map-tags.css';
  * Registers a layer's tags (small text labels) for placement on the map. Pass the most important
  * tag first. Returns each tag's position, or undefined for a tag that has not been placed.
  */
-export function useTagBoxes(layer: TagLayer, tags: readonly TagModel[]) {
-  const { labels, setTags } = use(LabelsContext)!;
+export function usePlacedTags(layer: TagLayer, tags: readonly TagModel[]) {
+  const { labels, setTags } = use(LabelPlacementContext)!;
   const key = JSON.stringify(
     tags.map(({ tone: _tone, label: _label, ...shape }) => ({
       ...shape,
@@ -57,7 +57,7 @@ export function TextTag(
 }
 
 export function MapTags({ layer, tags }: { layer: TagLayer; tags: readonly TagModel[] }) {
-  const boxes = useTagBoxes(layer, tags);
+  const boxes = usePlacedTags(layer, tags);
   return tags.map((tag, i) => {
     const box = boxes[i];
     const isOnLink = tag.on === 'link' || tag.on === 'message';

@@ -3,7 +3,7 @@ import { pointOnCable } from '../render/cable-curve.ts';
 import { squareAround, type Rect } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
 import { visibleCablePosition } from '../render/zoomed.ts';
-import { usePopup } from '../../kit/popup/use-popup.ts';
+import { usePopupDismissal } from '../../kit/popup/use-popup.ts';
 import type { PopupAnchor } from '../../kit/popup/placement.ts';
 import { usePlacement } from '../../kit/popup/use-placement.ts';
 
@@ -98,7 +98,7 @@ export function ActionMenu({
       ? { preferredSides: ['bottom', 'top', 'right', 'left'], gap: 4 }
       : { preferredSides: 'centre', margin: 6 },
   );
-  const close = usePopup(menu, {
+  const close = usePopupDismissal(menu, {
     initialFocus: 'first-button',
     // Keep the menu open if a host, cable or client gets the focus. The tap that opens the menu is
     // followed by an emulated mousedown, which focuses the tapped element.

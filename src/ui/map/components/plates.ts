@@ -1,4 +1,8 @@
 /** Lazy-loaded code that positions and draws the map's labels for a partition. */
-export { cutTooltipCorner, counterLabelRequest, sideLabelRequest } from '../render/plates.ts';
-export { CutTooltip, PartitionSideLabels, MapCounters } from './map-plates.tsx';
+export {
+  cutTooltipCorner,
+  counterPlacementRequest,
+  sideLabelPlacementRequest,
+} from '../render/plates.ts';
+export { CutTooltip, PartitionSideLabels, QuorumAndVoteCounters } from './map-plates.tsx';
 export { PartitionSideAreas } from './map-hulls.tsx';

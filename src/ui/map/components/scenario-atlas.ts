@@ -26,11 +26,11 @@ const PINS = [
 
 /** Returns a map without land, which is used if the country's outline fails to load. */
 export function buildAtlasWithoutLand(scenario: Scenario): MapAtlas {
-  return { ...buildCityAtlas(scenario), landRings: [], lakes: [] };
+  return { ...buildMumbaiAtlas(scenario), landRings: [], lakes: [] };
 }
 
 /** Builds the atlas (map geometry and layout) for a scenario in Mumbai. */
-export function buildCityAtlas(scenario: Scenario): MapAtlas {
+export function buildMumbaiAtlas(scenario: Scenario): MapAtlas {
   const builtIn = mumbaiRacksAtlasOf(scenario);
   if (builtIn) return builtIn;
   const drawn = pullInDistantHosts(mapNodePositions(scenario));

@@ -20,7 +20,7 @@ const STRIDES: Readonly<Record<string, number>> = {
 const partsOf = (stage: HTMLElement): SVGElement[] =>
   PARTS.flatMap((part) => [...stage.querySelectorAll<SVGElement>(part)]);
 
-export function useArrowKeys(stage: RefObject<HTMLElement | null>) {
+export function useMapArrowKeyNavigation(stage: RefObject<HTMLElement | null>) {
   const stop = useRef<Element | null>(null);
   const visited = useRef<Element | null>(null);
   /**

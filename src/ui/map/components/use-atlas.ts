@@ -37,7 +37,7 @@ const SEA: AtlasWithSignMerging = {
 const defaultAtlasOf: AtlasOf = () => MUMBAI_ATLAS;
 const home = { getIfLoaded: () => defaultAtlasOf, load: async () => defaultAtlasOf };
 const city = lazyModule(
-  async (): Promise<AtlasOf> => (await import('./scenario-atlas.ts')).buildCityAtlas,
+  async (): Promise<AtlasOf> => (await import('./scenario-atlas.ts')).buildMumbaiAtlas,
 );
 const country = lazyModule(
   async (): Promise<AtlasOf> => (await import('./country-atlas.ts')).buildCountryAtlas,

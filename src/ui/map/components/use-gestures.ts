@@ -5,11 +5,11 @@ import type { Point } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
 import { isWholeMap, pannedView } from '../render/view.ts';
 import type { MapViewTransform } from '../render/view.ts';
-import { panIntoViewport, visibleCablePosition } from '../render/zoomed.ts';
+import { panNeededToReveal, visibleCablePosition } from '../render/zoomed.ts';
 import type { MapViewport } from './use-viewport.ts';
 import type { PointerHandlers, CutGesture } from './use-stroke.ts';
 import type { PinDragHandlers } from './use-pin-drag.ts';
-import { usePageScroll } from './use-page-scroll.ts';
+import { usePageScrollUntilTapped } from './use-page-scroll.ts';
 import { usePanZoom } from './use-view-moves.ts';
 
 /**
@@ -22,10 +22,10 @@ const panToReveal = (layout: MapLayout, target: Element): Point | null => {
   if (!part?.matches(':focus-visible')) return null;
   const { host, fibre } = part.dataset;
   const sign = layout.signs.find((candidate) => candidate.host === host);
-  if (sign) return panIntoViewport(layout, sign.rect);
+  if (sign) return panNeededToReveal(layout, sign.rect);
   const cable = layout.cables.find((candidate) => candidate.fibre === fibre);
   return cable
-    ? panIntoViewport(
+    ? panNeededToReveal(
         layout,
         squareAround(pointOnCable(cable, visibleCablePosition(layout, cable)), 0),
       )
@@ -59,7 +59,7 @@ export const useMapGestures = (
     isInPage,
     isDrawingCut: isDrawingCut || pinDrag.draggedPin !== null,
   });
-  return usePageScroll<MapHandlers>(stage, isInPage, {
+  return usePageScrollUntilTapped<MapHandlers>(stage, isInPage, {
     onPointerDown: (event) => {
       if (moves.onPointerDown(event)) {
         cancel();

@@ -29,7 +29,7 @@ interface PlacedLabels {
   readonly setTags: Dispatch<SetStateAction<TagsByLayer>>;
 }
 
-export const LabelsContext = createContext<PlacedLabels | null>(null);
+export const LabelPlacementContext = createContext<PlacedLabels | null>(null);
 
 const DEBOUNCE_MS = 160;
 
@@ -47,7 +47,7 @@ const useSettledView = (view: MapViewTransform): MapViewTransform => {
  * Places the map's labels. Pass the `layout` that is actually drawn, which can differ from the
  * viewport's own layout by hiding details such as idle clients.
  */
-export function useLabels(
+export function useLabelPlacement(
   { unzoomedLayout, view }: MapViewport,
   layout: MapLayout,
   model: MapModel,

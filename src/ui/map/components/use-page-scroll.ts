@@ -53,7 +53,7 @@ function useRelease(stage: RefObject<HTMLElement | null>, isHeld: boolean, relea
  * That first tap is passed to the handlers, but earlier touch events are not. The `data-touch`
  * attribute tells the stylesheet whether touches go to the page or the map.
  */
-export function usePageScroll<Handlers extends PointerHandlers>(
+export function usePageScrollUntilTapped<Handlers extends PointerHandlers>(
   stage: RefObject<HTMLElement | null>,
   isInPage: boolean,
   handlers: Handlers,

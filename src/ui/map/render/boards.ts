@@ -16,7 +16,7 @@ import type { Point, Rect } from './geometry.ts';
 import type { MapLayout } from './layout.ts';
 import { nodeBoxes, pinBox } from './pins.ts';
 import { PLACEMENT_COST, placeBoxes } from './place.ts';
-import type { BoxRequest, PlacedBox } from './place.ts';
+import type { BoxPlacementRequest, PlacedBox } from './place.ts';
 import { signButtonCentreRect, signConnectorLine } from './sign-box.ts';
 
 /** The map's layout before the replicas' labels and the land have been added. */
@@ -29,7 +29,7 @@ const LONG_CABLE = 2.5;
  * Returns a position for each replica's label in `boards`. Each `rect` that is passed in is the
  * label's preferred position, as given by the map's atlas.
  */
-export function placeReplicaLabels(
+export function placeSigns(
   network: NetworkLayout,
   boards: readonly { readonly host: string; readonly rect: Rect }[],
 ): PlacedBox[] {
@@ -39,7 +39,7 @@ export function placeReplicaLabels(
   const scissors = cables
     .filter(({ points }) => distance(points[0]!, points.at(-1)!) > LONG_CABLE * unitPx)
     .map(({ points }) => points[points.length >> 1]!);
-  const requests = boards.map(({ host, rect: { width, height, ...home } }): BoxRequest => {
+  const requests = boards.map(({ host, rect: { width, height, ...home } }): BoxPlacementRequest => {
     const node = nodes[host]!;
     const rivals = boards.flatMap((other) => (other.host === host ? [] : nodes[other.host]!));
     const otherNodes = Object.values(nodes)

@@ -76,7 +76,7 @@ export const pointOnCable = (
  * Converts a segment's index, and a fraction of that segment, to a position in thousandths of the
  * cable's length.
  */
-export const perMilleAt = (curve: CableCurve, index: number, fraction: number): number => {
+export const perMilleAtSegment = (curve: CableCurve, index: number, fraction: number): number => {
   const start = curve.cumulativeLengths[index] ?? 0;
   const end = curve.cumulativeLengths[index + 1] ?? start;
   return curve.length === 0 ? 0 : ((start + (end - start) * fraction) / curve.length) * 1000;
@@ -97,7 +97,10 @@ export const nearestPointOnCable = (
     if (a === undefined || b === undefined) continue;
     const near = nearestOnSegment(p, a, b);
     if (near.distance < best.distance) {
-      best = { positionPerMille: perMilleAt(curve, i, near.fraction), distance: near.distance };
+      best = {
+        positionPerMille: perMilleAtSegment(curve, i, near.fraction),
+        distance: near.distance,
+      };
     }
   }
   return best;

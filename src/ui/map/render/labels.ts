@@ -18,7 +18,7 @@ import type { MapLayout } from './layout.ts';
 import type { MapModel, PlaceModel, SignModel, TagShape } from './map-model.ts';
 import { nodeBoxes, pinBox, pinButtonCentre } from './pins.ts';
 import { PLACEMENT_COST, cornersBeside, placeBoxes } from './place.ts';
-import type { BoxRequest, PlacedBox } from './place.ts';
+import type { BoxPlacementRequest, PlacedBox } from './place.ts';
 import type * as Plates from './plates.ts';
 import { statusBadgeRects, signButtonCentreRect, signBorderRect } from './sign-box.ts';
 import { textWidth } from './text-width.ts';
@@ -27,7 +27,7 @@ import { textWidth } from './text-width.ts';
  * A request to place one label. While the map is being zoomed, the label moves together with the
  * point `anchor`, which defaults to `near`.
  */
-export type LabelRequest = BoxRequest & { readonly anchor?: Point };
+export type LabelPlacementRequest = BoxPlacementRequest & { readonly anchor?: Point };
 
 /** The positions of the placed labels, by label id. */
 export type PlacedLabelsById = ReadonlyMap<string, PlacedBox & { readonly anchor: Point }>;
@@ -136,7 +136,7 @@ function titleRequest(
         ),
       reach: 0,
       gap: 1,
-    } satisfies LabelRequest)
+    } satisfies LabelPlacementRequest)
   );
 }
 
@@ -155,7 +155,7 @@ function placeRequest(
   boards: ReplicaBoxes,
   id: string,
   block: Size | undefined,
-): LabelRequest | null {
+): LabelPlacementRequest | null {
   const node = nodes[id];
   if (!node) return null;
   const at = onBoard(boards, id) ?? {
@@ -197,7 +197,7 @@ function tagRequest(
   layout: MapLayout,
   { boards, pins }: { readonly boards: ReplicaBoxes; readonly pins: readonly Rect[] },
   { on, subject: id, text, position = 500, iconWidth, size, isRequired = false }: TagShape,
-): LabelRequest | null {
+): LabelPlacementRequest | null {
   if (on === 'place') return placeRequest(layout, boards, id, size);
   const usual = on === 'pin' ? Math.max(tagFontSize(layout), layout.unitPx) : tagFontSize(layout);
   // A required tag may fall back to a 12 px font, because smaller text is better than a tag that
@@ -272,7 +272,7 @@ function placeNameRequest(layout: MapLayout, boards: ReplicaBoxes, { node, name 
 export function placeLabels(
   layout: MapLayout,
   shapes: ReturnType<typeof labelPlacementInputs>,
-  plates: Pick<typeof Plates, 'sideLabelRequest' | 'counterLabelRequest'> | null,
+  plates: Pick<typeof Plates, 'sideLabelPlacementRequest' | 'counterPlacementRequest'> | null,
 ): PlacedLabelsById {
   const { unitPx, signs, clients, cables } = layout;
   const boards: ReplicaBoxes = signs.map((sign) => ({
@@ -289,19 +289,20 @@ export function placeLabels(
       .filter(({ on }) => (on === 'pin' || on === 'place') === isSteady)
       .map((tag) => [`tag ${tag.id}`, tagRequest(layout, { boards, pins }, tag)] as const);
   // Place the labels that seldom change first, so that they keep their positions.
-  const wanted: (readonly [string, LabelRequest | null | undefined])[] = [
+  const wanted: (readonly [string, LabelPlacementRequest | null | undefined])[] = [
     ...shapes.places.map(
       (named) => [`place ${named.node}`, placeNameRequest(layout, boards, named)] as const,
     ),
     ...tags(true),
     ...shapes.sides.map(
-      (side) => [`side ${side.group}`, plates?.sideLabelRequest(layout, boards, side)] as const,
+      (side) =>
+        [`side ${side.group}`, plates?.sideLabelPlacementRequest(layout, boards, side)] as const,
     ),
     ...shapes.titles.map(
       ({ host, texts }) => [`title ${host}`, titleRequest(layout, boards, host, texts)] as const,
     ),
     ...shapes.counters.map(
-      (counter) => [counter.id, plates?.counterLabelRequest(layout, counter)] as const,
+      (counter) => [counter.id, plates?.counterPlacementRequest(layout, counter)] as const,
     ),
     ...tags(false),
   ];

@@ -10,7 +10,7 @@
  * and the browser get the same result.
  */
 import type { LandOutline, LonLat, MapAtlas, SignPlacement } from '../atlas/mumbai.ts';
-import { placeReplicaLabels } from './boards.ts';
+import { placeSigns } from './boards.ts';
 import { buildCableCurve } from './cable-curve.ts';
 import type { CableCurve } from './cable-curve.ts';
 import { clipRing, toClockwise, smoothRing, simplifyRing } from './coast.ts';
@@ -382,7 +382,7 @@ function arrange(
     offsetNodeIds: Object.keys(atlas.hostOffsets ?? {}),
   };
   const network = { ...bare, clients: placePins({ ...bare, clients: pinned, signs: [] }) };
-  const boxes = placeReplicaLabels(
+  const boxes = placeSigns(
     network,
     spotted.map(({ sign, defaultSpot }) => {
       const rect = signRect(nodes[sign.text.host]!, defaultSpot, sign, unitPx);

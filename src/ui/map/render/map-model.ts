@@ -236,7 +236,7 @@ export interface CounterModel {
 }
 
 /** The counter of a candidate's votes. `of` is the number of votes needed for a majority. */
-export interface BallotModel extends CounterModel {
+export interface VoteCounterModel extends CounterModel {
   readonly ariaLabel: string;
 }
 
@@ -260,7 +260,7 @@ export interface MapModel {
   readonly repairedLinks?: readonly string[];
   /** The quorum counter beside a host, such as "2 of 5" replicas reached. */
   readonly quorumCounter: CounterModel | null;
-  readonly ballots?: readonly BallotModel[];
+  readonly ballots?: readonly VoteCounterModel[];
 }
 
 /** The cut that the user is drawing, and the sides of the partition that it would create. */

@@ -6,7 +6,7 @@ import { centreOf, distance, containsPoint, lerpPoint, squareAround } from './ge
 import type { Point, Rect } from './geometry.ts';
 import type { MapLayout, ClientPinPosition } from './layout.ts';
 import { PLACEMENT_COST, placeBoxes } from './place.ts';
-import type { BoxRequest } from './place.ts';
+import type { BoxPlacementRequest } from './place.ts';
 import { signBorderRect } from './sign-box.ts';
 
 type Scale = Pick<MapLayout, 'unitPx' | 'isPresenterView'>;
@@ -15,7 +15,7 @@ type Nodes = Pick<MapLayout, 'kind' | 'unitPx' | 'nodes' | 'cables' | 'offsetNod
 /** Radius of the clickable circle around a client's marker, in drawing units. */
 export const PIN_HIT_RADIUS = 1.3;
 /** Radius of the dot that marks a client's location, in drawing units. */
-export const PIN_FOOT_RADIUS = 0.17;
+export const CLIENT_LOCATION_DOT_RADIUS = 0.17;
 
 export const pinRadius = ({ unitPx, isPresenterView }: Scale): number =>
   (isPresenterView ? 1 : 0.82) * unitPx;
@@ -53,7 +53,7 @@ export function nodeBoxes(layout: Nodes & Pick<MapLayout, 'collapsedInto'>): Rec
  * the dot at its true location (`foot`).
  */
 export function pinButtonCentre(foot: Point, pin: Point, unit: number): Point {
-  const dot = PIN_FOOT_RADIUS * unit;
+  const dot = CLIENT_LOCATION_DOT_RADIUS * unit;
   const hit = PIN_HIT_RADIUS * unit;
   const middle = (from: number, to: number): number =>
     (Math.min(from - dot, to - hit) + Math.max(from + dot, to + hit)) / 2;
@@ -72,7 +72,7 @@ export function placePins(
   const radius = pinRadius(layout);
   const boards = signs.map(({ rect }) => signBorderRect(rect, unitPx));
   const obstacles = [...overlays, ...nodeBoxes(layout), ...boards];
-  const requests = clients.map(({ anchor, pin }): BoxRequest => {
+  const requests = clients.map(({ anchor, pin }): BoxPlacementRequest => {
     const { x, y, ...size } = pinBox(layout, pin);
     const feet = clients.map((other) => other.anchor).filter((at) => distance(at, anchor) > radius);
     return {

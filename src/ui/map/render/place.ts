@@ -2,7 +2,7 @@
  * Places boxes on the map so that they do not overlap. Replicas' labels, clients' pins, tags and
  * counters are all placed this way.
  *
- * A `BoxRequest` describes each box: its possible sizes, its preferred positions, and its subject
+ * A `BoxPlacementRequest` describes each box: its possible sizes, its preferred positions, and its subject
  * (the thing that it labels). Every candidate position has a cost (see `PLACEMENT_COST`). The
  * search has three phases:
  * - The boxes are placed greedily, in the order of the requests. Each box takes the cheapest of its
@@ -49,7 +49,7 @@ interface Form extends Size {
 }
 
 /** A request to place one box, with the constraints and preferences for its position. */
-export interface BoxRequest {
+export interface BoxPlacementRequest {
   /** The possible sizes of the box, cheapest first. */
   readonly forms: readonly Form[];
   /** The rectangles of the thing that the box labels. */
@@ -185,7 +185,7 @@ function costIn(ground: PlacementArea) {
       bounds: inflateRect(boundingRect(points.map((at) => squareAround(at, 0))), 1),
     };
   });
-  return (request: BoxRequest, others: readonly Rect[]) => {
+  return (request: BoxPlacementRequest, others: readonly Rect[]) => {
     const {
       subject,
       rivals = [],
@@ -236,7 +236,7 @@ function costIn(ground: PlacementArea) {
  */
 function bestPlace(
   { width, height, unitPx }: PlacementArea,
-  request: BoxRequest,
+  request: BoxPlacementRequest,
   costAt: (rect: Rect, limit: number) => number,
   now: PlacedBox | null,
 ): PlacedBox | null {
@@ -279,7 +279,7 @@ function bestPlace(
  */
 export function placeBoxes(
   ground: PlacementArea,
-  requests: readonly BoxRequest[],
+  requests: readonly BoxPlacementRequest[],
 ): (PlacedBox | null)[] {
   const costOf = costIn(ground);
   let boxes = requests.map(({ home, forms: [form] }): PlacedBox | null =>

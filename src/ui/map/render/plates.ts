@@ -15,7 +15,7 @@ import {
   squareAround,
 } from './geometry.ts';
 import { HULL_RADIUS } from './hulls.ts';
-import type { ReplicaBoxes, LabelRequest } from './labels.ts';
+import type { ReplicaBoxes, LabelPlacementRequest } from './labels.ts';
 import { labelFontSize, tagFontSize } from './layout.ts';
 import type { MapLayout, ViewportSize } from './layout.ts';
 import type { SideLabelModel, CounterModel, LabelVariants } from './map-model.ts';
@@ -82,7 +82,7 @@ export const SIDE_LABEL_FORMS: readonly ChipForm[] = [
 ];
 
 /** Splits a side's name into lines. The replica count is drawn after the last line. */
-export function nameLinesOf(name: string, { nameLineCount }: ChipForm): readonly string[] {
+export function sideNameLines(name: string, { nameLineCount }: ChipForm): readonly string[] {
   if (nameLineCount < 2) return [nameLineCount === 0 ? '' : `${name} `];
   const words = name.split(' ');
   const half = Math.ceil(words.length / 2);
@@ -93,7 +93,7 @@ function chipSize(layout: MapLayout, chip: ChipShape, form: ChipForm): ViewportS
   const { title, line } = sideLabelFontSizes(layout);
   const widest = chip.widestStatement;
   const lines = form.line && widest ? [widest[form.line] ?? widest.full] : [];
-  const names = nameLinesOf(chip.name, form).map((text) => textWidth(text, title));
+  const names = sideNameLines(chip.name, form).map((text) => textWidth(text, title));
   return {
     width: Math.max(
       ...names,
@@ -154,11 +154,11 @@ const isBesideOtherSide = ({ signs, unitPx }: MapLayout, chip: ChipShape, spot: 
  * Builds the placement request for a side's label, preferring the most detailed form that fits.
  * Returns null if the side is outside the viewport.
  */
-export function sideLabelRequest(
+export function sideLabelPlacementRequest(
   layout: MapLayout,
   boards: ReplicaBoxes,
   chip: ChipShape,
-): LabelRequest | null {
+): LabelPlacementRequest | null {
   const { unitPx, nodes, minLabelGap } = layout;
   const isPhone = layout.kind === 'phone';
   const isSmall = isPhone || layout.isPresenterView;
@@ -240,7 +240,10 @@ const COUNTER_REACH = 6;
 const RING_REACH = { node: 0.9, city: 1.6 };
 
 /** Builds the request to place a vote or quorum counter near its host. */
-export function counterLabelRequest(layout: MapLayout, counter: CounterModel): LabelRequest | null {
+export function counterPlacementRequest(
+  layout: MapLayout,
+  counter: CounterModel,
+): LabelPlacementRequest | null {
   const node = layout.nodes[counter.host];
   if (!node) return null;
   const { unitPx } = layout;

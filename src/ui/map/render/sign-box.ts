@@ -1,7 +1,7 @@
 /** The sizes and geometry of a sign: the label on the map that shows a replica's name and value. */
 
 import type { SignPlacement } from '../atlas/mumbai.ts';
-import { ageLineHeight, fontSizeForLineHeight } from './age-line.ts';
+import { valueAgeLineHeight, fontSizeForLineHeight } from './age-line.ts';
 import { DIGIT_WIDTH_EM, countCellsInValue } from './flap.ts';
 import { inflateRect, squareAround } from './geometry.ts';
 import type { Point, Rect, Size } from './geometry.ts';
@@ -157,8 +157,8 @@ export const signSize = (
   }
   const cell = DIGIT_WIDTH_EM * MIN_VALUE_SIZE[presenter === 'part' ? 'wide' : kind];
   const cells = Math.max(4, countCellsInValue(text.value));
-  const line = text.showsAge ? ageLineHeight(unit, presenter !== false) : 0;
-  const status = text.status === undefined ? 0 : ageLineHeight(unit, presenter !== false);
+  const line = text.showsAge ? valueAgeLineHeight(unit, presenter !== false) : 0;
+  const status = text.status === undefined ? 0 : valueAgeLineHeight(unit, presenter !== false);
   const width = Math.max(
     textWidth(text.note ?? '', fontSizeForLineHeight(line)) + 2 * m.paddingLeft * unit,
     textWidth(text.status?.widestText ?? '', fontSizeForLineHeight(status)) + 1.2 * unit,

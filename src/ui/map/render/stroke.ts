@@ -6,7 +6,7 @@
  * loop counts.
  */
 import type { CableCurve } from './cable-curve.ts';
-import { nearestPointOnCable, perMilleAt } from './cable-curve.ts';
+import { nearestPointOnCable, perMilleAtSegment } from './cable-curve.ts';
 import { distance, isInsidePolygon, lerpPoint, segmentCrossing } from './geometry.ts';
 import type { Point } from './geometry.ts';
 
@@ -50,7 +50,10 @@ export const cableCrossings = (line: readonly Point[], cable: CableCurve): numbe
       const fraction = segmentCrossing(p, q, a, b);
       if (fraction === null) continue;
       const at = lerpPoint(a, b, fraction);
-      along.push({ positionPerMille: perMilleAt(cable, j, fraction), distance: distance(p, at) });
+      along.push({
+        positionPerMille: perMilleAtSegment(cable, j, fraction),
+        distance: distance(p, at),
+      });
     }
     along.sort((first, second) => first.distance - second.distance);
     found.push(...along.map(({ positionPerMille }) => positionPerMille));

@@ -107,7 +107,7 @@ export const visibleCablePosition = (layout: MapLayout, cable: CableCurve): numb
 };
 
 /** Returns the pan needed to bring `rect` into the viewport with a margin, or null if it is already there. */
-export const panIntoViewport = (layout: MapLayout, rect: Rect): Point | null => {
+export const panNeededToReveal = (layout: MapLayout, rect: Rect): Point | null => {
   const air = 1.5 * layout.minLabelGap;
   const into = (start: number, length: number, available: number): number =>
     start < air ? air - start : Math.min(0, available - air - start - length);

@@ -7,7 +7,7 @@ import type { ReplicaBadge } from './data-tags.ts';
  * Builds a badge for each sign (a replica's label on the map), showing the replica's vote count,
  * its chain height or "Byzantine".
  */
-export function blockTags(
+export function blockchainBadges(
   text: BlockMessages,
   { blockTree }: RunSummary,
   signs: readonly SignModel[],

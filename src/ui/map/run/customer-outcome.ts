@@ -6,7 +6,7 @@ import type { State } from '../../../app/state/state.ts';
 import { displayedDataOf } from '../../../app/run/focus.ts';
 import type { RequestOutcome } from '../../../engine/internal.ts';
 import type { ClientOutcome } from '../render/crowd.ts';
-import { isCurrentButWrong } from '../../wording/expected-balance.ts';
+import { isBalanceCurrentButWrong } from '../../wording/expected-balance.ts';
 
 const DRAWN_AS: Readonly<Record<RequestOutcome, ClientOutcome>> = {
   correct: 'right',
@@ -37,7 +37,7 @@ export function createCustomerOutcomeLookup({
     const last = summary.lastRequests?.[client];
     if (!last) return 'none';
     const phone = summary.phones.find(({ client: owner }) => owner === id);
-    if (phone && isCurrentButWrong(phone, summary.expectedBalance)) return 'agreed';
+    if (phone && isBalanceCurrentButWrong(phone, summary.expectedBalance)) return 'agreed';
     const drawn = DRAWN_AS[last.outcome];
     // In a flow (a multi-step payment), a client that times out stays in `pending` and polls until
     // it learns the outcome. This client has left `pending`, so it has received an answer.

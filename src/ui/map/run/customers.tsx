@@ -14,7 +14,7 @@ import { useApp, useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { CustomerDots, CustomerFigure } from '../components/map-customers.tsx';
 import type { TrafficProps } from '../components/map-stage.tsx';
-import { useTagBoxes } from '../components/map-tags.tsx';
+import { usePlacedTags } from '../components/map-tags.tsx';
 import { BUTTON_ROLE_PROPS, IMAGE_ROLE_PROPS } from '../components/roles.ts';
 import { MIN_TARGET_PX, crowdCells, chooseCrowdLayout } from '../render/crowd.ts';
 import type { ClientOutcome } from '../render/crowd.ts';
@@ -66,7 +66,7 @@ function usePlaces(layout: MapLayout) {
     text: '',
     size,
   }));
-  const boxes = useTagBoxes('customers', tags);
+  const boxes = usePlacedTags('customers', tags);
   return places.map((place, index) => {
     const block = boxes[index]?.rect;
     const cells = block ? crowdCells(block, place.columns, place.clients.length) : [];

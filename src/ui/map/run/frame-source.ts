@@ -117,7 +117,8 @@ export function createFrameSource(
       known = summary.operations;
       operations = userOperationsById(known);
     }
-    const customLabel = (flight: FlightFrame) => flows?.format.flightLabel(flows, flight, summary);
+    const customLabel = (flight: FlightFrame) =>
+      flows?.format.flowMessageLabel(flows, flight, summary);
     // Hide protocol details during the opening (the guided introduction) and during systems' demos,
     // which have not explained the protocol.
     const showsProtocol = !inOpening({ guided }) && currentDemoId({ guided }) === null;

@@ -28,7 +28,7 @@ import { LagRing } from '../components/map-lag.tsx';
 import { PartitionSideAreas } from '../components/map-hulls.tsx';
 import { MapNodes } from '../components/map-nodes.tsx';
 import { MapClientPins } from '../components/map-people.tsx';
-import { MapCounter } from '../components/map-plates.tsx';
+import { DotCounter } from '../components/map-plates.tsx';
 import { ReplicaSign } from '../components/map-signs.tsx';
 import { StatusLamp } from '../components/status-lamps.tsx';
 import { readPalette } from '../components/palette.ts';
@@ -194,7 +194,7 @@ function sample(mark: Mark, words: Messages): ReactNode {
     case 'counter': {
       const counter = { host: '', have: 2, of: 3, text: '' };
       return (
-        <MapCounter
+        <DotCounter
           layout={SAMPLE_LAYOUT}
           className={`map-${mark}`}
           counter={counter}

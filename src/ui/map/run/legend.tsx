@@ -3,7 +3,7 @@ import type { RefObject } from 'react';
 import type { LegendMessages } from './text/en.ts';
 import { useMessages } from '../../kit/context.ts';
 import { ToolIcon } from '../../kit/icons/icons.tsx';
-import { usePopup } from '../../kit/popup/use-popup.ts';
+import { usePopupDismissal } from '../../kit/popup/use-popup.ts';
 import { groupLegendMarks, legendMarksOnMap } from './legend-entries.ts';
 import { LegendMark } from './legend-marks.tsx';
 import './legend.css';
@@ -46,7 +46,11 @@ export function Legend({ text, opener, onClose }: LegendProps) {
   const shown = useMarks(opener);
   const id = useId();
   const card = useRef<HTMLDialogElement>(null);
-  const close = usePopup(card, { trigger: () => opener.current, initialFocus: 'popup', onClose });
+  const close = usePopupDismissal(card, {
+    trigger: () => opener.current,
+    initialFocus: 'popup',
+    onClose,
+  });
   return (
     <dialog open ref={card} className="legend" aria-labelledby={id} tabIndex={-1}>
       <header role="none">

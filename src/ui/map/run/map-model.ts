@@ -10,12 +10,12 @@ import { isBlockchainMode } from '../../../engine/internal.ts';
 import type { Scenario } from '../../../engine/internal.ts';
 import type { ReplicaFrame } from '../../../app/state/app.ts';
 import { displayedDataOf } from '../../../app/run/focus.ts';
-import { partitionSidesFor, mainService } from '../../../worker/shared/groups.ts';
+import { partitionSidesFor, mainServiceSettings } from '../../../worker/shared/groups.ts';
 import { OPENING_LEADER } from '../../../app/run/first-run.ts';
 import type { State } from '../../../app/state/state.ts';
 import type { PreviewGroup } from '../render/groups.ts';
 import type {
-  BallotModel,
+  VoteCounterModel,
   CableModel,
   PlaceModel,
   ReplicaLampState,
@@ -34,7 +34,7 @@ import {
 } from '../../text/names.ts';
 import type { StoryMapSettings } from '../../kit/screen.ts';
 import type { AtlasWithSignMerging } from '../components/use-atlas.ts';
-import { replicaIndexesOf } from '../../wording/slots.ts';
+import { replicaSlotsOf } from '../../wording/slots.ts';
 import { clientLocationOf, sideOfClient } from '../../wording/client-location.ts';
 import {
   lagLevelsByHost,
@@ -64,7 +64,7 @@ import {
   isControlRevealed,
 } from '../../../app/player/guided.ts';
 
-export type MapState = Pick<
+export type MapModelInput = Pick<
   State,
   'scenario' | 'summary' | 'guided' | 'notice' | 'mode' | 'seekStatus'
 > & {
@@ -84,7 +84,7 @@ const MAX_PINS = 8;
  */
 export function buildMapModel(
   messages: Messages,
-  state: MapState,
+  state: MapModelInput,
   replicas: readonly ReplicaFrame[],
   short: boolean,
   {
@@ -193,7 +193,7 @@ const MAX_LARGE_SIGNS = 7;
  */
 function fewEnough(
   all: readonly SignModel[],
-  { scenario, summary }: MapState,
+  { scenario, summary }: MapModelInput,
 ): readonly SignModel[] {
   if (all.length <= MAX_LARGE_SIGNS || all.some((sign) => sign.isOtherService)) return all;
   const asked = scenario.clients
@@ -208,7 +208,7 @@ function fewEnough(
  * Returns whether replicas without a quorum make requests wait instead of refusing them. A BFT
  * replica keeps them in its mempool.
  */
-const waitsForQuorum = ({ scenario }: MapState): boolean =>
+const waitsForQuorum = ({ scenario }: MapModelInput): boolean =>
   isBlockchainMode(displayedDataOf(scenario).settings.mode);
 
 const REFUSALS = { all: 'refusing', writes: 'read-only' } as const;
@@ -227,7 +227,7 @@ const lampOf = (
  * Describes how a host's replica refuses requests: which requests it refuses, which word its sign
  * shows, and whether its clients are left waiting.
  */
-function refusalAt(state: MapState, host: string, slot: number) {
+function refusalAt(state: MapModelInput, host: string, slot: number) {
   const { dynamo, raft } = displayedDataOf(state.scenario).settings;
   const { readStatuses, refusedByHost, unansweredByHost } = state.summary;
   const isTooStale =
@@ -246,7 +246,7 @@ function refusalAt(state: MapState, host: string, slot: number) {
 
 function signs(
   words: Messages,
-  state: MapState,
+  state: MapModelInput,
   replicas: readonly ReplicaFrame[],
   short: boolean,
   offMapDistancesKm: AtlasWithSignMerging['offMapDistancesKm'] = {},
@@ -260,7 +260,7 @@ function signs(
   const leadsIn = (term: number) => (hasTerms ? words.map.leaderIn({ term }) : words.map.leader);
   const { service, settings, key } = displayedDataOf(scenario);
   const initial = settings.initial[key] ?? null;
-  const slots = replicaIndexesOf(scenario, service);
+  const slots = replicaSlotsOf(scenario, service);
   return scenario.hosts.map((host) => {
     const slot = slots[settings.hosts.indexOf(host.id)] ?? -1;
     const replica = replicas[slot];
@@ -340,8 +340,8 @@ function signs(
 /** Returns a host's full and short names. A host that is alone at its site uses the site's name. */
 function hostNames(
   words: Messages,
-  { hosts }: MapState['scenario'],
-  host: MapState['scenario']['hosts'][number],
+  { hosts }: MapModelInput['scenario'],
+  host: MapModelInput['scenario']['hosts'][number],
   offMapKm: number | undefined,
 ): Pick<SignModel, 'name' | 'shortName'> {
   const distance = offMapKm === undefined ? '' : ` · ${kilometres(offMapKm)}`;
@@ -350,7 +350,11 @@ function hostNames(
   return { name: placeName(words, id) + distance, shortName: shortPlaceName(words, id) + distance };
 }
 
-function cable(words: Messages, state: MapState, fibre: Scenario['fibres'][number]): CableModel {
+function cable(
+  words: Messages,
+  state: MapModelInput,
+  fibre: Scenario['fibres'][number],
+): CableModel {
   const where = state.summary.cutPositions[fibre.id];
   const island = state.scenario.cuts[0]?.fibres ?? [];
   const isToggle = currentPrompt(state) === 'cut' && island.includes(fibre.id);
@@ -392,7 +396,7 @@ function unnamedPlaces(
   });
 }
 
-function missedQuorum(state: MapState) {
+function missedQuorum(state: MapModelInput) {
   if (!isControlRevealed(state, 'missedQuorum')) return null;
   const read = (name: string) => state.guided?.readings[`missedQuorum.${name}`];
   const have = read('reached');
@@ -400,7 +404,7 @@ function missedQuorum(state: MapState) {
   return { host: String(read('host')), have, of: Number(read('replicas')) };
 }
 
-function counter(words: Messages, state: MapState): MapModel['quorumCounter'] {
+function counter(words: Messages, state: MapModelInput): MapModel['quorumCounter'] {
   const now = state.summary.quorumProgress ?? missedQuorum(state);
   if (!now) return null;
   const { host, have: replyCount, of: totalReplicas } = now;
@@ -412,7 +416,7 @@ function counter(words: Messages, state: MapState): MapModel['quorumCounter'] {
   };
 }
 
-const ballots = (words: Messages, { summary }: MapState): BallotModel[] =>
+const ballots = (words: Messages, { summary }: MapModelInput): VoteCounterModel[] =>
   // Hide the vote counters if a replica has voted twice, because the count is then wrong. Hiding
   // them also makes room for the tag that reports the double vote.
   (summary.doubleVote ? [] : (summary.ballots ?? [])).map(
@@ -425,7 +429,7 @@ const ballots = (words: Messages, { summary }: MapState): BallotModel[] =>
 
 /** Returns the sides of the partition that would result from cutting the fibres in `cut`. */
 export function previewSidesOfCut(scenario: Scenario, cut: readonly string[]): PreviewGroup[] {
-  return partitionSidesFor(scenario, cut, mainService(scenario).mode).map(
+  return partitionSidesFor(scenario, cut, mainServiceSettings(scenario).mode).map(
     ({ name, hosts, sideColour }) => ({
       name,
       hosts,

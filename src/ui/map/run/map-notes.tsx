@@ -51,7 +51,7 @@ export function useLegend(opener: RefObject<HTMLElement | null>) {
 }
 
 /** Renders the Faults button and the legend button in a corner of the map. */
-export function MapTools() {
+export function MapCornerButtons() {
   const words = useMessages();
   const offersFaults = useScreen(({ storyMap }) => !storyMap || storyMap.offersFaults);
   const button = useRef<HTMLButtonElement>(null);

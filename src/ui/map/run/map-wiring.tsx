@@ -27,7 +27,7 @@ import { autoResetZoom } from './auto-reset-zoom.ts';
 import { DiagramBelowMap } from './mechanism-place.tsx';
 import { useIdleMapItems } from './use-idle.ts';
 import { buildMapModel, previewSidesOfCut } from './map-model.ts';
-import { MapTools } from './map-notes.tsx';
+import { MapCornerButtons } from './map-notes.tsx';
 import { createMapSummarySelector } from './stable-summary.ts';
 import { useMapSurroundings } from './use-map-surroundings.ts';
 import { mapTapHandlers } from './taps.ts';
@@ -37,7 +37,7 @@ import type { LoadedFaultLayers } from './use-fault-layers.ts';
 import { sideTitle } from '../../wording/sides.ts';
 import { useFlowWords } from '../../wording/use-flows.ts';
 import { useReplicaFrames } from '../../wording/use-replicas.ts';
-import { inOpening, currentPrompt, layoutStepOf } from '../../../app/player/guided.ts';
+import { inOpening, currentPrompt, screenLayoutStepId } from '../../../app/player/guided.ts';
 import { usePromptedCut } from './use-asked-cut.ts';
 
 const loadHighlight = async () => (await import('../components/look-here.tsx')).signHighlightLayers;
@@ -173,7 +173,7 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
   const isPresenterView = useScreen((all) => all.isPresenterView);
   useEffect(() => autoResetZoom(app, screen), [app, screen]);
   const replicas = useReplicaFrames(app);
-  const { reservedAreas, ...around } = useMapSurroundings(place, layoutStepOf(state));
+  const { reservedAreas, ...around } = useMapSurroundings(place, screenLayoutStepId(state));
   const isPhoneLayout = around.isPhoneLayout || figure !== undefined;
   const traffic = useLazy(useApp(hasTraffic) || state.isFreePlay ? loadTraffic : null);
   const atlas = useAtlas(state.scenario);
@@ -225,7 +225,7 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
         showsCutHint={currentPrompt(state) === 'cut'}
         frameSource={frameSource}
         followFrames={followFrames}
-        Traffic={traffic?.MapTraffic}
+        Traffic={traffic?.MapCustomersAndQueues}
         PersonFigure={state.isFreePlay && !isPhoneLayout ? traffic?.UserClientFigure : undefined}
         reservedAreas={reservedAreas}
         groupsOf={groupsOf}
@@ -245,7 +245,7 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
           mapTapHandlers({ app, screen, words, state, faultLayers, loadFaultLayers, asked }))}
       />
       {!state.storyMap && <PolicyChart />}
-      {!inOpening(state) && !figure && <MapTools />}
+      {!inOpening(state) && !figure && <MapCornerButtons />}
     </div>
   );
   return (

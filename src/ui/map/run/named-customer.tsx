@@ -2,7 +2,7 @@ import { useApp, useMessages } from '../../kit/context.ts';
 import { personName } from '../../text/names.ts';
 import { CustomerFigure } from '../components/map-customers.tsx';
 import type { PersonFigureProps } from '../components/map-people.tsx';
-import { useTagBoxes } from '../components/map-tags.tsx';
+import { usePlacedTags } from '../components/map-tags.tsx';
 import { TAG_HEIGHT_EM } from '../render/labels.ts';
 import type { MapLayout } from '../render/layout.ts';
 import { createCustomerOutcomeLookup } from './customer-outcome.ts';
@@ -35,7 +35,7 @@ export function CustomerNames({ layout }: { readonly layout: MapLayout }) {
     subject: client,
     text: personName(words, client),
   }));
-  return useTagBoxes('names', tags).map((box, index) => {
+  return usePlacedTags('names', tags).map((box, index) => {
     if (!box) return null;
     const { x, y, width, height } = box.rect;
     const size = height / TAG_HEIGHT_EM;

@@ -3,7 +3,7 @@ import type { PolicyChange, SystemText } from '../../../engine/internal.ts';
 import type { Messages } from '../../text/en.ts';
 import type { SignModel } from '../render/map-model.ts';
 import type { State } from '../../../app/state/state.ts';
-import { policyReplicas, createPolicyRuleLabeller } from '../../policy/policy-view.ts';
+import { replicasWithPolicyChanges, createPolicyRuleLabeller } from '../../policy/policy-view.ts';
 import type { ReplicaBadge } from './data-tags.ts';
 
 /**
@@ -23,7 +23,7 @@ const signalsText = (
     .join(', ');
 
 /** Builds the badges that show each replica's consistency level under an adaptive policy. */
-export function policyTags(
+export function policyBadges(
   words: Messages,
   state: Pick<State, 'scenario' | 'summary' | 'mode'>,
   text: SystemText | undefined,
@@ -33,7 +33,7 @@ export function policyTags(
 ): ReplicaBadge[] {
   if (!state.summary.policyChanges) return [];
   const name = createPolicyRuleLabeller(state, text);
-  const replicas = policyReplicas(state);
+  const replicas = replicasWithPolicyChanges(state);
   return signs.flatMap(
     ({ host, statusLight, replicas: siteReplicas = [{ host, statusLight }] }) => {
       const latest = replicas

@@ -3,7 +3,7 @@
  * unfinished payments or an account's owner.
  */
 import type { Scenario } from '../../../engine/internal.ts';
-import { shardsOf, displayedDataOf } from '../../../app/run/focus.ts';
+import { otherShardsOf, displayedDataOf } from '../../../app/run/focus.ts';
 import type { RunSummary } from '../../../app/state/state.ts';
 import { isIdleShard } from '../../../worker/shared/focus.ts';
 import { connectedComponents } from '../render/groups.ts';
@@ -127,7 +127,7 @@ export function adaptSideLabelsToService(
 ): readonly SideLabelModel[] {
   const { settings, isFlow, isBehindFlows } = displayedDataOf(scenario);
   // For a sharded service, do not label the partition's sides: the labels would count only one shard's replicas.
-  if (shardsOf(scenario).length > 0) return [];
+  if (otherShardsOf(scenario).length > 0) return [];
   if (isFlow) {
     // For a payment coordinator, label the partition's sides only if its replicas are on more than one side.
     const parted = chips.filter(({ hosts }) => hosts.some((host) => settings.hosts.includes(host)));

@@ -1,7 +1,7 @@
 /** Builds the text that a sign (a replica's label on the map) shows below the replica's name. */
 import type { State } from '../../../app/state/state.ts';
 import type { Messages } from '../../text/en.ts';
-import { displayValueText, replicaLabelValueText } from '../../kit/value-text.ts';
+import { displayValueText, signValueText } from '../../kit/value-text.ts';
 import type { SignModel } from '../render/map-model.ts';
 
 /**
@@ -28,9 +28,7 @@ export function signContentOf(
 } {
   const sees = storedValue ?? initial ?? 0;
   const whole = displayValues?.[slot];
-  const amount = whole
-    ? replicaLabelValueText(words, whole, sees)
-    : words.map.answer({ amount: sees });
+  const amount = whole ? signValueText(words, whole, sees) : words.map.answer({ amount: sees });
   const readStatus = readStatuses[slot];
   // True if the replica is up but would refuse a read. Its sign then says "Wait" instead of a
   // value.

@@ -12,7 +12,7 @@ import type { SignModel, TagModel } from '../render/map-model.ts';
 import type { FlowTextContext } from '../../wording/flow-text.ts';
 import { replicaBadges, isMapCrowded } from './data-tags.ts';
 import type { ReplicaBadge } from './data-tags.ts';
-import { policyTags } from './policy-tags.ts';
+import { policyBadges } from './policy-tags.ts';
 
 interface TagContext {
   readonly words: Messages;
@@ -27,7 +27,7 @@ export function trafficTags(
   state: Pick<State, 'scenario' | 'summary' | 'mode'>,
   signs: readonly SignModel[],
   queues: ReadonlyMap<string, number>,
-  blockTags: readonly ReplicaBadge[] = [],
+  blockchainBadges: readonly ReplicaBadge[] = [],
 ): TagModel[] {
   const onBoard = ({ host, fullText, ...tag }: ReplicaBadge): TagModel => {
     const board = signs.find((sign) =>
@@ -41,7 +41,7 @@ export function trafficTags(
   const levels =
     isStory && isConsensusMode(state.mode)
       ? []
-      : policyTags(words, state, systemText, signs, isSmall, isStory);
+      : policyBadges(words, state, systemText, signs, isSmall, isStory);
   // Omit the queue gauges in a story. Omit them on a small, crowded map too, where `replicaBadges`
   // shows long queues as text instead.
   const queued = isStory || (isSmall && isMapCrowded(state.scenario, signs)) ? [] : [...queues];
@@ -58,6 +58,6 @@ export function trafficTags(
       iconWidth: QUEUE_WIDTH_EM,
       label: words.map.queue({ place: placeName(words, subject), length }),
     })),
-    ...[...data, ...blockTags].map(onBoard),
+    ...[...data, ...blockchainBadges].map(onBoard),
   ];
 }

@@ -4,11 +4,11 @@ import { createPortal } from 'react-dom';
 import type { SignModel } from '../render/map-model.ts';
 import { useApp, useScreen, useShell } from '../../kit/context.ts';
 import { QueueTag } from '../components/map-crowd.tsx';
-import { TextTag, useTagBoxes } from '../components/map-tags.tsx';
+import { TextTag, usePlacedTags } from '../components/map-tags.tsx';
 import type { TrafficProps } from '../components/map-stage.tsx';
 import { useFlowWords } from '../../wording/use-flows.ts';
 import { LazyRiderTracking } from '../../track/track-place.tsx';
-import { useBlockchainTagModule } from './use-blocks.ts';
+import { useBlockchainBadgeModule } from './use-blocks.ts';
 import { useDoubleVoteTags } from './use-double-vote-tags.ts';
 import { longestQueueOfSign } from './data-tags.ts';
 import { CustomersLayer } from './customers.tsx';
@@ -43,7 +43,7 @@ function useQueues(signs: readonly SignModel[]): ReadonlyMap<string, number> {
   return new Map(now.filter(([host]) => !down.has(host)));
 }
 
-export function MapTraffic(props: TrafficProps) {
+export function MapCustomersAndQueues(props: TrafficProps) {
   const { layout, signs } = props;
   const { words, system } = useShell();
   const mode = useApp((state) => state.mode);
@@ -55,17 +55,17 @@ export function MapTraffic(props: TrafficProps) {
   // their counts.
   const isStory = useScreen(({ storyMap }) => storyMap !== null);
   const queues = useQueues(signs);
-  const blocks = useBlockchainTagModule();
+  const blocks = useBlockchainBadgeModule();
   const doubleVote = useDoubleVoteTags();
   const traffic = trafficTags(
     { words, flowContext, systemText: system?.text, isSmall, isStory },
     { scenario, summary, mode },
     signs,
     queues,
-    blocks?.blockTags(blocks.text, summary, signs, isSmall || isStory),
+    blocks?.blockchainBadges(blocks.text, summary, signs, isSmall || isStory),
   );
   const tags = [...doubleVote, ...traffic];
-  const boxes = useTagBoxes('traffic', tags);
+  const boxes = usePlacedTags('traffic', tags);
   return (
     <>
       {!isStory && <CustomersLayer {...props} />}

@@ -12,7 +12,7 @@ async function load(language: Language) {
  * Lazy-loads the code and text that draw a blockchain. Returns null until they have loaded, or if
  * the displayed service has no blocks.
  */
-export function useBlockchainTagModule() {
+export function useBlockchainBadgeModule() {
   const hasBlocks = useApp(({ summary }) => summary.blockTree !== undefined);
   const loaded = useLazy(hasBlocks ? load : null);
   return hasBlocks ? loaded : null;

@@ -14,7 +14,7 @@ import type { MechanismTextContext } from '../labels.ts';
 import { layOutCountColumns } from './runs.ts';
 import './count.css';
 
-export interface CountGridRow {
+export interface WriteCountGridRow {
   readonly name: ReactNode;
   readonly status: ReactNode;
   /**
@@ -41,7 +41,7 @@ function nameOf(labels: MechanismTextContext, { state, clients }: LogCell, count
 export function WriteCountGrid(props: {
   readonly labels: MechanismTextContext;
   readonly title: string;
-  readonly rows: readonly CountGridRow[];
+  readonly rows: readonly WriteCountGridRow[];
   readonly columns: readonly LogColumn[];
   /**
    * The number of entries before the point where the logs diverge, or null if they do not diverge.

@@ -8,9 +8,9 @@ import { count } from '../../text/format.ts';
 import { placeName } from '../../text/names.ts';
 import { UNANSWERED_RESULTS, resultCountTexts } from '../../text/scoreboard.ts';
 import type { MechanismTextContext } from '../labels.ts';
-import { MechanismFigure, RequestNote, RowName } from '../parts.tsx';
+import { MechanismFigure, RequestActionAndResult, RowName } from '../parts.tsx';
 import { WriteCountGrid } from './count-grid.tsx';
-import type { CountGridRow } from './count-grid.tsx';
+import type { WriteCountGridRow } from './count-grid.tsx';
 import { MAX_SHORT_LOG_LENGTH, isLostOrAtRisk, countWrites } from './runs.ts';
 
 interface Props {
@@ -64,7 +64,7 @@ function Status({ labels, snapshot, row }: Props & { readonly row: number }) {
   if (isNoted && confirmed <= MAX_SHORT_LOG_LENGTH && !losses)
     return (
       <span className="log-request">
-        <RequestNote labels={labels} request={request} />
+        <RequestActionAndResult labels={labels} request={request} />
         {total}
       </span>
     );
@@ -77,7 +77,12 @@ function Status({ labels, snapshot, row }: Props & { readonly row: number }) {
          * There is no room for both, so the number of unanswered requests replaces the note about
          * the latest request.
          */}
-        {total || (isNoted ? <RequestNote labels={labels} request={request} /> : refusals && words)}
+        {total ||
+          (isNoted ? (
+            <RequestActionAndResult labels={labels} request={request} />
+          ) : (
+            refusals && words
+          ))}
         {late > 0 && !isNoted && !refusals && !total && text.log.caughtUp(late)}
       </small>
     </>
@@ -88,21 +93,23 @@ export function WriteCountView({ labels, snapshot }: Props) {
   const { words, text, custom } = labels;
   const { columns, fork, confirmed, everywhere, atRisk, lost } = snapshot;
   const nameOf = (id: string) => id && (custom(`row.${id}`) ?? placeName(words, id));
-  const rows = snapshot.rows.map(({ host, role: own, isCutOff, request }, row): CountGridRow => {
-    const kind = own === 'candidate' ? 'follower' : own;
-    const role = custom(kind) ?? (kind === 'service' ? '' : text.log.roles[kind]);
-    const isRead = request?.op.f === 'read' && ['ok', 'stale'].includes(request.result);
-    return {
-      answeredBy: snapshot.rows.findIndex((other) => isRead && other.host === request.answeredBy),
-      name:
-        kind === 'discarded' ? (
-          <RowName name={role} detail={nameOf(host)} isPlain />
-        ) : (
-          <RowName name={nameOf(host)} detail={isCutOff ? `${role}, ${text.cutOff}` : role} />
-        ),
-      status: <Status labels={labels} snapshot={snapshot} row={row} />,
-    };
-  });
+  const rows = snapshot.rows.map(
+    ({ host, role: own, isCutOff, request }, row): WriteCountGridRow => {
+      const kind = own === 'candidate' ? 'follower' : own;
+      const role = custom(kind) ?? (kind === 'service' ? '' : text.log.roles[kind]);
+      const isRead = request?.op.f === 'read' && ['ok', 'stale'].includes(request.result);
+      return {
+        answeredBy: snapshot.rows.findIndex((other) => isRead && other.host === request.answeredBy),
+        name:
+          kind === 'discarded' ? (
+            <RowName name={role} detail={nameOf(host)} isPlain />
+          ) : (
+            <RowName name={nameOf(host)} detail={isCutOff ? `${role}, ${text.cutOff}` : role} />
+          ),
+        status: <Status labels={labels} snapshot={snapshot} row={row} />,
+      };
+    },
+  );
   const partly = confirmed - everywhere - atRisk - lost;
   const ahead = snapshot.rows.filter((_, row) =>
     columns.some(({ cells }) => cells[row]?.state === 'new'),

@@ -1,7 +1,7 @@
 import { useApp, useScreen, useShell, useMessages } from '../../kit/context.ts';
 import { LanguageChips } from '../../kit/language-chips.tsx';
 import { findFeatureService } from '../../kit/registry.ts';
-import { LanguageMenu, SkipButton } from '../../top/top.tsx';
+import { LanguageMenu, SkipOpeningButton } from '../../top/top.tsx';
 import { MainNavigation } from '../../navigation/destination-links.tsx';
 import { ShareAndSettingsButtons } from '../../navigation/page-tools.tsx';
 import { SearchLink } from '../../navigation/search-link.tsx';
@@ -39,7 +39,7 @@ export function Header() {
         <div className={opening ? 'only-phone' : undefined}>
           <LanguageMenu />
         </div>
-        {opening ? <SkipButton /> : <ShareAndSettingsButtons />}
+        {opening ? <SkipOpeningButton /> : <ShareAndSettingsButtons />}
       </div>
     </header>
   );

@@ -2,7 +2,7 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { App } from '../../../app/state/app.ts';
 import type { State } from '../../../app/state/state.ts';
-import { isPanelKey, runShortcut } from '../../kit/commands.ts';
+import { isPanelKey, handleShortcutKey } from '../../kit/commands.ts';
 import type { Screen } from '../../kit/screen.ts';
 import { watchPointerFocus } from './pointer-focus.ts';
 import { inOpening } from '../../../app/player/guided.ts';
@@ -95,5 +95,5 @@ function handleKey(
   if (page !== null && !isPanelKey(event.key)) return false;
   // If a control has keyboard focus, Space must activate that control, so do not treat it as a shortcut.
   if (event.key === ' ' && own('button, a, input, summary, [role=button]')) return false;
-  return runShortcut(event, { app, screen, target });
+  return handleShortcutKey(event, { app, screen, target });
 }

@@ -1,12 +1,12 @@
 import { useShallow } from 'zustand/shallow';
 import { useApp } from '../../kit/context.ts';
-import { describeStep } from '../../wording/time-phrases.ts';
+import { describeSteppedToEvents } from '../../wording/time-phrases.ts';
 import type { TimelineTextContext } from '../../wording/time-phrases.ts';
 import { playedInterventions } from '../../../engine/internal.ts';
 import { runAsPlayed } from '../../../app/run/played.ts';
 
 /** Describes the event that the user just stepped to, or says none was found. Null if the user did not step. */
-export function useStepText(context: TimelineTextContext): string | null {
+export function useSteppedToEventText(context: TimelineTextContext): string | null {
   const [playhead, stepped, run, scenario] = useApp(
     useShallow((state) => [
       state.playhead,
@@ -18,5 +18,5 @@ export function useStepText(context: TimelineTextContext): string | null {
   if (!stepped) return null;
   if (stepped.at === null) return context.text.none[stepped.direction < 0 ? 'before' : 'after'];
   if (stepped.at !== playhead) return null;
-  return describeStep(context, stepped, playedInterventions(scenario, run));
+  return describeSteppedToEvents(context, stepped, playedInterventions(scenario, run));
 }

@@ -74,7 +74,7 @@ function homeOf({ settings, simulation }: Board, client: number): string | undef
  * each. Returns the board's actions, or null if a request cannot be added, as when the step limit
  * is reached.
  */
-export function playOrder(
+export function playOperationsInOrder(
   start: Board,
   target: TargetHistory,
   order: readonly number[],

@@ -7,10 +7,10 @@
  * one of its results differs, and an operation starts only when the target's real-time order allows
  * it.
  */
-import type { ClientEvent, HistoryTracker, SearchHistory } from '../search/histories.ts';
+import type { ClientEvent, HistoryTracker, TrackedClientHistory } from '../search/histories.ts';
 import type { TargetHistory } from './target.ts';
 
-interface Progress extends SearchHistory {
+interface Progress extends TrackedClientHistory {
   readonly successors: Map<readonly ClientEvent[], Progress | null>;
 }
 

@@ -22,7 +22,7 @@ import type { SearchOutcome, SearchSpace } from '../search/breadth-first.ts';
 import { pathToActions } from '../search/paths.ts';
 import { BOARD_LIMITS, BOARD_CLIENT_IDS, MODE_TRAITS, replicaIdsOf } from '../settings.ts';
 import type { BoardSettings } from '../settings.ts';
-import { findLegalOrder, playOrder } from './legal-order.ts';
+import { findLegalOrder, playOperationsInOrder } from './legal-order.ts';
 import {
   reproducesTarget,
   withOpenWriteRepliesDropped,
@@ -31,7 +31,7 @@ import {
 import { hasCompletedTarget, buildTargetSearchSpaces } from './space.ts';
 import type { TargetState } from './space.ts';
 import { SYSTEM_TRAITS, usesClocks } from './systems.ts';
-import type { HistorySystem } from './systems.ts';
+import type { ReplicationSystem } from './systems.ts';
 import {
   clientsWithAwaitedWrite,
   findReadOfUnwrittenValue,
@@ -52,7 +52,7 @@ export interface SearchRelaxations {
 
 export interface HistorySearchInput {
   readonly target: TargetHistory;
-  readonly system: HistorySystem;
+  readonly system: ReplicationSystem;
   readonly allows?: SearchRelaxations;
   readonly maxStates?: number;
 }
@@ -171,7 +171,7 @@ class SystemSearch {
     const { target, slowClock } = attempt;
     const order = slowClock ? null : findLegalOrder(target);
     if (order) {
-      const played = playOrder(this.empty, target, order);
+      const played = playOperationsInOrder(this.empty, target, order);
       const actions = played && withOpenWriteRepliesDropped(played, target);
       const fits = actions && actions.length <= BOARD_LIMITS.steps;
       return fits ? this.yes(attempt, actions, 'none') : { kind: 'undecided', limit: 'steps' };

@@ -19,7 +19,7 @@
 import { mixHash } from '../../../engine/kernel/random.ts';
 import type { Board } from '../board.ts';
 import type { SearchSpace } from '../search/breadth-first.ts';
-import type { MessagePart } from '../search/parts.ts';
+import type { InternedMessage } from '../search/parts.ts';
 import type { SearchEvent } from '../search/paths.ts';
 import { StateSpace } from '../search/space.ts';
 import type { SearchMove, SearchState } from '../search/space.ts';
@@ -90,7 +90,7 @@ export function buildTargetSearchSpaces(start: Board, target: TargetHistory) {
     const answered = reached && space.withReplies(reached);
     if (!answered) return null;
     const { clients } = answered.history;
-    const isLate = ({ client, ordinal }: MessagePart): boolean =>
+    const isLate = ({ client, ordinal }: InternedMessage): boolean =>
       target[client]?.[ordinal]?.kind === 'read' && ordinal < clients[client]!.ended;
     const messages = answered.messages.map((message) =>
       message && isLate(message) ? null : message,

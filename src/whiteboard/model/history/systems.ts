@@ -5,8 +5,8 @@
 import type { BoardSettings } from '../settings.ts';
 
 /** The systems, in display order. `cp` is Raft, as on the whiteboard. */
-export const HISTORY_SYSTEMS = ['ap', 'primary', 'quorum', 'read-repair', 'cp'] as const;
-export type HistorySystem = (typeof HISTORY_SYSTEMS)[number];
+export const REPLICATION_SYSTEMS = ['ap', 'primary', 'quorum', 'read-repair', 'cp'] as const;
+export type ReplicationSystem = (typeof REPLICATION_SYSTEMS)[number];
 
 interface SystemTraits {
   /** The whiteboard settings that define the system. Every system has three replicas. */
@@ -25,7 +25,7 @@ interface SystemTraits {
 
 const QUORUMS = { mode: 'tunable', read: 2, write: 2 } as const;
 
-export const SYSTEM_TRAITS: Readonly<Record<HistorySystem, SystemTraits>> = {
+export const SYSTEM_TRAITS: Readonly<Record<ReplicationSystem, SystemTraits>> = {
   ap: { settings: { mode: 'ap' }, usesClocks: true },
   primary: { settings: { mode: 'primary' } },
   quorum: { settings: { ...QUORUMS, readRepair: 'off' }, usesClocks: true },
@@ -33,5 +33,5 @@ export const SYSTEM_TRAITS: Readonly<Record<HistorySystem, SystemTraits>> = {
   cp: { settings: { mode: 'cp' }, isLinearizable: true },
 };
 
-export const usesClocks = (system: HistorySystem): boolean =>
+export const usesClocks = (system: ReplicationSystem): boolean =>
   SYSTEM_TRAITS[system].usesClocks === true;

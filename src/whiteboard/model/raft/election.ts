@@ -18,13 +18,13 @@ type Refusal = Extract<RaftNote, { kind: 'refused-vote' }>;
  * A server's response to a vote request: the vote, or the reason for refusing it. A server that
  * does not answer is either `down`, or `cut` off from the candidate.
  */
-export type Vote = 'granted' | Refusal['why'] | 'down' | 'cut';
+export type VoteResponse = 'granted' | Refusal['why'] | 'down' | 'cut';
 
 export interface Election {
   /** The term for which the candidate requests votes. */
   readonly term: number;
   /** Each replica's vote, in replica order. The candidate votes for itself. */
-  readonly votes: readonly Vote[];
+  readonly votes: readonly VoteResponse[];
   /**
    * Whether the candidate is the leader once all replies have arrived. A reply with a higher term
    * makes it step down, even after it has won a majority.
@@ -63,7 +63,7 @@ export function simulateElection(
   const timeout = { kind: 'timeout', host, timer: 'election' } as const;
   if (beginStep({ settings, simulation }, timeout) === null) return null;
   const delivered = deliverVotes(simulation, now.messages.sent);
-  const votes = replicaIdsOf(settings).map((voter): Vote => {
+  const votes = replicaIdsOf(settings).map((voter): VoteResponse => {
     if (voter === host) return 'granted';
     const voterSlot = replicaOnHost(now, voter)!.slot;
     const reply = delivered.findLast(({ from }) => from === voterSlot);

@@ -24,19 +24,19 @@ interface ClientHistory {
 }
 
 /** A state's record of the client history so far. States with different ids are never merged. */
-export interface SearchHistory {
+export interface TrackedClientHistory {
   readonly id: number;
   readonly clients: readonly Pick<ClientHistory, 'began' | 'ended'>[];
 }
 
 /** Decides which differences between client histories make two states distinct. */
 export interface HistoryTracker {
-  readonly empty: SearchHistory;
+  readonly empty: TrackedClientHistory;
   /** Returns null if the search should prune a state in which these events have happened. */
-  after(history: SearchHistory, events: readonly ClientEvent[]): SearchHistory | null;
+  after(history: TrackedClientHistory, events: readonly ClientEvent[]): TrackedClientHistory | null;
 }
 
-interface WholeHistory extends SearchHistory {
+interface WholeHistory extends TrackedClientHistory {
   readonly clients: readonly ClientHistory[];
   readonly successors: Map<readonly ClientEvent[], WholeHistory>;
 }

@@ -2,7 +2,7 @@
  * Reduces replicas and messages to the canonical "parts" from which a search state is made.
  *
  * A replica or message is serialized to a string that contains only what can affect its future
- * behaviour. Each protocol's `SearchView` decides which fields to omit, and timestamps are normally
+ * behaviour. Each protocol's `StateComparison` decides which fields to omit, and timestamps are normally
  * replaced by their rank. The strings are interned, so equivalent replicas or messages become the
  * same object, and the search can merge states that consist of the same parts.
  *
@@ -15,19 +15,22 @@ import type { Replica } from '../../../engine/kernel/replica.ts';
 import type { TransitMessage } from '../../../engine/kernel/transit.ts';
 import { clientOf, ordinalOf } from '../../../engine/model.ts';
 import type { Micros } from '../../../engine/model.ts';
-import { customSearchView } from '../../../engine/protocol/custom/search-view.ts';
-import { dynamoSearchView } from '../../../engine/protocol/dynamo/search-view.ts';
-import { raftSearchView } from '../../../engine/protocol/raft/search-view.ts';
-import type { SearchView, SearchViewContext } from '../../../engine/protocol/search-view.ts';
+import { customStateComparison } from '../../../engine/protocol/custom/search-view.ts';
+import { dynamoStateComparison } from '../../../engine/protocol/dynamo/search-view.ts';
+import { raftStateComparison } from '../../../engine/protocol/raft/search-view.ts';
+import type {
+  StateComparison,
+  StateComparisonContext,
+} from '../../../engine/protocol/search-view.ts';
 import type { Simulation } from '../../../engine/simulation/simulation.ts';
 import type { BoardAction } from '../actions.ts';
 import { MIN_TIMEOUT_MICROS, STEP_MICROS, SUBSTEP_MICROS } from '../scenario.ts';
 import { runningTimers } from '../timers.ts';
 
-const VIEWS: Readonly<Record<string, SearchView>> = {
-  raft: raftSearchView,
-  dynamo: dynamoSearchView,
-  custom: customSearchView,
+const VIEWS: Readonly<Record<string, StateComparison>> = {
+  raft: raftStateComparison,
+  dynamo: dynamoStateComparison,
+  custom: customStateComparison,
 };
 
 /** The kinds of fault that a search may inject. Each kind is injected at most once in a run. */
@@ -55,7 +58,7 @@ const partNumbered = (id: number): Part => ({
 });
 
 /** One replica's state, as part of a state of the search. */
-export interface ReplicaPart extends Part {
+export interface InternedReplicaState extends Part {
   readonly isUp: boolean;
   /** An id for the replica's stored data. Replicas that store the same data have the same id. */
   readonly holdings: number;
@@ -65,7 +68,7 @@ export interface ReplicaPart extends Part {
 }
 
 /** One undelivered message, as part of a state of the search. */
-export interface MessagePart extends Part {
+export interface InternedMessage extends Part {
   readonly from: number;
   readonly to: number;
   /** The index of the client whose request the message belongs to, or -1 if there is none. */
@@ -101,10 +104,10 @@ export class StatePartTable {
   size = 0;
   private readonly allows: AllowedFaults;
   private readonly isExact: boolean;
-  private readonly view: SearchView;
+  private readonly view: StateComparison;
   private readonly numbers = new Map<string, number>();
-  private readonly replicas = new Map<number, ReplicaPart>();
-  private readonly messages = new Map<number, MessagePart>();
+  private readonly replicas = new Map<number, InternedReplicaState>();
+  private readonly messages = new Map<number, InternedMessage>();
 
   /**
    * Creates an empty table of parts. If `isExact` is true, times are compared by their exact values
@@ -116,7 +119,7 @@ export class StatePartTable {
     this.view = VIEWS[protocol]!;
   }
 
-  replica(simulation: Simulation, slot: number, ticks: RankedTimes): ReplicaPart {
+  replica(simulation: Simulation, slot: number, ticks: RankedTimes): InternedReplicaState {
     const replica = simulation.replicas[slot] as Replica;
     const { state, protocol } = replica;
     const { text } = this.context(simulation, ticks);
@@ -137,7 +140,7 @@ export class StatePartTable {
     // For a log-based replica, use its whole state (`id`) instead, because the log entries decide
     // which writes a failover loses.
     const holdsVersions = state && protocol.agreesBy !== 'log';
-    const part: ReplicaPart = {
+    const part: InternedReplicaState = {
       ...partNumbered(id),
       isUp: replica.up,
       holdings: holdsVersions
@@ -154,7 +157,7 @@ export class StatePartTable {
     return part;
   }
 
-  message(simulation: Simulation, flight: Flight, ticks: RankedTimes): MessagePart {
+  message(simulation: Simulation, flight: Flight, ticks: RankedTimes): InternedMessage {
     const { from, to, serves, payload, cause, index } = flight as TransitMessage;
     const { timeout, loss } = this.allows;
     // A message can set a timer, whose random deadline is seeded from the message's `cause`. Equal
@@ -165,7 +168,7 @@ export class StatePartTable {
     const known = this.messages.get(id);
     if (known) return known;
     const awaited = timeout || loss ? null : this.view.replies?.of(payload as never);
-    const part: MessagePart = {
+    const part: InternedMessage = {
       ...partNumbered(id),
       from,
       to,
@@ -187,7 +190,7 @@ export class StatePartTable {
     return this.numbers.size;
   }
 
-  private context({ now }: Simulation, ticks: RankedTimes): SearchViewContext {
+  private context({ now }: Simulation, ticks: RankedTimes): StateComparisonContext {
     const { isExact, view, allows } = this;
     const order = (time: Micros): number => {
       if (isExact || time < STEP_MICROS) return time;
@@ -204,7 +207,7 @@ export class StatePartTable {
       const seen = isListed ? view.fields[name]!(value as never, context) : value;
       return seen instanceof Map || seen instanceof Set ? [...seen] : seen;
     };
-    const context: SearchViewContext = {
+    const context: StateComparisonContext = {
       order,
       era: (time) => (isExact || time < 0 ? String(time) : Number(time >= MIN_TIMEOUT_MICROS)),
       // Replace double quotes, so that a string that is nested in other strings does not grow

@@ -55,7 +55,7 @@ function actionOf({ simulation }: BoardSimulation, event: SearchEvent): BoardAct
  * Plays the event on the simulation. If the event is not possible, it returns false and changes
  * nothing.
  */
-export function playEvent(stage: BoardSimulation, event: SearchEvent): boolean {
+export function playSearchEvent(stage: BoardSimulation, event: SearchEvent): boolean {
   const action = actionOf(stage, event);
   if (action) return beginStep(stage, action) !== null;
   releaseReply(stage.simulation, flightOfEvent(stage, event)!);
@@ -71,7 +71,7 @@ export function pathToActions(stage: BoardSimulation, path: SearchPath): BoardAc
   return events.flatMap((event, at) => {
     const action = actionOf(stage, event);
     const next = events[at + 1];
-    if (next) playEvent(stage, event);
+    if (next) playSearchEvent(stage, event);
     return action?.kind === 'deliver'
       ? { ...action, holdsReply: next?.kind !== 'reply' }
       : (action ?? []);

@@ -23,7 +23,7 @@ import { BOARD_LIMITS, MODE_TRAITS } from '../settings.ts';
 import { breadthFirstSearch } from './breadth-first.ts';
 import type { SearchCoverage, NotFoundResult, SearchOptions } from './breadth-first.ts';
 import type { AllowedFaults } from './parts.ts';
-import { pathToActions, pathEvents, playEvent } from './paths.ts';
+import { pathToActions, pathEvents, playSearchEvent } from './paths.ts';
 import { allowedFaultsFor, adaptRequestsToSettings, untriedFaults } from './scope.ts';
 import type { UntriedFault } from './scope.ts';
 import { StateSpace } from './space.ts';
@@ -121,7 +121,7 @@ function goalTest(start: Board, goal: BoardGoal): SearchOptions['isGoal'] {
     if (tried.has(key)) return false;
     tried.add(key);
     const stage = stageOf(start);
-    for (const event of pathEvents(path)) playEvent(stage, event);
+    for (const event of pathEvents(path)) playSearchEvent(stage, event);
     return meetsGoal(stage, goal);
   };
 }

@@ -12,16 +12,16 @@
  */
 import { mixHash } from '../../../engine/kernel/random.ts';
 import type { Micros } from '../../../engine/model.ts';
-import { readsClock } from '../../../engine/protocol/custom/search-view.ts';
+import { mayDependOnClock } from '../../../engine/protocol/custom/search-view.ts';
 import { MAX_REPLIES_PER_STEP } from '../actions.ts';
 import type { ActionOf, BoardAction } from '../actions.ts';
 import type { Board } from '../board.ts';
 import { MIN_TIMEOUT_MICROS, STEP_MICROS, SUBSTEP_MICROS } from '../scenario.ts';
 import { MODE_TRAITS, clientIdsOf, replicaIdsOf } from '../settings.ts';
 import { FullHistoryTracker } from './histories.ts';
-import type { HistoryTracker, SearchHistory } from './histories.ts';
+import type { HistoryTracker, TrackedClientHistory } from './histories.ts';
 import { StatePartTable } from './parts.ts';
-import type { AllowedFaults, MessagePart, ReplicaPart } from './parts.ts';
+import type { AllowedFaults, InternedMessage, InternedReplicaState } from './parts.ts';
 import type { SearchPath, SearchEvent } from './paths.ts';
 import { adaptRequestsToSettings } from './scope.ts';
 import { TransitionSimulator } from './transitions.ts';
@@ -43,13 +43,13 @@ const resendingClient = (faults: number): number => Math.floor(faults / RESENDER
 
 export interface SearchState {
   readonly path: SearchPath;
-  readonly replicas: readonly ReplicaPart[];
+  readonly replicas: readonly InternedReplicaState[];
   /**
    * The undelivered messages, in the same order as in the simulation. A message that can no longer
    * have any effect is replaced with null.
    */
-  readonly messages: readonly (MessagePart | null)[];
-  readonly history: SearchHistory;
+  readonly messages: readonly (InternedMessage | null)[];
+  readonly history: TrackedClientHistory;
   readonly faults: number;
   readonly now: Micros;
   /** The indexes in `messages` of the replies to the last event. */
@@ -90,9 +90,9 @@ const KINDS = { act: 0, deliver: 1, reply: 2, drop: 3 } as const;
  * reply.
  */
 const unlessObsolete = (
-  message: MessagePart | null,
-  replicas: readonly ReplicaPart[],
-): MessagePart | null =>
+  message: InternedMessage | null,
+  replicas: readonly InternedReplicaState[],
+): InternedMessage | null =>
   message && (message.reply < 0 || replicas[message.awaitedBy]!.awaits.has(message.reply))
     ? message
     : null;
@@ -135,7 +135,7 @@ export class StateSpace {
     const isPaced = promotes && allows.crash === true && allows.timeout === true;
     const source = Object.values(simulation.scenario.services)[0]!.custom?.source ?? '';
     const isSkewed = steps.length > 0 && !options.hasOnlyStoppedClocks;
-    this.isExact = isSkewed || isPaced || readsClock(source);
+    this.isExact = isSkewed || isPaced || mayDependOnClock(source);
     this.parts = new StatePartTable(simulation.replicas[0]!.protocol.name, allows, this.isExact);
     this.transitions = new TransitionSimulator(start, this.parts);
     this.hosts = simulation.scenario.hosts.map(({ id }) => id);
@@ -332,7 +332,7 @@ export class StateSpace {
     // several times as long.
     const replicas = state.replicas.slice();
     replicas[slot] = transition.replica;
-    const messages: (MessagePart | null)[] = [];
+    const messages: (InternedMessage | null)[] = [];
     const gone = event.kind === 'act' ? -1 : event.index;
     for (let at = 0; at < state.messages.length; at++) {
       const waiting = state.messages[at]!;
@@ -355,7 +355,11 @@ export class StateSpace {
     };
   }
 
-  private faultsAfter(faults: number, event: SearchEvent, message?: MessagePart | null): number {
+  private faultsAfter(
+    faults: number,
+    event: SearchEvent,
+    message?: InternedMessage | null,
+  ): number {
     const lost = (client: number): number => (faults | USED.loss) + RESENDER * (client + 1);
     if (event.kind !== 'act') return event.kind === 'drop' ? lost(message!.client) : faults;
     const { action } = event;

@@ -19,13 +19,18 @@ import type { Board } from '../board.ts';
 import { isReplyTo, waitingFlights } from '../messages.ts';
 import type { ClientEvent } from './histories.ts';
 import { memoizeAlongPath } from './lineage.ts';
-import type { MessagePart, StatePartTable, ReplicaPart, RankedTimes } from './parts.ts';
-import { flightOfEvent, playEvent } from './paths.ts';
+import type {
+  InternedMessage,
+  StatePartTable,
+  InternedReplicaState,
+  RankedTimes,
+} from './parts.ts';
+import { flightOfEvent, playSearchEvent } from './paths.ts';
 import type { SearchPath, SearchEvent } from './paths.ts';
 
 export interface Transition {
-  readonly replica: ReplicaPart;
-  readonly sent: readonly MessagePart[];
+  readonly replica: InternedReplicaState;
+  readonly sent: readonly InternedMessage[];
   /** The indexes in `sent` of the replies to the delivered message. */
   readonly replies: readonly number[];
   readonly events: readonly ClientEvent[];
@@ -74,7 +79,7 @@ export class TransitionSimulator {
         const { event, ticks } = path!;
         const stage = copyOf(before);
         this.played++;
-        playEvent(stage, event);
+        playSearchEvent(stage, event);
         if (ticks > stage.ticks.length)
           stage.ticks.push(Math.floor(stage.simulation.now / SUBSTEP_MICROS));
         return stage;
@@ -107,7 +112,7 @@ export class TransitionSimulator {
     this.responses = [];
     this.stored++;
     this.played++;
-    if (!playEvent(stage, event)) return null;
+    if (!playSearchEvent(stage, event)) return null;
     const sent = waitingFlights(simulation).filter(
       ({ id }) => id >= before.simulation.messages.sent,
     );

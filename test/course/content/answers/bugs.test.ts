@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { INJECTABLE_BUGS } from '../../../../src/engine/internal.ts';
 import type { Scene } from '../../../../src/formats/lesson/scenes.ts';
-import { isScriptedBug } from '../../../../src/engine/internal.ts';
+import { isTaughtBug } from '../../../../src/engine/internal.ts';
 import { lessonAt, played, runsOf } from './played.ts';
 import { captionAt } from '../../../app/run/free-play.ts';
 
-const SCRIPTED = INJECTABLE_BUGS.map(({ name }) => name).filter((name) => isScriptedBug(name));
+const SCRIPTED = INJECTABLE_BUGS.map(({ name }) => name).filter((name) => isTaughtBug(name));
 
 function harmsIn({ outcomes, elected }: ReturnType<typeof played>): number {
   const secondLeaders = elected.length - new Set(elected.map(({ term }) => term)).size;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import {
-  ANSWERS,
+  SCRIPTED_ANSWERS,
   lessonOfAnswer,
   sceneOfAnswer,
 } from '../../../../src/course/content/answers/list.ts';
@@ -14,8 +14,8 @@ import { loadLessonTextWithAnswers } from '../../../../src/course/lesson/views/t
 import { sized } from '../../../tiers.ts';
 import { lessonAt } from './played.ts';
 
-const SCENES = ANSWERS.filter(
-  (answer, index) => ANSWERS.findIndex(({ scene }) => scene === answer.scene) === index,
+const SCENES = SCRIPTED_ANSWERS.filter(
+  (answer, index) => SCRIPTED_ANSWERS.findIndex(({ scene }) => scene === answer.scene) === index,
 );
 const holdsIn = (step: LessonStep, scene: Scene, change: Partial<Run>): boolean =>
   evaluateLessonStep(
@@ -76,7 +76,7 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
   async (language) => {
     const text = await loadLessonTextWithAnswers(language);
     const all = text.lessons as Record<string, Record<string, string>>;
-    for (const answer of ANSWERS) {
+    for (const answer of SCRIPTED_ANSWERS) {
       const lesson = lessonOfAnswer(answer);
       const words = all[lesson.id]!;
       expect(words['answer'], answer.id).toBeTruthy();

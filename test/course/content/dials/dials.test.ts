@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { runFragment } from '../../../../src/course/figure/run/essay-runs.ts';
+import { encodeRunFragment } from '../../../../src/course/figure/run/essay-runs.ts';
 import {
   DIALS,
   dialPositionKey,
@@ -23,7 +23,7 @@ test.each(Object.keys(DIALS))(
     const positions = sample(allDialPositions(id), oneIn(20));
     for (const position of [...DIALS[id].stops, ...positions])
       for (const result of runsAtDialPosition(id, position).map(simulateDialRun)) {
-        const link = `https://example.org/#${runFragment(result.run, result.until)}`;
+        const link = `https://example.org/#${encodeRunFragment(result.run, result.until)}`;
         const simulated = await command([
           'simulate',
           link,

@@ -6,7 +6,7 @@ import {
 } from '../../../../src/engine/reading/evaluate.ts';
 import type { Intervention, Setting } from '../../../../src/engine/scenario/types.ts';
 import { BIG_BILLION_DAYS_SYSTEM } from '../../../../src/course/content/systems/big-billion-days/index.ts';
-import { timeIntoSale } from '../../../../src/course/content/systems/big-billion-days/scenario.ts';
+import { timeAfterSaleOpens } from '../../../../src/course/content/systems/big-billion-days/scenario.ts';
 import { IRCTC_SYSTEM } from '../../../../src/course/content/systems/irctc/index.ts';
 import { KeyedRandom } from '../../../../src/engine/kernel/random.ts';
 import type { SystemRecord } from '../../../../src/engine/systems/system.ts';
@@ -112,8 +112,8 @@ describe('the `big-billion-days` system of an overloaded online sale', () => {
   });
 
   test('the reading `waiting` counts only the requests of the service that it names', () => {
-    const settings = [{ path: 'timeline.room.at', value: timeIntoSale(0) }];
-    const { values } = measured(BIG_BILLION_DAYS_SYSTEM, timeIntoSale(4), settings);
+    const settings = [{ path: 'timeline.room.at', value: timeAfterSaleOpens(0) }];
+    const { values } = measured(BIG_BILLION_DAYS_SYSTEM, timeAfterSaleOpens(4), settings);
     // Half of the customers ask for stock, and half pay.
     expect(values['buyers-waiting']! / values['waiting']!).toBeCloseTo(0.5, 1);
   });
@@ -123,11 +123,11 @@ describe('the `big-billion-days` system of an overloaded online sale', () => {
     (id, later, end, reading) => {
       const [asItWent, putOff, takenBack] = [
         [],
-        [{ path: `timeline.${id}.at`, value: timeIntoSale(later) }],
+        [{ path: `timeline.${id}.at`, value: timeAfterSaleOpens(later) }],
         [{ path: `timeline.${id}.off`, value: true }],
       ].map(
         (settings) =>
-          measured(BIG_BILLION_DAYS_SYSTEM, timeIntoSale(end), settings).values[reading]!,
+          measured(BIG_BILLION_DAYS_SYSTEM, timeAfterSaleOpens(end), settings).values[reading]!,
       );
       expect(asItWent).toBeGreaterThan(putOff! + 100);
       expect(putOff).toBeGreaterThan(takenBack! + 100);

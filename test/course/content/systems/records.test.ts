@@ -15,7 +15,7 @@ import { readingNamesIn as readingsOfConditions } from '../../../../src/engine/r
 import { runOfSystem as runOfSetup } from '../../../../src/engine/systems/runs.ts';
 import { TRAINS_SYSTEM } from '../../../../src/course/content/systems/trains/index.ts';
 import { en } from '../../../../src/ui/text/page/outcomes/en.ts';
-import { withDefaultMetricLabels } from '../../../../src/ui/text/scoreboard.ts';
+import { withDefaultReadingLabels } from '../../../../src/ui/text/scoreboard.ts';
 import { runOf } from '../../../engine/runs.ts';
 
 function missingIn(system: SystemRecord, text: SystemText): string[] {
@@ -24,7 +24,7 @@ function missingIn(system: SystemRecord, text: SystemText): string[] {
   const choices = [system, ...views].flatMap((one) => one.choices ?? []);
   const endings = [system, ...demos].flatMap((one) => one.endings ?? []);
   const steps = demos.flatMap((demo) => demo.steps);
-  const keys = Object.keys(withDefaultMetricLabels(en, system.readings, text));
+  const keys = Object.keys(withDefaultReadingLabels(en, system.readings, text));
   const after = (prefix: string): string[] =>
     keys.filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length));
   const run = runOf({ scenario, seed: 1 });

@@ -14,7 +14,7 @@ import { MAX_LISTED_CASES } from '../../../../src/engine/reading/cases.ts';
 import { isRegisterKey } from '../../../../src/engine/scenario/key-operations.ts';
 import type { SystemSetup } from '../../../../src/engine/systems/system.ts';
 import { en } from '../../../../src/ui/text/en.ts';
-import { metricCellText } from '../../../../src/ui/text/readings.ts';
+import { readingCellText } from '../../../../src/ui/text/readings.ts';
 import { focusOptions } from '../../../../src/worker/shared/focus.ts';
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
@@ -177,7 +177,7 @@ it('a table says that stale reads were not checked where the data merges', () =>
   const stale = (strategy: string) => play('delivery', { strategy }, 8).value('stale-reads');
   expect([stale('majority'), stale('sequence')]).toEqual([0, null]);
   const { readings } = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'delivery')!;
-  expect(metricCellText(en, readings, 'stale-reads', { 'stale-reads': null })).toEqual([
+  expect(readingCellText(en, readings, 'stale-reads', { 'stale-reads': null })).toEqual([
     en.outcomes.verdict.unchecked,
     '',
   ]);

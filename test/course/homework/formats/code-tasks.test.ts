@@ -5,7 +5,7 @@ import { groupIntoBatches } from '../../../../src/course/homework/formats/batche
 import { gradeBatch } from '../../../../src/course/homework/formats/grade.ts';
 import {
   challengeTasks,
-  omittedTestPart,
+  omittedChallengeCheck,
   readTask,
   taskAddress,
 } from '../../../../src/course/homework/formats/task.ts';
@@ -46,12 +46,12 @@ test('a bug that only the search reaches fails a new task, and leaves an old one
 
 test('a task that was set without the test of liveness keeps its link, and offers that test', () => {
   const released = '?code=raft-commit&search=1';
-  expect([taskAddress(taskAt(released)), omittedTestPart(taskAt(released))]).toEqual([
+  expect([taskAddress(taskAt(released)), omittedChallengeCheck(taskAt(released))]).toEqual([
     released,
     'liveness',
   ]);
   expect(taskAt('?code=raft-commit').search).toEqual({ safetyOnly: true });
-  expect(challengeTasks().filter(omittedTestPart)).toEqual([]);
+  expect(challengeTasks().filter(omittedChallengeCheck)).toEqual([]);
 });
 
 test('links with exactly the same code share one test', () => {

@@ -18,7 +18,7 @@ import {
   resultNote,
   answeredPercent,
   describeRepetitions,
-  resultColourKey,
+  colourKeyOfResult,
 } from '../../../../src/course/learn/databases/sentences.ts';
 import { LECTURE_SETTINGS_BY_STEP } from '../../../../src/course/learn/databases/talk-picture.tsx';
 import { en } from '../../../../src/course/learn/databases/text/en.ts';
@@ -237,8 +237,8 @@ test('lost writes beyond those of the cut were confirmed just after the repair',
 });
 
 test('a clean recording without a promise is not green, and names what the other placement showed', () => {
-  expect(resultColourKey(at('etcd-linearizable-minority'))).toBe('none');
-  expect(resultColourKey(at('zookeeper-local-minority'))).toBe('unpromised');
+  expect(colourKeyOfResult(at('etcd-linearizable-minority'))).toBe('none');
+  expect(colourKeyOfResult(at('zookeeper-local-minority'))).toBe('unpromised');
   expect(resultNote(words, at('zookeeper-local-minority'))).toBe(
     `leader in majority: ${at('zookeeper-local-majority').stale} stale reads`,
   );

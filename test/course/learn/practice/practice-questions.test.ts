@@ -14,7 +14,7 @@ import { runOfScene } from '../../../../src/course/learn/practice/scene.ts';
 import {
   QUESTION_KINDS,
   drawQuestion,
-  drawSetForLessons,
+  generateSetForLessons,
   drawSet,
 } from '../../../../src/course/learn/practice/set.ts';
 import type { QuestionKind } from '../../../../src/course/learn/practice/set.ts';
@@ -194,7 +194,7 @@ describe('a set', () => {
     (count) => {
       const had = SELF_STUDY_LESSONS.slice(0, count).map(({ id }) => id);
       for (const seed of seeds(20)) {
-        const lessons = drawSetForLessons(seed, [], had).map((one) => drawQuestion(one).lesson);
+        const lessons = generateSetForLessons(seed, [], had).map((one) => drawQuestion(one).lesson);
         expect(lessons).toHaveLength(10);
         expect(had).toEqual(expect.arrayContaining(lessons));
       }

@@ -23,7 +23,7 @@ import type {
   Demo,
 } from '../../../../src/engine/internal.ts';
 import { en } from '../../../../src/ui/text/page/outcomes/en.ts';
-import { metricCellText, fillMetricTemplate } from '../../../../src/ui/text/readings.ts';
+import { readingCellText, fillReadingTemplate } from '../../../../src/ui/text/readings.ts';
 import { renderOpened } from '../../../ui/shell/render-app.tsx';
 import type { RenderedApp } from '../../../ui/shell/render-app.tsx';
 import { clickStep, skipToEnd, startDemo, textAt } from '../story-page.ts';
@@ -67,7 +67,7 @@ async function checkMoment(
   ]);
   await ui.eventually(() => {
     expect(textAt('.strategy-table [aria-current] td b')).toEqual(
-      columns.map(({ reading }) => metricCellText(en, system.readings, reading, moment.values)[0]),
+      columns.map(({ reading }) => readingCellText(en, system.readings, reading, moment.values)[0]),
     );
     expect(textAt('.story-live').join().includes('Availability')).toBe(dashboard);
   });
@@ -79,7 +79,7 @@ async function checkMoment(
   const green = textAt('[data-meter=consistency] [data-grade=good]');
   expect(isBroken ? green : []).toEqual([]);
   expect(readingsInTemplate(template).filter((name) => values[name] === null)).toEqual([]);
-  return fillMetricTemplate(en, template, system.readings, values);
+  return fillReadingTemplate(en, template, system.readings, values);
 }
 
 for (const system of BUILT_IN_SYSTEMS)

@@ -6,14 +6,14 @@ import type { AccountBalances } from '../../../../src/engine/checker/domain/bank
 import { judgeSet, judgeUniqueIds } from '../../../../src/engine/checker/domain/collections.ts';
 import { judgeCounter } from '../../../../src/engine/checker/domain/counter.ts';
 import { judgeRecordedDomain } from '../../../../src/engine/checker/domain/judge.ts';
-import { operationsOf } from '../../../../src/engine/history/recorded.ts';
+import { recordedOperationsOf } from '../../../../src/engine/history/recorded.ts';
 import { asciiHistory } from '../../history/ascii-histories.ts';
 import { litmus } from '../litmus.ts';
 import { forAll } from '../../../for-all.ts';
 import { didRead, done, eventsOfRows } from '../../history/history-rows.ts';
 import type { Row } from '../../history/history-rows.ts';
 
-const operationsFrom = (...rows: readonly Row[]) => operationsOf(eventsOfRows(rows));
+const operationsFrom = (...rows: readonly Row[]) => recordedOperationsOf(eventsOfRows(rows));
 const move = (from: string, to: string, amount: number) => ({ from, to, amount });
 
 describe('the bank invariant checker (constant total, no missing or negative account)', () => {
@@ -200,8 +200,14 @@ describe('the set invariant checker', () => {
     const [add, read] = [done(1, 'add', 1), didRead(2, [])].map((rows, key) =>
       rows.map(([process, type, f, value]) => ({ process, type, f, value, key: `${key}` })),
     );
-    expect(judgeSet(operationsOf([...add!, ...read!]))).toMatchObject({ checked: 0, neverRead: 1 });
-    const counted = operationsOf([...add!, ...read!.map((event) => ({ ...event, value: 0 }))]);
+    expect(judgeSet(recordedOperationsOf([...add!, ...read!]))).toMatchObject({
+      checked: 0,
+      neverRead: 1,
+    });
+    const counted = recordedOperationsOf([
+      ...add!,
+      ...read!.map((event) => ({ ...event, value: 0 })),
+    ]);
     expect(judgeCounter(0, counted).verdict).toBe('ok');
   });
 });

@@ -1,7 +1,7 @@
 // @everyday
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isTransactional, judgeLinearizable } from '../../../../src/engine/internal.ts';
+import { isTransactionalModel, judgeLinearizable } from '../../../../src/engine/internal.ts';
 import type { RecordedModel } from '../../../../src/engine/internal.ts';
 import { isLinearizablePlain } from './plain-search.ts';
 import type { PlainModel } from './plain-search.ts';
@@ -61,7 +61,7 @@ test.each(CASES.slice(0, 2))(
 
 test('with a limit on search steps, the checker gives either the same verdict as without the limit or `unknown`', async () => {
   const seen = { exact: 0, unnamed: 0 };
-  const plainModel = fc.constantFrom(...MODELS.filter((model) => !isTransactional(model)));
+  const plainModel = fc.constantFrom(...MODELS.filter((model) => !isTransactionalModel(model)));
   await forAll(
     RUNS,
     numbers,

@@ -1,6 +1,6 @@
 /** Histories that would expose typical checker bugs. Each test imitates a bug by altering the checker's input. */
 import { describe, expect, test } from 'vitest';
-import { judgeLinearizable, operationsOf } from '../../../../src/engine/internal.ts';
+import { judgeLinearizable, recordedOperationsOf } from '../../../../src/engine/internal.ts';
 import type {
   RecordedEvent,
   RecordedHistory,
@@ -55,7 +55,7 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
   'drops operations of unknown outcome': {
     text: mangled((events) => {
       const retained = new Set(
-        operationsOf(events)
+        recordedOperationsOf(events)
           .filter(({ type }) => type !== 'info')
           .flatMap(({ call, end }) => [call, end]),
       );
@@ -107,7 +107,7 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
   'ignores the initial value': {
     text: (input) => {
-      const { answered } = operationsOf(input.events).find(
+      const { answered } = recordedOperationsOf(input.events).find(
         ({ f, type }) => f === 'read' && type === 'ok',
       )!;
       return holds({ ...input, init: answered });
@@ -117,7 +117,7 @@ const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
   'ignores a failed compare-and-set': {
     text: mangled((events) => {
-      const failed = operationsOf(events).filter(({ type }) => type === 'fail');
+      const failed = recordedOperationsOf(events).filter(({ type }) => type === 'fail');
       const left = new Set(failed.flatMap(({ call, end }) => [call, end]));
       return events.filter((_, at) => !left.has(at));
     }),

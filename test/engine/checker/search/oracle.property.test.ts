@@ -5,10 +5,10 @@ import { operationsUntil, splitByObject } from '../../../../src/engine/checker/s
 import { findSourceWrites } from '../../../../src/engine/checker/search/sources.ts';
 import { HistorySubset } from '../../../../src/engine/checker/search/witness.ts';
 import {
-  isTransactional,
+  isTransactionalModel,
   judgeIsolation,
   judgeLinearizable,
-  operationsOf,
+  recordedOperationsOf,
 } from '../../../../src/engine/internal.ts';
 import type {
   RecordedEvent,
@@ -47,7 +47,7 @@ const isExplained = ({ model, init, events }: RecordedHistory): boolean =>
   isLinearizablePlain(model as PlainModel, init, events);
 
 const judge = (history: RecordedHistory) =>
-  isTransactional(history.model)
+  isTransactionalModel(history.model)
     ? judgeIsolation(history, { explained: false })
     : judgeLinearizable(history, { explained: false });
 
@@ -105,7 +105,7 @@ function alone(
   return { id: 'part', model: 'cas-register', init: 'free', events: ordered };
 }
 
-test.each(MODELS.filter((model) => !isTransactional(model)))(
+test.each(MODELS.filter((model) => !isTransactionalModel(model)))(
   'a counterexample for the %s model is a minimal non-linearizable history',
   async (model) => {
     let proofs = 0;
@@ -140,7 +140,7 @@ test('a register counterexample is minimal: removing a read, or a write along wi
     const history = recordedFrom('register', ns, { ...shape, lies: 30 });
     const { firstBad, witness } = judgeLinearizable(history);
     if (firstBad === null) return;
-    const known = operationsUntil(operationsOf(history.events), firstBad);
+    const known = operationsUntil(recordedOperationsOf(history.events), firstBad);
     const members = known.filter(({ index }) => witness!.operations.includes(index));
     expect(isExplained(alone(history, members))).toBe(false);
     for (const gone of members) {
@@ -165,7 +165,7 @@ test('a counterexample’s cycle has only true ordering edges, and each suggeste
     const { firstBad, witness } = judgeLinearizable(history);
     if (firstBad === null) return;
     const { edges, blame, fine } = witness!;
-    const operations = operationsOf(history.events);
+    const operations = recordedOperationsOf(history.events);
     if (edges.length > 0) cycles++;
     edges.forEach(({ from, to, why }, at) => {
       expect(edges[(at + 1) % edges.length]!.from).toBe(to);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { judgeLinearizable } from '../../../../src/engine/internal.ts';
-import type { RecordedHistory, Witness } from '../../../../src/engine/internal.ts';
+import type { RecordedHistory, ViolationWitness } from '../../../../src/engine/internal.ts';
 import { drawn } from '../../history/ascii-histories.ts';
 import { litmus } from '../litmus.ts';
 
@@ -60,7 +60,7 @@ test.each(LINEARIZABLE)('this history is judged linearizable: %s', (_, history) 
   expect(judgeLinearizable(history).verdict).toBe('ok');
 });
 
-interface ExpectedWitness extends Pick<Witness, 'operations' | 'blame'> {
+interface ExpectedWitness extends Pick<ViolationWitness, 'operations' | 'blame'> {
   readonly fine?: readonly unknown[];
   /** The expected ordering cycle, as "<a> before <b>: <reason>". */
   readonly edges?: readonly string[];

@@ -5,7 +5,7 @@ import { judgeRequestedModels } from '../../../../src/engine/checker/promised-mo
 import {
   judgeIsolation,
   judgeLinearizable,
-  operationsOf,
+  recordedOperationsOf,
 } from '../../../../src/engine/internal.ts';
 import type { RecordedEvent } from '../../../../src/engine/internal.ts';
 import {
@@ -77,7 +77,7 @@ test('the checker reports the strongest isolation level for which a brute-force 
   const found = new Set<number>();
   await forAll(sized(3000, 30_000), numbers, fc.boolean(), (ns, isUntimed) => {
     const history = recordedFrom('rw-register', ns, { operations: 6, lies: 50 });
-    const all = operationsOf(history.events).map(transactionOf);
+    const all = recordedOperationsOf(history.events).map(transactionOf);
     const from = Number(isUntimed);
     const level = LEVELS.findIndex(
       ([isFirst, isSnapshot], at) => at >= from && hasOrder(all, isFirst, isSnapshot),
@@ -142,7 +142,10 @@ test.each([
     const numbers = fc.array(fc.nat(1_000_000), { minLength: 60, maxLength: 130, size: 'max' });
     await forAll(sized(500, 10_000), numbers, (ns) => {
       const history = recordedFrom('rw-register', ns, { operations: 6, lies: 50 });
-      const holds = hasOrderedSnapshots(operationsOf(history.events).map(transactionOf), isFirst);
+      const holds = hasOrderedSnapshots(
+        recordedOperationsOf(history.events).map(transactionOf),
+        isFirst,
+      );
       expect(judgeRequestedModels(history, [model]).verdict).toBe(holds ? 'ok' : 'violated');
     });
   },
@@ -186,7 +189,7 @@ test('the fast read/write-register check gives the same verdict as the general s
       lostRepliesPerThousand: 60,
     });
     // Move one completion earlier, which may break linearizability.
-    const ends = operationsOf(history.events).filter(({ type }) => type === 'ok');
+    const ends = recordedOperationsOf(history.events).filter(({ type }) => type === 'ok');
     const { call, end } = ends[which % ends.length]!;
     const events = history.events.toSpliced(end, 1).toSpliced(call + 1, 0, history.events[end]!);
     // Add two identical writes and a read. The ambiguous read makes the checker use its general search.
@@ -212,7 +215,7 @@ test('a serializable history stays serializable when shuffled and checked withou
       activeKeyCount: 4,
       lostRepliesPerThousand: 0,
     });
-    const events = operationsOf(history.events)
+    const events = recordedOperationsOf(history.events)
       .toSorted((a, b) => ((a.index * seed) % 101) - ((b.index * seed) % 101))
       .flatMap(({ index: process, f, key, asked, answered, type }): RecordedEvent[] => [
         { process, f, key, type: 'invoke', value: asked },

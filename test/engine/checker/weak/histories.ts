@@ -1,7 +1,7 @@
 /** Generates small histories with late, reordered or lost replication and non-sticky clients. */
 import { History } from '../../../../src/engine/history/recorder.ts';
 import type { OperationRecord } from '../../../../src/engine/history/history.ts';
-import { INITIAL_VERSION_ID, operationId } from '../../../../src/engine/model.ts';
+import { INITIAL_VERSION_ID, packOperationId } from '../../../../src/engine/model.ts';
 import type { Operation, OperationId, VersionId } from '../../../../src/engine/model.ts';
 import { invocationOf } from '../../history/history-records.ts';
 
@@ -61,7 +61,7 @@ export function storeHistory(
     const doing = open[client]!;
     if (doing === null) {
       if (history.length >= operations) continue;
-      const id = operationId(client, ordinals[client]!++);
+      const id = packOperationId(client, ordinals[client]!++);
       const key = KEYS[take(2)]!;
       const op = operationOf(take(7), key, stores[client % copies]![key]);
       history.invoke(invocationOf({ id, client, op, invokedAt: at }));

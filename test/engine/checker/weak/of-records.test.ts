@@ -6,7 +6,7 @@ import {
 } from '../../../../src/engine/checker/model-report.ts';
 import { judgeConvergenceFromReplicas } from '../../../../src/engine/checker/weak/agreement.ts';
 import { transactionsOfRecords } from '../../../../src/engine/checker/weak/of-records.ts';
-import { transactionsOf } from '../../../../src/engine/checker/weak/transactions.ts';
+import { transactionsOfSessions } from '../../../../src/engine/checker/weak/transactions.ts';
 import type { OperationRecord } from '../../../../src/engine/history/history.ts';
 import { litmus } from '../litmus.ts';
 
@@ -55,7 +55,7 @@ test('the consistency report counts an operation as pending if it is unfinished 
 });
 
 test('a transaction history is checked only against the consistency models that apply to transactions', () => {
-  const [first, second, third] = transactionsOf([
+  const [first, second, third] = transactionsOfSessions([
     [[['w', 'x', 1]]],
     [[['r', 'x', 1]]],
     [[['w', 'x', 2]]],

@@ -4,7 +4,7 @@
  */
 import type { WeakModel } from '../../../../src/engine/checker/weak/models.ts';
 import type {
-  KeyValue,
+  ValueOfKey,
   WeakModelTransaction,
 } from '../../../../src/engine/checker/weak/transactions.ts';
 
@@ -33,7 +33,7 @@ function explained(
   all: readonly WeakModelTransaction[],
   there: readonly number[],
 ): boolean {
-  const writes = (i: number, key: string): readonly KeyValue[] =>
+  const writes = (i: number, key: string): readonly ValueOfKey[] =>
     all[i]!.accesses.filter((accesse) => accesse.f === 'write' && accesse.key === key).map(
       (e) => e.value,
     );
@@ -43,7 +43,7 @@ function explained(
    */
   const reads = new Map(there.map((i) => [i, outside(i)]));
   function outside(by: number): readonly (readonly [key: string, from: number])[] | null {
-    const own = new Map<string, KeyValue>();
+    const own = new Map<string, ValueOfKey>();
     const found: [string, number][] = [];
     for (const { f, key, value } of all[by]!.accesses) {
       if (f === 'write') own.set(key, value);

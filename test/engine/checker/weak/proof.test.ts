@@ -6,7 +6,7 @@ import {
   judgeWeakIsolation,
   modelReportOf,
   modelReportOfRecorded,
-  transactionsOf,
+  transactionsOfSessions,
 } from '../../../../src/engine/internal.ts';
 import type {
   ConsistencyModel,
@@ -146,7 +146,9 @@ test.each(CASES)(
 test('a transaction that reads 1, 2, then 1 again is reported as the cause of a read committed violation', () => {
   // prettier-ignore
   const sees = [['r', 'x', 1], ['r', 'x', 2], ['r', 'x', 1]] as const;
-  const { rc } = judgeWeakIsolation(transactionsOf([[sees], [[['w', 'x', 1]]], [[['w', 'x', 2]]]]));
+  const { rc } = judgeWeakIsolation(
+    transactionsOfSessions([[sees], [[['w', 'x', 1]]], [[['w', 'x', 2]]]]),
+  );
   expect(rc).toMatchObject({ verdict: 'violated', proof: { operations: [0, 1, 2], blame: 0 } });
 });
 
@@ -177,8 +179,9 @@ test('reading the value of a failed write is reported as a `thin-air` read', () 
 });
 
 test('a thin-air, future or intermediate read is reported with the reading transaction and the writing one, if any', () => {
-  const flaw = (...sessions: Parameters<typeof transactionsOf>[0]) => {
-    const { kind, operations, blame } = judgeWeakIsolation(transactionsOf(sessions)).rc.proof!;
+  const flaw = (...sessions: Parameters<typeof transactionsOfSessions>[0]) => {
+    const { kind, operations, blame } = judgeWeakIsolation(transactionsOfSessions(sessions)).rc
+      .proof!;
     return [kind, operations, blame];
   };
   expect(flaw([[['r', 'x', 7]]])).toEqual(['thin-air', [0], 0]);

@@ -9,7 +9,7 @@ import { isConsistent } from '../consistent-verdicts.ts';
 import type { ConsistencyModel } from '../../../../src/engine/checker/lattice.ts';
 import type { Verdict } from '../../../../src/engine/checker/verdict.ts';
 import { judgeWeakIsolation } from '../../../../src/engine/checker/weak/transactional.ts';
-import { transactionsOf } from '../../../../src/engine/checker/weak/transactions.ts';
+import { transactionsOfSessions } from '../../../../src/engine/checker/weak/transactions.ts';
 import type { RecordedSessions } from '../../../../src/engine/checker/weak/transactions.ts';
 import type { RecordedHistory } from '../../../../src/engine/history/recorded.ts';
 import type { Row } from '../../history/history-rows.ts';
@@ -66,8 +66,8 @@ test.runIf(hasHistory('causal'))(
       .map((line) => JSON.parse(line) as Line);
     const held = { rc: 0, ra: 0, cc: 0 };
     for (const { id, expected, sessions } of lines) {
-      const judged = judgeWeakIsolation(transactionsOf(sessions));
-      const { rungs } = modelReportOfTransactions(transactionsOf(sessions));
+      const judged = judgeWeakIsolation(transactionsOfSessions(sessions));
+      const { rungs } = modelReportOfTransactions(transactionsOfSessions(sessions));
       expect(rungs['causal-convergence'].verdict).toBe(judged.cc.verdict);
       for (const level of ['rc', 'ra', 'cc'] as const) {
         const verdict = expected[level] ? 'ok' : 'violated';

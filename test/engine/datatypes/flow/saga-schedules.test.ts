@@ -1,7 +1,7 @@
 /** Runs two systems' sagas under random faults, checking only stored values and client replies. */
 import { describe, expect, test } from 'vitest';
 import type { Intervention, Scenario, Simulation } from '../../../../src/library.ts';
-import { parentOperation } from '../../../../src/engine/model.ts';
+import { parentOperationId } from '../../../../src/engine/model.ts';
 import { flipkartScenario } from '../../../../src/course/content/systems/flipkart/scenario.ts';
 import { microservicesScenario } from '../../../../src/course/content/systems/microservices/scenario.ts';
 import { blockage, ms, outage, partition, SECOND, simulationOf } from '../../runs.ts';
@@ -80,7 +80,7 @@ const isSettled = (run: Simulation): boolean =>
 
 function shopDisagreements(run: Simulation): string[] {
   const { entries } = heldIn(run, 'orders', 'orders')[0]!.is as { entries: { id: number }[] };
-  const ordered = new Set(entries.map(({ id }) => parentOperation(id)));
+  const ordered = new Set(entries.map(({ id }) => parentOperationId(id)));
   const wrongReply = run.history.some(
     ({ id, outcome }) => outcome !== 'unknown' && (outcome === 'ok') !== ordered.has(id),
   );

@@ -3,7 +3,7 @@ import { createSimulation, modelReportOfRun } from '../../../../src/library.ts';
 import type { Intervention } from '../../../../src/library.ts';
 import { india } from '../../../../src/engine/scenario/library/india.ts';
 import { mumbai } from '../../../../src/engine/scenario/library/mumbai.ts';
-import { drawSwarmRun } from '../../../../src/tools/model/swarm/draw.ts';
+import { generateSwarmRun } from '../../../../src/tools/model/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../../../src/engine/bugs/profile.ts';
 import { check, ms, simulated } from '../../runs.ts';
 import { openLoop } from '../../scenarios.ts';
@@ -50,7 +50,7 @@ test('when a client cannot reach its replica, its request does not count against
 
 test('in random bug-free runs, a violation is attributed only to faults that really occurred', () => {
   for (let seed = 1; seed <= 40; seed++) {
-    const run = drawSwarmRun(seed, { ...DEFAULT_PROFILE, switches: 0 });
+    const run = generateSwarmRun(seed, { ...DEFAULT_PROFILE, switches: 0 });
     const { scenario } = run;
     const main = scenario.services['main']!;
     const duration = ms(5000 + ((seed * 7919) % 50_000));

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { LossList } from '../../../../src/engine/measure/lost-writes/loss-list.ts';
-import { operationId } from '../../../../src/engine/model.ts';
+import { LostWriteList } from '../../../../src/engine/measure/lost-writes/loss-list.ts';
+import { packOperationId } from '../../../../src/engine/model.ts';
 
-const WRITE = operationId(0, 0);
-const UPDATE = operationId(1, 0);
+const WRITE = packOperationId(0, 0);
+const UPDATE = packOperationId(1, 0);
 const lossAt = (at: number) => ({ version: WRITE, key: 'wallet', at });
 
-function lostDuringUpdateOf(key: string): LossList {
-  const losses = new LossList();
+function lostDuringUpdateOf(key: string): LostWriteList {
+  const losses = new LostWriteList();
   losses.onInvoked({ id: UPDATE, op: { f: 'update', key } });
   losses.onCoordinated(UPDATE, key);
   losses.add(lossAt(1));

@@ -10,10 +10,10 @@ import { profileForCustomProtocol } from '../../../../src/tools/model.ts';
 import { modelReportOfRun } from '../../../../src/library.ts';
 import { checkSwarmSeed } from '../../../../src/tools/model/swarm/swarm.ts';
 import { loadSandbox } from '../../../../src/engine/protocol/custom/load.ts';
-import { drawSwarmRun } from '../../../../src/tools/model/swarm/draw.ts';
+import { generateSwarmRun } from '../../../../src/tools/model/swarm/draw.ts';
 import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../../../src/formats/link/link.ts';
 import { currentPartitionSides } from '../../../../src/worker/shared/groups.ts';
-import { takeSummary } from '../../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../../src/worker/run/summary.ts';
 import { edited, example, runOf, simulate } from './protocols.ts';
 import { isSmall, oneIn, sample, sized } from '../../../tiers.ts';
 
@@ -69,7 +69,7 @@ test.each(['gossip', 'primary-backup'])('the map claims no quorum for %s.js', (n
   simulation.runUntil(simulation.now + 1);
   const groups = currentPartitionSides(simulation, fibres);
   expect(groups.map(({ ability }) => ability)).toEqual(['none', 'none']);
-  expect(takeSummary(simulation).refusedByHost).toEqual({});
+  expect(summarizeRun(simulation).refusedByHost).toEqual({});
 });
 
 test.each(sized([1], [1, 251, 501, 751]))('raft.js passes drawn runs from seed %d', (first) => {
@@ -98,7 +98,7 @@ test('the built-in protocols give no wrong amount or decline', () => {
       settings: [],
     })),
     ...sample(profiles, oneIn(3)).flatMap((profile) =>
-      Array.from({ length: sized(1, 10) }, (_, seed) => drawSwarmRun(seed, profile)),
+      Array.from({ length: sized(1, 10) }, (_, seed) => generateSwarmRun(seed, profile)),
     ),
   ];
   for (const run of runs)

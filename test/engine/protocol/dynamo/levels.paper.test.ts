@@ -9,7 +9,7 @@ import {
   findQuorumShortfall,
 } from '../../../../src/engine/protocol/dynamo/levels.ts';
 import type { ConsistencyLevel } from '../../../../src/engine/protocol/dynamo/levels.ts';
-import { placeReplicas as placedOf } from '../../../../src/engine/protocol/dynamo/placement.ts';
+import { writePlacementOf as placedOf } from '../../../../src/engine/protocol/dynamo/placement.ts';
 import { preferenceListForConfig } from '../../../../src/engine/protocol/dynamo/quorum-math.ts';
 import { Cluster, groups, read, SECOND, write } from '../../../trace/dynamo/cluster.ts';
 import { forAll } from '../../../for-all.ts';

@@ -1,7 +1,7 @@
 /** A quorum that exists answers: drawn layouts, quorums, crashes and clean cuts, against this file's own reachability. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { STANDARD_SETTINGS } from '../../../../src/app/run/initial.ts';
+import { STANDARD_PLAYGROUND_SETTINGS } from '../../../../src/app/run/initial.ts';
 import { builtIn } from '../../../../src/library.ts';
 import type { Intervention, Run, Scenario, Simulation } from '../../../../src/library.ts';
 import { decodeLink, encodeLink } from '../../../../src/formats/link/link.ts';
@@ -45,7 +45,7 @@ const REROUTED: Drawn = {
 function healthyRun({ scenario, counts, read, write, seed }: Drawn, isHedged: boolean): Run {
   const run = onLayout(counts.join('+'), { scenario, mode: 'tunable', seed });
   const settings = [
-    ...(isHedged ? STANDARD_SETTINGS : []),
+    ...(isHedged ? STANDARD_PLAYGROUND_SETTINGS : []),
     ...run.settings,
     { path: 'services.main.read', value: read },
     { path: 'services.main.write', value: write },
@@ -139,7 +139,7 @@ test('a link keeps the standard settings, in at most six characters', async () =
   await fc.assert(
     fc.property(cases, fc.nat(3), (drawn, kept) => {
       const plain = healthyRun(drawn, false);
-      const [longer, shorter] = [STANDARD_SETTINGS, []].map((standard) => {
+      const [longer, shorter] = [STANDARD_PLAYGROUND_SETTINGS, []].map((standard) => {
         const settings = [...standard, ...plain.settings.slice(0, kept)];
         const link = valueOf(encodeLink({ run: { ...plain, settings }, playhead: drawn.at }));
         expect(valueOf(decodeLink(link)).run).toEqual({ ...plain, settings });

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { dynamoProtocol } from '../../../../src/engine/protocol/dynamo/dynamo.ts';
 import { preferenceOrder } from '../../../../src/engine/protocol/dynamo/ring.ts';
-import { operationId } from '../../../../src/engine/model.ts';
+import { packOperationId } from '../../../../src/engine/model.ts';
 import {
   ALWAYS_AN_ANSWER,
   Cluster,
@@ -168,7 +168,7 @@ test('a retried payment is still deduplicated after the replica receives many ol
   const nodes = new Cluster(3, { ...ALWAYS_AN_ANSWER, ...NO_REPAIR });
   const older = Array.from({ length: 40 }, (_, ordinal) => ({
     key: `key-${ordinal}`,
-    value: { id: operationId(0, ordinal), data: 1 },
+    value: { id: packOperationId(0, ordinal), data: 1 },
     stamp: [ordinal, 2] as const,
     vector: [0, 0, ordinal],
     seen: null,

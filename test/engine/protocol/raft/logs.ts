@@ -2,7 +2,7 @@ import type {
   RaftMessage,
   RaftJournalRecord,
 } from '../../../../src/engine/protocol/raft/messages.ts';
-import { operationId } from '../../../../src/engine/model.ts';
+import { packOperationId } from '../../../../src/engine/model.ts';
 
 const MEMBERS = [0, 1, 2, 3, 4, 5, 6];
 
@@ -10,7 +10,7 @@ const MEMBERS = [0, 1, 2, 3, 4, 5, 6];
 export function logOf(term: number, terms: readonly number[], size = 2): RaftJournalRecord[] {
   const members = MEMBERS.slice(0, size);
   const entries = terms.map((entryTerm, i) => {
-    const id = operationId(entryTerm, i);
+    const id = packOperationId(entryTerm, i);
     const request = { id, client: entryTerm, op: { f: 'write', key: 'x', data: id } } as const;
     return { term: entryTerm, kind: 'command', request } as const;
   });

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { lastIndex, termAt } from '../../../../src/engine/protocol/raft/log.ts';
 import type { RaftState } from '../../../../src/engine/protocol/raft/state.ts';
-import { messageClassOf, servedOperationId } from '../../../../src/engine/protocol/raft/wire.ts';
+import { messageClassOf, operationIdOfMessage } from '../../../../src/engine/protocol/raft/wire.ts';
 import { Cluster, elected } from '../../../trace/raft/cluster.ts';
 import { appendEntries, logOf, noop, write } from './logs.ts';
 
@@ -203,16 +203,16 @@ test('§5.3 lost entries are resent after the next heartbeat', () => {
 test('an AppendEntries message is attributed to the client request that it carries, even when resent', () => {
   const cluster = elected({ size: 2 });
   const id = cluster.invoke(0, write(7));
-  expect(servedOperationId(cluster.take(0, 1).message)).toBe(id);
+  expect(operationIdOfMessage(cluster.take(0, 1).message)).toBe(id);
   cluster.timeout(0, 'heartbeat');
   const heartbeat = cluster.take(0, 1).message;
-  expect(servedOperationId(heartbeat)).toBe(0);
+  expect(operationIdOfMessage(heartbeat)).toBe(0);
   // The follower lacks the entry, so it rejects the heartbeat.
   cluster.inject(0, 1, heartbeat);
   const refusal = cluster.take(1, 0).message;
   cluster.inject(1, 0, refusal);
   const copy = cluster.take(0, 1).message;
-  expect(servedOperationId(copy)).toBe(id);
+  expect(operationIdOfMessage(copy)).toBe(id);
   cluster.inject(0, 1, copy);
   expect([refusal, cluster.take(1, 0).message].map(messageClassOf)).toEqual(['beat', 'answer']);
 });

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { entriesFrom } from '../../../../src/engine/protocol/raft/log.ts';
 import type { RaftMessage } from '../../../../src/engine/protocol/raft/messages.ts';
-import { messageClassOf, servedOperationId } from '../../../../src/engine/protocol/raft/wire.ts';
+import { messageClassOf, operationIdOfMessage } from '../../../../src/engine/protocol/raft/wire.ts';
 import { Cluster, elected } from '../../../trace/raft/cluster.ts';
 import { logOf, noop, write } from './logs.ts';
 
@@ -58,7 +58,7 @@ function catchingUp() {
 test('the leader sends only heartbeats to a follower that is waiting for a snapshot', () => {
   const cluster = catchingUp();
   const { message } = cluster.take(0, 2);
-  expect([messageClassOf(message), servedOperationId(message)]).toEqual(['copy', 0]);
+  expect([messageClassOf(message), operationIdOfMessage(message)]).toEqual(['copy', 0]);
   cluster.invoke(0, write(9));
   expect(() => cluster.take(0, 2)).toThrow('nothing on its way');
   cluster.timeout(0, 'heartbeat');

@@ -1,7 +1,7 @@
 /** Tests forced leader takeovers by a failover policy, and their effect on multi-step transactions. */
 import { describe, expect, test } from 'vitest';
 import { accountOf } from '../../../../src/engine/datatypes/account/record.ts';
-import { parentOperation } from '../../../../src/engine/model.ts';
+import { parentOperationId } from '../../../../src/engine/model.ts';
 import { evaluateReading } from '../../../../src/engine/reading/evaluate.ts';
 import { createSimulation } from '../../../../src/engine/run/create.ts';
 import type { Simulation } from '../../../../src/engine/simulation/simulation.ts';
@@ -122,7 +122,7 @@ describe('a multi-step payment during the failover of a service that it calls', 
   /** Ids of acknowledged payments that have no debit in the new primary's account. */
   function missingFromBooks(simulation: Simulation): number[] {
     const { postings } = accountOf(simulation.held(1, 'x')!);
-    const booked = new Set(postings.map(({ id }) => parentOperation(id)));
+    const booked = new Set(postings.map(({ id }) => parentOperationId(id)));
     return simulation.history
       .filter(({ id, op, outcome }) => op.f === 'update' && outcome === 'ok' && !booked.has(id))
       .map(({ id }) => id);

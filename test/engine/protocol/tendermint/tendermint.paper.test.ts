@@ -3,7 +3,7 @@
  * Tests a single Tendermint replica, in a cluster of four, against Algorithm 1 of "The latest gossip on BFT consensus".
  */
 import { expect, test } from 'vitest';
-import { operationId } from '../../../../src/engine/model.ts';
+import { packOperationId } from '../../../../src/engine/model.ts';
 import { createRegisterMachine } from '../../../../src/engine/protocol/state-machine/register.ts';
 import type { LedgerBlock } from '../../../../src/engine/protocol/blocks.ts';
 import { MAX_MEMPOOL_SIZE } from '../../../../src/engine/protocol/state-machine/blocks.ts';
@@ -16,7 +16,7 @@ import { tendermintProtocol as protocol } from '../../../../src/engine/protocol/
 
 const payment = (client: number) =>
   ({
-    id: operationId(client, 0),
+    id: packOperationId(client, 0),
     client,
     op: { f: 'update', key: 'wallet', change: { kind: 'pay', amount: 100 } },
   }) as const;

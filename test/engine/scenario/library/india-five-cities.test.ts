@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { runOf, SECOND, simulated } from '../../runs.ts';
 import { indiaFiveCities } from '../../../../src/engine/scenario/library/india-five-cities.ts';
-import { STANDARD_SETTINGS } from '../../../../src/app/run/initial.ts';
+import { STANDARD_PLAYGROUND_SETTINGS } from '../../../../src/app/run/initial.ts';
 
 const { name, cuts, sites } = indiaFiveCities;
 
@@ -11,7 +11,7 @@ test.each(cuts)(
     const run = runOf({
       scenario: name,
       mode: 'cp',
-      settings: [...STANDARD_SETTINGS, { path: 'traffic', value: 'round' }],
+      settings: [...STANDARD_PLAYGROUND_SETTINGS, { path: 'traffic', value: 'round' }],
       interventions: [{ kind: 'cut', at: 4 * SECOND, fibres }],
     });
     const answeredAt = simulated(run, 12 * SECOND)

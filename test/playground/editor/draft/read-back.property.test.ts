@@ -10,7 +10,7 @@ import {
 import type { Scenario } from '../../../../src/engine/internal.ts';
 import {
   threeCityDraft,
-  exceededLimit,
+  sizeLimitProblem,
   readDraft,
   prunedSystemFields,
 } from '../../../../src/playground/editor/draft/draft.ts';
@@ -58,7 +58,7 @@ const STARTS = [threeCityDraft(), RICH, scenarioWithEmbeddedSystem(builtInSystem
 test('an edited scenario or system is past a limit, or reads back equal from My work and from its file', async () => {
   const property = fc.property(fc.nat(STARTS.length - 1), edit, async (start, change) => {
     const draft = change(STARTS[start]!);
-    const limit = exceededLimit(draft);
+    const limit = sizeLimitProblem(draft);
     if (limit) {
       expect(limit.parameters['limit']).toBeGreaterThan(0);
       return;

@@ -3,7 +3,7 @@ import type { Scenario } from '../../../../src/library.ts';
 import { MERGING_SYSTEM } from '../../../../src/course/content/systems/merging/index.ts';
 import { partitionedTrains } from '../../../engine/systems/trains-run.ts';
 import { logFilterForDisplayedKey } from '../../../../src/playground/inspect/messages/focus-filter.ts';
-import { replicaIndexesOf } from '../../../../src/ui/wording/slots.ts';
+import { replicaSlotsOf } from '../../../../src/ui/wording/slots.ts';
 import { runOf, SECOND, simulated } from '../../../engine/runs.ts';
 
 const { scenario } = MERGING_SYSTEM;
@@ -22,7 +22,7 @@ test('the event log hides events of services and keys that are not being viewed,
   ] as const) {
     const shown = focusedOn(service, key);
     const lines = visibleEvents(shown);
-    const own = replicaIndexesOf(shown, service);
+    const own = replicaSlotsOf(shown, service);
     const keys = new Set(lines.flatMap(({ operations }) => operations.map(({ op }) => op.key)));
     expect([...keys]).toEqual([key]);
     expect(lines.every(({ slot }) => slot < 0 || own.includes(slot))).toBe(true);

@@ -6,8 +6,8 @@ import type {
   Run,
   Simulation,
 } from '../../../../src/engine/internal.ts';
-import { captionText } from '../../../../src/ui/wording/run-caption.ts';
-import { takeSummary } from '../../../../src/worker/run/summary.ts';
+import { currentCaption } from '../../../../src/ui/wording/run-caption.ts';
+import { summarizeRun } from '../../../../src/worker/run/summary.ts';
 import { failureReasonText } from '../../../../src/ui/proof/operations.tsx';
 import { en } from '../../../../src/ui/text/en.ts';
 import {
@@ -111,12 +111,12 @@ test('under AP with W = ALL, the caption says that payments are refused during a
       seekStatus: null,
       mode: 'ap',
     } as const;
-    return captionText(en, {
+    return currentCaption(en, {
       ...state,
       scenario,
       run,
       playhead: ms(2600),
-      summary: takeSummary(simulation),
+      summary: summarizeRun(simulation),
     });
   };
   expect(said([]).secondLine).toBe('Network partition: every side answers alone.');
@@ -130,7 +130,7 @@ test('the opening’s caption says whether its first payment was refused or is s
     const run = runOf({ ...changes, mode: changes.mode ?? 'cp' });
     const simulation = simulated(run, until);
     const { scenario } = simulation;
-    const summary = takeSummary(simulation);
+    const summary = summarizeRun(simulation);
     const readings = openingReadings({ scenario, summary }, { replicas: [] }, {});
     return openingCaption(en, { caption: 'agree', readings }, { scenario, summary }).secondLine!;
   };
@@ -159,8 +159,9 @@ test('after the opening, the caption reports each kind of fault and whether a ma
       seekStatus: null,
     } as const;
     const { scenario } = simulation;
-    const summary = takeSummary(simulation);
-    return captionText(en, { ...state, mode, scenario, run, playhead: until, summary }).secondLine!;
+    const summary = summarizeRun(simulation);
+    return currentCaption(en, { ...state, mode, scenario, run, playhead: until, summary })
+      .secondLine!;
   };
   const crash = (host: string, at: number) => ({ kind: 'crash', host, at }) as const;
   const three = [crash('andheri', ms(1600)), crash('vashi', ms(1601)), crash('bkc', ms(1602))];

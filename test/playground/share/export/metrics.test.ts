@@ -3,13 +3,13 @@ import { totalsTable } from '../../../../src/playground/share/export/metrics.ts'
 import { en as words } from '../../../../src/ui/text/en.ts';
 import { en as metricsText } from '../../../../src/playground/inspect/metrics/text/en.ts';
 import type { Intervention } from '../../../../src/library.ts';
-import { takeSummary } from '../../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../../src/worker/run/summary.ts';
 import { ISLAND, pay, runOf, SECOND, simulated } from '../../../engine/runs.ts';
 
 function answeredRows(interventions: Intervention[]) {
   const run = runOf({ mode: 'cp', interventions });
   const simulation = simulated(run, 10 * SECOND);
-  const summary = takeSummary(simulation);
+  const summary = summarizeRun(simulation);
   const state = { scenario: simulation.scenario, run, mode: run.mode, summary };
   const rows = totalsTable({ words, metricsText, state }).filter(([name]) =>
     String(name).startsWith('answered.'),

@@ -7,7 +7,7 @@ import {
   createSimulation,
   ENGINE_REVISION,
   INITIAL_VERSION_ID,
-  MODES,
+  SWITCHABLE_MODES,
   resolveScenario,
   STRATEGY_SETTING_PATH,
 } from '../../../../src/engine/internal.ts';
@@ -23,7 +23,7 @@ const PLAIN = { seed: 1, settings: [], interventions: [], engineRevision: ENGINE
 
 const CASES = BUILT_IN.flatMap((scenario) =>
   [null, ...Object.keys(scenario.strategies ?? {})].flatMap((strategy) =>
-    MODES.flatMap((mode) => {
+    SWITCHABLE_MODES.flatMap((mode) => {
       const settings = strategy === null ? [] : [{ path: STRATEGY_SETTING_PATH, value: strategy }];
       const run: Run = { ...PLAIN, scenario: scenario.name, mode, settings };
       const resolved = resolveScenario(run);

@@ -4,7 +4,7 @@
  */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { operationsOf } from '../../../../src/engine/internal.ts';
+import { recordedOperationsOf } from '../../../../src/engine/internal.ts';
 import type { RecordedEvent } from '../../../../src/engine/internal.ts';
 import { judgeRecord } from '../../../../src/tools/histories/formats/check.ts';
 import { isLinearizablePlain } from '../../../engine/checker/search/plain-search.ts';
@@ -76,7 +76,7 @@ const asOperations =
   (place: 'Output' | 'Input' | 'beside'): Write =>
   (events, changed, fields) =>
     lines(
-      operationsOf(events).map(({ process, call, end }) => {
+      recordedOperationsOf(events).map(({ process, call, end }) => {
         const own = (where: string): Fields => (end === changed && place === where ? fields : {});
         const answer = end < Infinity && {
           Output: outputOf(events[end]!, own('Output')),

@@ -1,6 +1,6 @@
 /** Correct protocols pass the search: a small one every day, and ten times the real one in `npm run prove`. */
 import { beforeAll, expect, test } from 'vitest';
-import { CHALLENGES, searchProtocol, testChallenge } from '../../../../src/tools/model.ts';
+import { CHALLENGES, searchForProtocolBugs, testChallenge } from '../../../../src/tools/model.ts';
 import { RULES_BY_CHALLENGE } from '../../../../src/tools/model/challenge/rules.ts';
 import { testAgainstRules as searchUnder } from '../../../../src/tools/model/challenge/search.ts';
 import { loadSandbox } from '../../../../src/engine/protocol/custom/load.ts';
@@ -32,7 +32,7 @@ test.each([
   ['chain replication', CHAIN],
   ['single-decree Paxos', PAXOS],
 ])('%s passes the search with every kind of fault', { timeout }, (_, source) => {
-  expect([...searchProtocol({ custom: { source }, search })].at(-1).kind).toBe('passed');
+  expect([...searchForProtocolBugs({ custom: { source }, search })].at(-1).kind).toBe('passed');
 });
 
 test.each(
@@ -73,5 +73,5 @@ test.each([
   ],
   ['a Paxos that ignores accepted values', edited(PAXOS, 'attempt.best = accepted', '')],
 ])('%s does not, so those passes are not empty', (_, source) => {
-  expect([...searchProtocol({ custom: { source } })].at(-1).kind).toBe('failed');
+  expect([...searchForProtocolBugs({ custom: { source } })].at(-1).kind).toBe('failed');
 });

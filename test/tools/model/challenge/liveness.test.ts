@@ -3,7 +3,7 @@ import { failureLines } from '../../../../src/cli/protocol-test-text.ts';
 import { playTrial } from '../../../../src/tools/model/challenge/play.ts';
 import { raftCourseSource } from '../../../../src/tools/model/challenge/raft-course.ts';
 import { RULES_BY_CHALLENGE } from '../../../../src/tools/model/challenge/rules.ts';
-import { searchScenario } from '../../../../src/tools/model/challenge/schedules.ts';
+import { scenarioForBugSearch } from '../../../../src/tools/model/challenge/schedules.ts';
 import { testAgainstRules } from '../../../../src/tools/model/challenge/search.ts';
 import { loadSandbox } from '../../../../src/engine/protocol/custom/load.ts';
 import { en } from '../../../../src/tools/code/text/en.ts';
@@ -57,7 +57,7 @@ test.each([
 );
 
 test('a calm ends blocks and holds', () => {
-  const scenario = searchScenario(3, 0);
+  const scenario = scenarioForBugSearch(3, 0);
   const [a, b] = scenario.hosts.map(({ id }) => id);
   const steps = [
     [{ kind: 'block', at: 1, pairs: [[a, b]] }],

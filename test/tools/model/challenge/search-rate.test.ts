@@ -6,10 +6,10 @@ import { playTrial } from '../../../../src/tools/model/challenge/play.ts';
 import { RULES_BY_CHALLENGE } from '../../../../src/tools/model/challenge/rules.ts';
 import {
   challengeScenario,
-  searchScenario,
+  scenarioForBugSearch,
 } from '../../../../src/tools/model/challenge/schedules.ts';
 import { testAgainstRules } from '../../../../src/tools/model/challenge/search.ts';
-import { searchProtocol, testChallenge } from '../../../../src/tools/model.ts';
+import { searchForProtocolBugs, testChallenge } from '../../../../src/tools/model.ts';
 import { loadSandbox } from '../../../../src/engine/protocol/custom/load.ts';
 import { HELD_OUT_BUGS } from './held-out-bugs.ts';
 import { HELD_OUT_LIVENESS_BUGS } from './held-out-liveness-bugs.ts';
@@ -33,7 +33,7 @@ test.each(BUGS)(
   'a protocol that $name fails a run which the correct one passes, with a faulty step in its cause',
   ({ name, challenge, source, base }) => {
     const { kind, replicas, isFixed, seed, until, interventions } = WITNESSES[name];
-    const scenario = isFixed ? challengeScenario(0) : searchScenario(replicas, 0);
+    const scenario = isFixed ? challengeScenario(0) : scenarioForBugSearch(replicas, 0);
     const { searchGoals: goals, properties } = RULES_BY_CHALLENGE[challenge];
     const playedBy = (code: string) =>
       playTrial({
@@ -55,7 +55,9 @@ test.each(BUGS)(
 function isFound({ challenge }: PlantedBug, source: string): boolean {
   const input = { custom: { source }, search: {} };
   const steps =
-    challenge === 'raft-commit' ? searchProtocol(input) : testChallenge({ challenge, ...input });
+    challenge === 'raft-commit'
+      ? searchForProtocolBugs(input)
+      : testChallenge({ challenge, ...input });
   return [...steps].at(-1).kind === 'failed';
 }
 
@@ -103,7 +105,7 @@ test.each(Object.values(STALL_LISTS).flat())(
     const { replicas, seed, calm, interventions } = STALL_WITNESSES[name];
     const playedBy = (code: string, period) =>
       playTrial({
-        run: runOf(code, { scenario: searchScenario(replicas, 0), seed }),
+        run: runOf(code, { scenario: scenarioForBugSearch(replicas, 0), seed }),
         steps: [interventions],
         until: calm.from,
         calm: period,

@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { SafetySearch } from '../../../../src/tools/model/challenge/explore/explore.ts';
 import { RULES_BY_CHALLENGE } from '../../../../src/tools/model/challenge/rules.ts';
-import { searchScenario } from '../../../../src/tools/model/challenge/schedules.ts';
-import { CHALLENGES, searchProtocol, testChallenge } from '../../../../src/tools/model.ts';
+import { scenarioForBugSearch } from '../../../../src/tools/model/challenge/schedules.ts';
+import { CHALLENGES, searchForProtocolBugs, testChallenge } from '../../../../src/tools/model.ts';
 import { HandlerResultCache } from '../../../../src/engine/protocol/custom/event-cache.ts';
 import { loadSandbox } from '../../../../src/engine/protocol/custom/load.ts';
 import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../../../src/formats/link/link.ts';
@@ -13,7 +13,7 @@ beforeAll(loadSandbox);
 
 const bug = (name: string) => DEVELOPMENT_BUGS.find((one) => one.name.startsWith(name)).source;
 const searched = (source: string, search = {}) => [
-  ...searchProtocol({ custom: { source }, search }),
+  ...searchForProtocolBugs({ custom: { source }, search }),
 ];
 
 describe('a failure', () => {
@@ -198,7 +198,8 @@ test.each([
     }
   };
   const explorer = new SafetySearch({
-    runOf: (replicas, seed) => runOf(source, { scenario: searchScenario(replicas, 120e6), seed }),
+    runOf: (replicas, seed) =>
+      runOf(source, { scenario: scenarioForBugSearch(replicas, 120e6), seed }),
     model: RULES_BY_CHALLENGE[id].faults,
     goals: [note],
     properties: [],

@@ -7,7 +7,7 @@ import {
 } from '../../../../src/tools/model.ts';
 import type { Run } from '../../../../src/engine/internal.ts';
 import type { AlertName, IncidentReport } from '../../../../src/tools/model.ts';
-import { drawSwarmRun } from '../../../../src/tools/model/swarm/draw.ts';
+import { generateSwarmRun } from '../../../../src/tools/model/swarm/draw.ts';
 import { ISLAND, SECOND, ms, runOf, simulated } from '../../../engine/runs.ts';
 import { RECOUNTED, recount } from './recount.ts';
 import { sized } from '../../../tiers.ts';
@@ -39,7 +39,7 @@ test(
   () => {
     const seen: Record<string, { raised: number; cleared: number; false: number }> = {};
     for (const seed of SEEDS) {
-      const run = drawSwarmRun(seed, DEFAULT_PROFILE);
+      const run = generateSwarmRun(seed, DEFAULT_PROFILE);
       const limits = seed % 2 === 0 ? EDITED : DEFAULT_ALERT_THRESHOLDS;
       const incident = buildIncidentReport(new MonitoredSimulation(run).runUntil(UNTIL), limits);
       const { alerts, protocolAt } = recount(run, UNTIL, limits);

@@ -12,7 +12,7 @@ import {
 import type { Run } from '../../../../src/engine/internal.ts';
 import { planBattery } from '../../../../src/tools/model/operate/battery.ts';
 import { batteryRunText } from '../../../../src/tools/reports/operate/wording.ts';
-import { linkTo } from '../../../../src/formats/link/link-to.ts';
+import { linkFragmentForRun } from '../../../../src/formats/link/link-to.ts';
 import { decodeLink } from '../../../../src/formats/link/link.ts';
 import { ms, runOf, simulated } from '../../../engine/runs.ts';
 import { sized } from '../../../tiers.ts';
@@ -82,7 +82,7 @@ describe('the app’s standard suite of fault-injection tests', SLOW, () => {
     );
     expect(verdicts['partial-partition']).toBe('broken');
     for (const one of all.filter(({ verdict }) => verdict === 'broken')) {
-      const link = decodeLink(linkTo(one)!);
+      const link = decodeLink(linkFragmentForRun(one)!);
       if (!link.ok) throw new Error(link.problem.kind);
       const { run, playhead: until } = link.value;
       expect(simulateIncident({ run, until })!.violatedGuarantees).toEqual(['money-conserved']);

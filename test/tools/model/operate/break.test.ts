@@ -2,21 +2,21 @@ import { describe, expect, test } from 'vitest';
 import { partitionSideAtSite, partitionSidesOf } from '../../../../src/engine/internal.ts';
 import { MIN_OUTAGE_MICROS, simulateIncident } from '../../../../src/tools/model.ts';
 import type { Run, Scenario } from '../../../../src/engine/internal.ts';
-import type { BreakFinding, BreakGoal } from '../../../../src/tools/model.ts';
+import type { HarmfulFaultsFinding, FaultSearchGoal } from '../../../../src/tools/model.ts';
 import { searchForHarmfulFaults } from '../../../../src/tools/model/operate/break.ts';
 import { en } from '../../../../src/tools/test-layout/text/operate/en.ts';
 import { faultSearchLines } from '../../../../src/tools/reports/operate/wording.ts';
-import { linkTo } from '../../../../src/formats/link/link-to.ts';
+import { linkFragmentForRun } from '../../../../src/formats/link/link-to.ts';
 import { decodeLink } from '../../../../src/formats/link/link.ts';
 import { ms, runOf, simulated } from '../../../engine/runs.ts';
 import { sized } from '../../../tiers.ts';
 
 const RUNS = sized(30, 200);
-const search = (run: Partial<Run>, goal: BreakGoal) =>
+const search = (run: Partial<Run>, goal: FaultSearchGoal) =>
   [...searchForHarmfulFaults({ run: runOf(run), goal, maxRuns: RUNS })].at(-1)!;
 
-function replayed(found: BreakFinding | null) {
-  const link = decodeLink(linkTo(found!)!);
+function replayed(found: HarmfulFaultsFinding | null) {
+  const link = decodeLink(linkFragmentForRun(found!)!);
   if (!link.ok) throw new Error(link.problem.kind);
   return simulated(link.value.run, link.value.playhead);
 }

@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { cliWordingFor } from '../../../../src/cli/incident.ts';
-import { isServed } from '../../../../src/engine/internal.ts';
+import { isAnswered } from '../../../../src/engine/internal.ts';
 import {
   adviceFromReruns,
   alternativeRunsFor,
@@ -249,7 +249,7 @@ test('over drawn faults, each cause has its event in the trace, and a leaderless
     // No fault here only slows a replica down, so every suspicion has a reason, unless a promotion upset the terms.
     if (!trace.events.some(({ kind }) => kind === 'took-over') && trace.leads.length <= 2)
       expect(incident.kpis.falseAlarms).toBe(0);
-    const writes = trace.simulation.history.filter((one) => one.op.f !== 'read' && isServed(one));
+    const writes = trace.simulation.history.filter((one) => one.op.f !== 'read' && isAnswered(one));
     const silences = [...writes.map((write) => write.invokedAt), until].map(
       (at, i, all) => (writes[i]?.finishedAt ?? at) - (all[i - 1] ?? 0),
     );

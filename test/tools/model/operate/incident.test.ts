@@ -4,7 +4,7 @@ import {
   countOutcomes,
   createSimulation,
   resolveScenario,
-  isServed,
+  isAnswered,
 } from '../../../../src/engine/internal.ts';
 import {
   MonitoredSimulation,
@@ -200,7 +200,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)(
       const simulation = simulated(run, UNTIL);
       const { violations, lostWrites, marks } = simulation.measures();
       const wrong = new Set([
-        ...simulation.history.filter((one) => one.outcome && !isServed(one)).map(({ id }) => id),
+        ...simulation.history.filter((one) => one.outcome && !isAnswered(one)).map(({ id }) => id),
         ...simulation.history.filter((_, position) => marks[position]! & 8).map(({ id }) => id),
         ...violations.map(({ blame }) => blame),
         ...lostWrites.map(({ version }) => version),

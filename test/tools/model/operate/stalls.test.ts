@@ -1,6 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { cliWordingFor } from '../../../../src/cli/incident.ts';
-import { FAILOVER_READINGS, isServed, evaluateReadings } from '../../../../src/engine/internal.ts';
+import {
+  FAILOVER_READINGS,
+  isAnswered,
+  evaluateReadings,
+} from '../../../../src/engine/internal.ts';
 import {
   DEFAULT_ALERT_THRESHOLDS,
   MonitoredSimulation,
@@ -218,10 +222,10 @@ function silences(healthy: Simulation, faulty: Simulation, place: number) {
   const [offered, sent] = [healthy, faulty].map(({ history }) =>
     history.filter((one) => one.place === place),
   );
-  const latencies = offered!.filter(isServed).map((one) => one.finishedAt - one.invokedAt);
+  const latencies = offered!.filter(isAnswered).map((one) => one.finishedAt - one.invokedAt);
   // With fewer than 100 answers, the p99 is the slowest.
   const limit = Math.max(5 * SECOND, 3 * Math.max(...latencies));
-  const answers = sent!.filter(isServed).map(({ finishedAt }) => finishedAt);
+  const answers = sent!.filter(isAnswered).map(({ finishedAt }) => finishedAt);
   const due = offered!.map(
     ({ id, invokedAt }) => healthy.requests.log.queuedAt.get(id) ?? invokedAt,
   );

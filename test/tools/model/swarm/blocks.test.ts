@@ -10,7 +10,7 @@ import { checkSwarmSeed } from '../../../../src/tools/model/swarm/swarm.ts';
 import { nakamotoProtocol } from '../../../../src/engine/protocol/nakamoto/nakamoto.ts';
 import { tendermintProtocol } from '../../../../src/engine/protocol/tendermint/tendermint.ts';
 import { replayChain } from '../../../../src/tools/model/swarm/blocks.ts';
-import { drawSwarmRun } from '../../../../src/tools/model/swarm/draw.ts';
+import { generateSwarmRun } from '../../../../src/tools/model/swarm/draw.ts';
 import { observeTendermint } from '../../../../src/tools/model/swarm/tendermint/properties.ts';
 import { SECOND } from '../../../engine/runs.ts';
 import { sized } from '../../../tiers.ts';
@@ -39,7 +39,7 @@ test('random BFT runs are valid and have at most f Byzantine replicas', () => {
   const kinds = new Set<string>();
   const sizes = new Set<string>();
   for (const seed of seeds(15)) {
-    const run = drawSwarmRun(seed, profileOf('bft'));
+    const run = generateSwarmRun(seed, profileOf('bft'));
     expect(scenarioProblems(run.scenario)).toEqual([]);
     const { hosts, tendermint } = run.scenario.services['main']!;
     expect(3 * tendermint!.byzantine!.length).toBeLessThan(hosts.length);
@@ -58,7 +58,7 @@ test('with f + 1 Byzantine replicas, correct replicas decide different blocks', 
     places: 4,
     tendermint: { byzantine: ['place-1', 'place-4'], equivocation: 'split' },
   });
-  const run = drawSwarmRun(1, tooMany);
+  const run = generateSwarmRun(1, tooMany);
   const broken = new Set<string>();
   createSimulation(run, {
     observers: (replicas) => [observeTendermint(broken, replicas)],
@@ -86,7 +86,7 @@ test('random BFT runs detect double voting by a faulty replica that forgets its 
 test('random BFT runs use both equivocation strategies for Byzantine replicas, `random` and `split`', () => {
   const drawn = seeds(40).map(
     (seed) =>
-      drawSwarmRun(seed, profileOf('bft')).scenario.services['main']!.tendermint!.equivocation,
+      generateSwarmRun(seed, profileOf('bft')).scenario.services['main']!.tendermint!.equivocation,
   );
   expect(drawn.filter((each) => each === 'random').length).toBeGreaterThan(20);
   expect(drawn).toContain('split');
@@ -135,7 +135,7 @@ test('replaying a blockchain skips a payment that exceeds the balance, and count
 test.each(['bft', 'longest-chain'] as const)(
   'in mode %s, a cloned simulation gives the same result as the original and does not affect it',
   (mode) => {
-    const run = drawSwarmRun(3, profileOf(mode));
+    const run = generateSwarmRun(3, profileOf(mode));
     const whole = createSimulation(run);
     const original = createSimulation(run);
     whole.runUntil(60 * SECOND);

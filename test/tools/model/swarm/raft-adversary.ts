@@ -2,7 +2,7 @@
 import { LinearizabilityChecker } from '../../../../src/engine/checker/linearizability.ts';
 import type { Violation } from '../../../../src/engine/checker/verdict.ts';
 import { History } from '../../../../src/engine/history/recorder.ts';
-import { clientOf, operationId, ordinalOf } from '../../../../src/engine/model.ts';
+import { clientOf, packOperationId, ordinalOf } from '../../../../src/engine/model.ts';
 import type { Operation } from '../../../../src/engine/model.ts';
 import type { RaftBug } from '../../../../src/engine/protocol/raft/bugs.ts';
 import { Cluster } from '../../../trace/raft/cluster.ts';
@@ -189,7 +189,7 @@ class Adversary {
         ? { f: 'read', key }
         : { f: 'update', key, change: { kind: 'pay', amount } };
     const { now } = this.cluster;
-    const id = operationId(client, ordinal);
+    const id = packOperationId(client, ordinal);
     const own = { service: 's', deadline: now, replica };
     this.history.invoke(invocationOf({ id, client, op, invokedAt: now, ...own }));
     this.open[client] = { id, attempts: 1 };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Input, StepEffects } from '../../../../src/engine/model.ts';
+import type { ReplicaInput, StepEffects } from '../../../../src/engine/model.ts';
 import { entriesFrom, termAt } from '../../../../src/engine/protocol/raft/log.ts';
 import type { RaftState, RaftTypes } from '../../../../src/engine/protocol/raft/state.ts';
 import { runAdversary } from './raft-adversary.ts';
@@ -36,7 +36,7 @@ function recorder(): { out: StepEffects<RaftTypes>; effects: unknown[] } {
 }
 
 /** Returns inputs that together touch every part of the replica's state. */
-function inputsFor(state: RaftState, now: number): Input<RaftTypes>[] {
+function inputsFor(state: RaftState, now: number): ReplicaInput<RaftTypes>[] {
   const { term, log, self } = state;
   const from = (self + 1) % state.members.length;
   const prevLogIndex = log.length - 1;

@@ -1,7 +1,7 @@
 /** Tests Raft's forced failovers, leadership transfers and local reads under random faults. */
 import { describe, expect, test } from 'vitest';
 import { ledgerOf } from '../../../../src/engine/datatypes/ledger/record.ts';
-import type { Input } from '../../../../src/engine/model.ts';
+import type { ReplicaInput } from '../../../../src/engine/model.ts';
 import type { RaftSnapshot } from '../../../../src/engine/protocol/raft/messages.ts';
 import type { RaftTypes } from '../../../../src/engine/protocol/raft/state.ts';
 import { evaluateReading } from '../../../../src/engine/reading/evaluate.ts';
@@ -11,7 +11,7 @@ import { SeededRandom } from '../../../../src/engine/dice.ts';
 import {
   SWARM_RUN_END,
   REPAIRED_AT,
-  drawSwarmRun,
+  generateSwarmRun,
 } from '../../../../src/tools/model/swarm/draw.ts';
 import type { SwarmRun } from '../../../../src/tools/model/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../../../src/engine/bugs/profile.ts';
@@ -29,7 +29,7 @@ const S = 1000 * MS;
 const RAFT: RandomRunProfile = { ...DEFAULT_PROFILE, modes: ['cp'], switches: 0, stops: true };
 
 /** Rewrites the inputs of every replica, to inject a bug. */
-type Tamper = (input: Input<RaftTypes>) => Input<RaftTypes>;
+type Tamper = (input: ReplicaInput<RaftTypes>) => ReplicaInput<RaftTypes>;
 
 function plant({ replicas }: Simulation, tamper?: Tamper): void {
   const { protocol } = replicas[0]!;
@@ -55,7 +55,7 @@ function withLearners(
   dice: SeededRandom,
   profile: Partial<RandomRunProfile>,
 ): SwarmRun {
-  const run = drawSwarmRun(seed, { ...RAFT, ...profile });
+  const run = generateSwarmRun(seed, { ...RAFT, ...profile });
   const { hosts, raft } = run.scenario.services['main']!;
   raft!.members = hosts.slice(0, dice.between(1, hosts.length));
   raft!.shipEvery = Object.fromEntries(
@@ -162,7 +162,7 @@ describe('random Raft runs with log shipping and forced failovers (takeovers)', 
   test('Raft’s safety invariants are skipped for forced failovers, but checked for planned leadership transfers', () => {
     expect(applicableProperties(drawn(1).scenario).properties).toEqual([]);
     const { properties } = applicableProperties(
-      drawSwarmRun(1, { ...RAFT, transfers: S }).scenario,
+      generateSwarmRun(1, { ...RAFT, transfers: S }).scenario,
     );
     expect(properties.map(({ name }) => name)).toContain('leader-completeness');
   });
@@ -174,7 +174,7 @@ describe('Raft with random leadership transfers and no forced takeover', () => {
     const profile = { transfers: dice.oneOf([S / 4, S, 3 * S]), stops: null };
     const run =
       seed % 2 === 0
-        ? drawSwarmRun(seed, { ...RAFT, ...profile })
+        ? generateSwarmRun(seed, { ...RAFT, ...profile })
         : withLearners(seed, dice, profile);
     const invariants = new RaftInvariants();
     let handovers = 0;

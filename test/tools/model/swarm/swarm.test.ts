@@ -3,8 +3,8 @@ import type { DynamoScenarioSettings } from '../../../../src/engine/protocol/dyn
 import { parseRun, scenarioProblems } from '../../../../src/engine/scenario/schema.ts';
 import type { ConsistencyLevelName, Scenario } from '../../../../src/engine/scenario/types.ts';
 import { INJECTABLE_BUGS } from '../../../../src/engine/bugs/bugs.ts';
-import { RECOVERED_AT, drawSwarmRun } from '../../../../src/tools/model/swarm/draw.ts';
-import { SERIAL_PROFILE } from '../../../../src/engine/bugs/dynamo/bugs.ts';
+import { RECOVERED_AT, generateSwarmRun } from '../../../../src/tools/model/swarm/draw.ts';
+import { PAXOS_PROFILE } from '../../../../src/engine/bugs/dynamo/bugs.ts';
 import { PAYMENT_PROFILE } from '../../../../src/engine/bugs/raft/payment-bugs.ts';
 import { DEFAULT_PROFILE } from '../../../../src/engine/bugs/profile.ts';
 import {
@@ -88,14 +88,14 @@ test(`money is conserved and no payment stays pending in ${PAID} random runs wit
 
 test(`${SERIAL} random runs at consistency level SERIAL are linearizable and answer every client once faults heal`, () => {
   for (let seed = 1; seed <= SERIAL; seed++) {
-    expect([seed, checkSwarmSeed(seed, SERIAL_PROFILE)?.property]).toEqual([seed, undefined]);
+    expect([seed, checkSwarmSeed(seed, PAXOS_PROFILE)?.property]).toEqual([seed, undefined]);
   }
 });
 
 test('randomly generated runs at consistency level SERIAL are valid and exercise Paxos contention and recovery from faults', () => {
   const seen = new Set<string>();
   for (let seed = 1; seed <= 10; seed++) {
-    const run = drawSwarmRun(seed, SERIAL_PROFILE);
+    const run = generateSwarmRun(seed, PAXOS_PROFILE);
     expect(scenarioProblems(run.scenario)).toEqual([]);
     const names = applicableProperties(run.scenario).properties.map(({ name }) => name);
     expect(names).toEqual(expect.arrayContaining(['serial-is-linearizable', 'answers-again']));
@@ -112,14 +112,14 @@ test('the random run generator makes valid runs that together exercise every cor
   const given = new Set<string>();
   for (let seed = 1; seed <= sized(300, 1000); seed++) {
     const profile = seed % 10 === 0 ? MERGING : seed % 10 === 5 ? PAYMENT_PROFILE : DEFAULT_PROFILE;
-    const run = drawSwarmRun(seed, profile);
+    const run = generateSwarmRun(seed, profile);
     expect(parseRun(run).ok).toBe(true);
     expect(scenarioProblems(run.scenario)).toEqual([]);
-    expect(drawSwarmRun(seed, profile)).toEqual(run);
+    expect(generateSwarmRun(seed, profile)).toEqual(run);
     for (const { name } of applicableProperties(run.scenario).properties) given.add(name);
   }
   // Random runs never enable Dynamo's `reportsStaleness` option (reads report their staleness), so add a run that does.
-  const aged = drawSwarmRun(1, {
+  const aged = generateSwarmRun(1, {
     ...DEFAULT_PROFILE,
     modes: ['ap'],
     places: 3,
@@ -127,8 +127,8 @@ test('the random run generator makes valid runs that together exercise every cor
   });
   for (const { scenario } of [
     aged,
-    drawSwarmRun(1, SERIAL_PROFILE),
-    ...ON_BLOCKS.map((profile) => drawSwarmRun(1, profile)),
+    generateSwarmRun(1, PAXOS_PROFILE),
+    ...ON_BLOCKS.map((profile) => generateSwarmRun(1, profile)),
   ])
     for (const { name } of applicableProperties(scenario).properties) given.add(name);
   expect([...given].toSorted()).toEqual(SWARM_PROPERTIES.map(({ name }) => name).toSorted());
@@ -138,7 +138,7 @@ test('reads are checked for freshness only when read and write quorums overlap a
   // True if the freshness check applies when reads and writes use `level`. The fixed settings below are chosen so that
   // they do not disable that check.
   const applies = (dynamo: DynamoScenarioSettings, level: ConsistencyLevelName): boolean => {
-    const { scenario } = drawSwarmRun(1, {
+    const { scenario } = generateSwarmRun(1, {
       ...DEFAULT_PROFILE,
       modes: ['tunable'],
       clocks: false,

@@ -1,7 +1,7 @@
 /** Checks that dropping, delaying or duplicating single messages violates no property. */
 import { expect, test, vi } from 'vitest';
 import { NO_FAULT_WEIGHTS } from '../../../../src/engine/bugs/bug.ts';
-import { drawSwarmRun } from '../../../../src/tools/model/swarm/draw.ts';
+import { generateSwarmRun } from '../../../../src/tools/model/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../../../src/engine/bugs/profile.ts';
 import type { RandomRunProfile } from '../../../../src/engine/bugs/profile.ts';
 import { checkSwarmSeed } from '../../../../src/tools/model/swarm/swarm.ts';
@@ -16,7 +16,7 @@ const MESSAGE_FAULTS: RandomRunProfile = { ...DEFAULT_PROFILE, touches: 200 };
 test(`no correctness property is violated in ${SEEDS} random runs, each with 200 faults that target a single message`, () => {
   const caught = Array.from({ length: SEEDS }, (_, i) => checkSwarmSeed(i + 1, MESSAGE_FAULTS));
   expect(caught.flatMap((one) => (one ? [[one.seed, one.property]] : []))).toEqual([]);
-  const simulation = simulated(drawSwarmRun(1, MESSAGE_FAULTS), 45_000_000);
+  const simulation = simulated(generateSwarmRun(1, MESSAGE_FAULTS), 45_000_000);
   // More than 30 of the 200 faults must affect a message. `inVain` lists the faults that matched no message.
   expect(simulation.faults.messages?.inVain.length).toBeLessThan(170);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { textAfterMove, textWithRealTime } from '../../../../src/tools/model/textbook/edit.ts';
+import { textAfterMove, withRealTimeSetting } from '../../../../src/tools/model/textbook/edit.ts';
 import { explainTextbookProblem } from '../../../../src/tools/model/textbook/examples.ts';
 import type { TextbookProblem } from '../../../../src/tools/model/textbook/parse.ts';
 import { en } from '../../../../src/ui/text/textbook/en.ts';
@@ -32,9 +32,9 @@ test('a move keeps comments, initial values, open writes and the choice of real 
 });
 
 test('switching real time off and on again restores the text', () => {
-  const untimed = textWithRealTime('P1: w(x,1)', false);
+  const untimed = withRealTimeSetting('P1: w(x,1)', false);
   expect(parsed(untimed).isTimed).toBe(false);
-  expect(textWithRealTime(untimed, true)).toBe('P1: w(x,1)');
+  expect(withRealTimeSetting(untimed, true)).toBe('P1: w(x,1)');
 });
 
 test.each(Object.keys(en.problems) as TextbookProblem['kind'][])(

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../../../../src/engine/dice.ts';
-import { operationsOf } from '../../../../src/engine/history/recorded.ts';
+import { recordedOperationsOf } from '../../../../src/engine/history/recorded.ts';
 import {
   initialValueOf,
   precedes,
@@ -127,7 +127,7 @@ test('a drawn history keeps its operations and their order, in print and for the
     expect(listed(byProcess(again))).toEqual(listed(byProcess(history)));
     expect(orderOf(byProcess(again))).toEqual(orderOf(byProcess(history)));
     expect(again.initial).toEqual(history.initial);
-    const recorded = operationsOf(recordedHistoryOf(history, '').events);
+    const recorded = recordedOperationsOf(recordedHistoryOf(history, '').events);
     expect(recorded.flatMap((a) => recorded.map((b) => a.end < b.call))).toEqual(orderOf(history));
   }
 });

@@ -4,13 +4,13 @@ import { useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { expect, test, vi } from 'vitest';
 import { Dropdown } from '../../../../src/ui/kit/popup/dropdown.tsx';
-import { usePopup } from '../../../../src/ui/kit/popup/use-popup.ts';
+import { usePopupDismissal } from '../../../../src/ui/kit/popup/use-popup.ts';
 import { get } from '../../shell/user.ts';
 
 function Menu({ name, children }: { readonly name: string; readonly children: ReactNode }) {
   const [isOpen, setOpen] = useState(false);
   const popup = useRef<HTMLDivElement>(null);
-  usePopup(popup, { isOpen, initialFocus: 'first-button', onClose: () => setOpen(false) });
+  usePopupDismissal(popup, { isOpen, initialFocus: 'first-button', onClose: () => setOpen(false) });
   return (
     <>
       <button type="button" onClick={() => setOpen(true)}>

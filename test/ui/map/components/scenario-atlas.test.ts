@@ -4,7 +4,7 @@ import { india } from '../../../../src/engine/scenario/library/india.ts';
 import { mumbai } from '../../../../src/engine/scenario/library/mumbai.ts';
 import type { Scenario } from '../../../../src/library.ts';
 import { isAroundMumbai, isBuiltInMumbaiTopology } from '../../../../src/ui/wording/map-choice.ts';
-import { buildCityAtlas } from '../../../../src/ui/map/components/scenario-atlas.ts';
+import { buildMumbaiAtlas } from '../../../../src/ui/map/components/scenario-atlas.ts';
 import { buildMapModel } from '../../../../src/ui/map/run/map-model.ts';
 import { initialState, initialSummary } from '../../../../src/app/run/initial.ts';
 import { DEFAULT_PREFERENCES } from '../../../../src/app/persistence/saved.ts';
@@ -34,7 +34,7 @@ const scenarioWith = (
 
 const layoutOf = (scenario: Scenario) =>
   layOutMap(
-    buildCityAtlas(scenario),
+    buildMumbaiAtlas(scenario),
     SIZE,
     scenario.hosts.map(({ id }) => ({ host: id, name: id, shortName: id, value: '600' })),
   );
@@ -85,7 +85,7 @@ describe('the map geometry of a scenario', () => {
 
   it('reuses the hand-drawn geometry of known sites and links', () => {
     const subset = { ...mumbai, fibres: mumbai.fibres.slice(1) };
-    const atlas = buildCityAtlas(subset);
+    const atlas = buildMumbaiAtlas(subset);
     expect(atlas.cables).toEqual(MUMBAI_ATLAS.cables.slice(1));
     expect(atlas.signs).toEqual(MUMBAI_ATLAS.signs);
     const texts = subset.hosts.map(({ id }) => ({
@@ -117,7 +117,7 @@ describe('the map geometry of a scenario', () => {
       const ids = places.map(([id]) => id);
       const fibres = ids.slice(1).map((id) => [`to-${id}`, ids[0]!, id] as const);
       const atlas = {
-        ...buildCityAtlas(scenarioWith(places, fibres, ids)),
+        ...buildMumbaiAtlas(scenarioWith(places, fibres, ids)),
         landRings: [],
         lakes: [],
       };
@@ -147,7 +147,7 @@ describe('the map geometry of a scenario', () => {
       hosts: [...mumbai.hosts, { id: 'pune', site: 'pune' }],
     };
     expect(isAroundMumbai(own)).toBe(true);
-    const atlas = buildCityAtlas(own);
+    const atlas = buildMumbaiAtlas(own);
     expect(atlas.offMapDistancesKm).toEqual({ pune: 115 });
     const layout = layoutOf(own);
     const home = layoutOf(mumbai);

@@ -2,7 +2,7 @@ import { render } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import type { DisplayValue } from '../../../../src/engine/internal.ts';
 import { MUMBAI_ATLAS } from '../../../../src/ui/map/atlas/mumbai.ts';
-import { displayValueText, replicaLabelValueText } from '../../../../src/ui/kit/value-text.ts';
+import { displayValueText, signValueText } from '../../../../src/ui/kit/value-text.ts';
 import { MapStage } from '../../../../src/ui/map/components/map-stage.tsx';
 import { loadRewording } from '../../../../src/ui/text/datatypes/page/index.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../../../src/ui/text/load.ts';
@@ -19,7 +19,7 @@ test.each(LANGUAGE_CHOICES)(
       ['text', page('')],
     ] as const) {
       const words = (await loadRewording(id))(await loadWords(id), kind);
-      expect(replicaLabelValueText(words, shown, 0)).toBe(empty);
+      expect(signValueText(words, shown, 0)).toBe(empty);
       expect(displayValueText(words, shown, 0)).toBe(empty);
     }
   },
@@ -27,7 +27,7 @@ test.each(LANGUAGE_CHOICES)(
 
 test('a value too long for a replica’s map label is cut at a word boundary and marked as shortened', async () => {
   const words = (await loadRewording('en'))(await loadWords('en'), 'list');
-  const labelOf = (shown: DisplayValue) => replicaLabelValueText(words, shown, 1);
+  const labelOf = (shown: DisplayValue) => signValueText(words, shown, 1);
   expect(labelOf(list('diyas', 'lamps'))).toBe('diyas, lamps');
   expect(labelOf(list('diyas', 'lamps', 'rangoli'))).toBe('rangoli +2');
   expect(labelOf(page('Meera brings sweets. Kabir brings lamps. '))).toBe('Meera… Kabir…');

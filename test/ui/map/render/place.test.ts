@@ -40,14 +40,14 @@ import { loadWords } from '../../../../src/ui/text/load.ts';
 import type { StoryMapSettings } from '../../../../src/ui/kit/screen.ts';
 import { MUMBAI_ATLAS } from '../../../../src/ui/map/atlas/mumbai.ts';
 import { buildCountryAtlas } from '../../../../src/ui/map/components/country-atlas.ts';
-import { buildCityAtlas } from '../../../../src/ui/map/components/scenario-atlas.ts';
+import { buildMumbaiAtlas } from '../../../../src/ui/map/components/scenario-atlas.ts';
 import { layoutKindFor } from '../../../../src/ui/map/render/layout.ts';
 import { WHOLE_MAP_VIEW, zoomedView } from '../../../../src/ui/map/render/view.ts';
 import { zoomedLayout } from '../../../../src/ui/map/render/zoomed.ts';
 
 import { clientReplyTags } from '../../../../src/course/figure/pin-tags.ts';
 import { loadFigureText } from '../../../../src/course/figure/text/load.ts';
-import { blockTags } from '../../../../src/ui/map/run/block-tags.ts';
+import { blockchainBadges } from '../../../../src/ui/map/run/block-tags.ts';
 import { longestQueueOfSign } from '../../../../src/ui/map/run/data-tags.ts';
 import { buildMapModel } from '../../../../src/ui/map/run/map-model.ts';
 import {
@@ -55,7 +55,7 @@ import {
   adaptSignToService,
 } from '../../../../src/ui/map/run/service-signs.ts';
 import { trafficTags } from '../../../../src/ui/map/run/traffic-tags.ts';
-import { faultTags, linkFaultTokens } from '../../../../src/ui/faults/map-marks.tsx';
+import { faultTags, fibreFaultCssTokens } from '../../../../src/ui/faults/map-marks.tsx';
 import { demoClientIds } from '../../../../src/course/systems/story/story-order.ts';
 import { withSystemNames } from '../../../../src/ui/systems/system-names.ts';
 import { faultTextContext } from '../../../../src/ui/wording/fault-text-context.ts';
@@ -66,7 +66,7 @@ import {
 } from '../../../../src/ui/wording/map-choice.ts';
 import { needsFlowWords } from '../../../../src/ui/wording/use-flows.ts';
 import { captureFrame } from '../../../../src/worker/run/picture.ts';
-import { takeSummary } from '../../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../../src/worker/run/summary.ts';
 import { displayedDataOf, withFocus } from '../../../../src/worker/shared/focus.ts';
 import type { State } from '../../../../src/app/state/state.ts';
 import { SECOND, runOf, valueOf } from '../../../engine/runs.ts';
@@ -134,14 +134,14 @@ type Language = 'en' | 'hi';
 function atlasFor(scenario: Scenario) {
   if (isBuiltInMumbaiTopology(scenario)) return MUMBAI_ATLAS;
   return (
-    isAcrossIndia(scenario) && !isAroundMumbai(scenario) ? buildCountryAtlas : buildCityAtlas
+    isAcrossIndia(scenario) && !isAroundMumbai(scenario) ? buildCountryAtlas : buildMumbaiAtlas
   )(scenario);
 }
 
 function stateAt(simulation: Simulation, { run, at, shown, guided = null }: Moment) {
   simulation.runUntil(at);
   const scenario = withFocus(simulation.scenario, shown);
-  const summary = takeSummary(simulation, scenario);
+  const summary = summarizeRun(simulation, scenario);
   const mode = simulation.mode(displayedDataOf(scenario).service);
   const state = {
     ...initialState(DEFAULT_PREFERENCES, false),
@@ -190,7 +190,7 @@ async function mapOf(
     : usual.sideLabels;
   const cables = usual.cables.map((cable, i) => ({
     ...cable,
-    faultKeywords: linkFaultTokens(summary, scenario.fibres[i]!),
+    faultKeywords: fibreFaultCssTokens(summary, scenario.fibres[i]!),
   }));
   const model = { ...usual, sideLabels, cables };
   const fitted = storyMap?.fitAtlas?.(atlas, scenario) ?? atlas;
@@ -215,7 +215,12 @@ async function mapOf(
       state,
       model.signs,
       new Map(queues),
-      blockTags(await loadBlockWords(language), summary, model.signs, isSmall || storyMap !== null),
+      blockchainBadges(
+        await loadBlockWords(language),
+        summary,
+        model.signs,
+        isSmall || storyMap !== null,
+      ),
     ),
   ];
   return { layout, model, tags };

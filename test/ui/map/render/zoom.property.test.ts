@@ -26,7 +26,7 @@ import type { MapViewTransform } from '../../../../src/ui/map/render/view.ts';
 import { misplacedNodes } from '../misplaced-nodes.ts';
 import {
   moveLabelsWithView,
-  panIntoViewport,
+  panNeededToReveal,
   applyViewTransform,
   visibleCablePosition,
   zoomedLayout,
@@ -281,7 +281,7 @@ describe('keyboard focus on a zoomed map', () => {
       const layout = zoomedLayout(whole, view);
       const rect = layout.signs.find((sign) => sign.host === host)?.rect;
       if (!rect) throw new Error('the replica has no label');
-      const off = panIntoViewport(layout, rect);
+      const off = panNeededToReveal(layout, rect);
       const next = off ? pannedView(view, off.x / layout.width, off.y / layout.height) : view;
       const now = zoomedLayout(whole, next).signs.find((sign) => sign.host === host)?.rect;
       const frame = inflateRect({ x: 0, y: 0, width: whole.width, height: whole.height }, 0.01);

@@ -7,13 +7,13 @@ import { OPENING_SEED } from '../../../../src/app/run/first-run.ts';
 import { initialState } from '../../../../src/app/run/initial.ts';
 import { displayValueText } from '../../../../src/ui/kit/value-text.ts';
 import { buildMapModel } from '../../../../src/ui/map/run/map-model.ts';
-import type { MapState } from '../../../../src/ui/map/run/map-model.ts';
+import type { MapModelInput } from '../../../../src/ui/map/run/map-model.ts';
 import { loadRewording } from '../../../../src/ui/text/datatypes/page/index.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../../../src/ui/text/load.ts';
 import type { Language } from '../../../../src/ui/text/load.ts';
 import { personInitial } from '../../../../src/ui/text/names.ts';
 import { captureFrame } from '../../../../src/worker/run/picture.ts';
-import { takeSummary } from '../../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../../src/worker/run/summary.ts';
 import { SECOND, simulated } from '../../../engine/runs.ts';
 
 /** Returns each host's map label, `seconds` into the trains' partitioned run. */
@@ -21,12 +21,12 @@ async function signsAt(
   strategy: string,
   seconds: number,
   language: Language = 'en',
-  story: Partial<MapState> = {},
+  story: Partial<MapModelInput> = {},
 ) {
   const run = partitionedTrains(strategy);
   const simulation = simulated(run, seconds * SECOND);
   const { scenario } = simulation;
-  const summary = takeSummary(simulation);
+  const summary = summarizeRun(simulation);
   const words = (await loadRewording(language))(await loadWords(language), 'minutes');
   const state = {
     ...initialState(DEFAULT_PREFERENCES, false),
@@ -96,7 +96,7 @@ test('under bounded staleness, both sides of a partition answer locally until th
   const simulation = createSimulation(run);
   const statementsAt = (seconds: number) => {
     simulation.runUntil(seconds * SECOND);
-    return takeSummary(simulation).groups.map(({ ability }) => ability);
+    return summarizeRun(simulation).groups.map(({ ability }) => ability);
   };
   expect(statementsAt(27)).toEqual(['answers-alone', 'answers-alone']);
   expect(statementsAt(32)).toEqual(['cannot-decide', 'cannot-decide']);
@@ -145,7 +145,7 @@ test.each([
   const { run, at } = planDemo({ system, demo, text, scenario: 'bank', seed: OPENING_SEED })
     .steps[1]!;
   const simulation = simulated(run, at);
-  const summary = takeSummary(simulation);
+  const summary = summarizeRun(simulation);
   const storyMap = { clients: [], leaderName: 'primary' };
   const state = {
     ...initialState(DEFAULT_PREFERENCES, false),

@@ -10,7 +10,7 @@ import { createCustomerOutcomeLookup } from '../../../../src/ui/map/run/customer
 import { judgedResultIcon, phoneAnswer } from '../../../../src/ui/wording/phone-answer.ts';
 import { operationResultText } from '../../../../src/ui/wording/phone-text.ts';
 import type { PhoneState, RunSummary } from '../../../../src/worker/shared/summary-types.ts';
-import { takeSummary } from '../../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../../src/worker/run/summary.ts';
 import {
   ISLAND,
   SECOND,
@@ -60,7 +60,7 @@ test('the customers and the phones agree with each other and with the engine’s
       const { scenario } = simulation;
       for (let time = ms(2900); time < 10 * SECOND; time += ms(1700)) {
         simulation.runUntil(time);
-        const summary = takeSummary(simulation);
+        const summary = summarizeRun(simulation);
         const drawnAs = createCustomerOutcomeLookup({ scenario, summary });
         const { judge } = createRequestJudge(simulation);
         const ended = simulation.history
@@ -96,7 +96,7 @@ function phonesAt(time: number) {
     pay(5 * SECOND, 'ravi', 30),
     check(14 * SECOND, 'ravi'),
   ].toSorted((a, b) => a.at - b.at);
-  return takeSummary(simulated(runOf({ mode: 'ap', interventions }), time * SECOND));
+  return summarizeRun(simulated(runOf({ mode: 'ap', interventions }), time * SECOND));
 }
 
 test('Ravi’s phone follows a partition: right, overtaken, paid from a stale balance, then agreed', () => {
@@ -133,7 +133,7 @@ test('after a double debit the phone, the map and the meter all say that the bal
     3 * SECOND,
   );
   const { scenario } = simulation;
-  const summary = { ...takeSummary(simulation), expectedBalance: { least: 700, most: 700 } };
+  const summary = { ...summarizeRun(simulation), expectedBalance: { least: 700, most: 700 } };
   const phone = summary.phones[1]!;
   expect(answerOf(phone, summary.expectedBalance)).toMatchObject({
     tone: 'agreed',

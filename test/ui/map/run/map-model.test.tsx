@@ -11,7 +11,7 @@ import { rupees } from '../../../../src/ui/text/format.ts';
 import { loadLegendWords } from '../../../../src/ui/map/run/text/load.ts';
 import { LANGUAGE_CHOICES } from '../../../../src/ui/text/load.ts';
 import { captureFrame } from '../../../../src/worker/run/picture.ts';
-import { takeSummary } from '../../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../../src/worker/run/summary.ts';
 import { find, get, press } from '../../shell/user.ts';
 import { compileLessonStep } from '../../../../src/course/lesson/lesson-steps.ts';
 import type { App } from '../../../../src/app/state/app.ts';
@@ -164,7 +164,7 @@ test('after the leader crashes, the map marks the replica that asks for votes', 
   const badges = new Set<string>();
   while (simulation.now < 3e6) {
     simulation.runUntil(simulation.now + 10_000);
-    const summary = takeSummary(simulation);
+    const summary = summarizeRun(simulation);
     const { signs } = buildMapModel(
       en,
       { ...state, summary },

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { Intervention } from '../../../../src/library.ts';
 import { createSimulation } from '../../../../src/engine/run/create.ts';
 import {
-  MUMBAI_CABLES,
+  MUMBAI_FIBRE_IDS,
   bankScenario,
 } from '../../../../src/course/content/systems/bank/scenario.ts';
 import {
@@ -21,9 +21,9 @@ import { buildCountryAtlas } from '../../../../src/ui/map/components/country-atl
 import { useMapLayout } from '../../../../src/ui/map/components/map-selectors.ts';
 import { buildMapModel } from '../../../../src/ui/map/run/map-model.ts';
 import { withReplicationStatus } from '../../../../src/ui/map/run/replication-signs.ts';
-import { captionText } from '../../../../src/ui/wording/run-caption.ts';
+import { currentCaption } from '../../../../src/ui/wording/run-caption.ts';
 import { sideName } from '../../../../src/ui/wording/sides.ts';
-import { takeSummary } from '../../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../../src/worker/run/summary.ts';
 import { runOf, simulated } from '../../../engine/runs.ts';
 
 const NOW = 6_500_000;
@@ -32,7 +32,7 @@ const cut = (...fibres: string[]): Intervention => ({ kind: 'cut', at: 2_500_000
 function pageAfter(...interventions: Intervention[]) {
   const run = runOf({ scenario: edgeScenario, interventions });
   const simulation = simulated(run, NOW);
-  const summary = takeSummary(simulation);
+  const summary = summarizeRun(simulation);
   const first = initialState(DEFAULT_PREFERENCES, false);
   const state = {
     ...first,
@@ -105,10 +105,10 @@ test('a lagging follower’s label shows “<0.1 s” instead of rounding its la
 });
 
 test('with a single Raft voter, each side of a partition is labelled as having or lacking the primary', () => {
-  const run = runOf({ scenario: bankScenario, interventions: [cut(...MUMBAI_CABLES)] });
+  const run = runOf({ scenario: bankScenario, interventions: [cut(...MUMBAI_FIBRE_IDS)] });
   const simulation = createSimulation(run);
   simulation.runUntil(3_000_000);
-  const summary = takeSummary(simulation);
+  const summary = summarizeRun(simulation);
   const state = { ...initialState(DEFAULT_PREFERENCES, false), scenario: bankScenario, summary };
   const { sideLabels } = buildMapModel(en, state, [], false);
   expect(
@@ -123,11 +123,11 @@ test('with a single Raft voter, each side of a partition is labelled as having o
 
 test('when a service with follower reads is partitioned, the caption says that local reads may be stale', () => {
   const { state } = pageAfter(cut(...EDGE_SITE_PARTITION.fibres));
-  expect(captionText(en, state).main).toMatch(
+  expect(currentCaption(en, state).main).toMatch(
     /Writes need a majority; local reads may be stale\.$/,
   );
   for (const words of [hiLatn, hi])
-    expect(captionText(words, state).main).toContain('local read stale');
+    expect(currentCaption(words, state).main).toContain('local read stale');
 });
 
 test('a partition side with many sites is named by its first site and a count of the rest', () => {

@@ -6,7 +6,7 @@ import { en } from '../../../../src/ui/text/en.ts';
 import { createFrameSource } from '../../../../src/ui/map/run/frame-source.ts';
 import { timeoutRingsOf } from '../../../../src/ui/map/run/rings.ts';
 import { captureFrame } from '../../../../src/worker/run/picture.ts';
-import { takeSummary } from '../../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../../src/worker/run/summary.ts';
 import { openingAt } from '../../../app/guided.ts';
 import { appAt, modelOf, show } from '../paused-map.tsx';
 
@@ -25,7 +25,7 @@ function* watch(start: Paused, until: number, step: number): Generator<Paused> {
   const { simulation, state } = start;
   while (simulation.now < until) {
     simulation.runUntil(simulation.now + step);
-    const summary = takeSummary(simulation);
+    const summary = summarizeRun(simulation);
     yield { ...start, state: { ...state, summary }, frame: captureFrame(simulation) };
   }
 }

@@ -11,7 +11,10 @@ import type {
 import { CALL_NOTES, DYNAMO_NOTES, RAFT_NOTES } from '../../../trace/notes.ts';
 import { mumbai } from '../../../../src/engine/scenario/library/mumbai.ts';
 import { compareDefaults } from '../../../../src/app/run/as-shipped.ts';
-import { FEED_KINDS, feedKindOf } from '../../../../src/playground/inspect/messages/kinds.ts';
+import {
+  EVENT_LOG_CATEGORIES,
+  eventLogCategoryOf,
+} from '../../../../src/playground/inspect/messages/kinds.ts';
 import type { EventLogTextContext } from '../../../../src/ui/wording/parts.ts';
 import { createHostLookup } from '../../../../src/ui/wording/places.ts';
 import { logEventSentence } from '../../../../src/ui/wording/sentence.ts';
@@ -135,7 +138,7 @@ describe.each(contexts)('event-log sentences in language %s', (language, context
     for (const why of REASONS[kind] ?? ['']) {
       const line = sample(kind, why);
       expectSentence(logEventSentence(context, line));
-      expect(FEED_KINDS).toContain(feedKindOf(line));
+      expect(EVENT_LOG_CATEGORIES).toContain(eventLogCategoryOf(line));
     }
   });
 

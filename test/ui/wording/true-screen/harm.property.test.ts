@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { State } from '../../../../src/app/state/state.ts';
 import type { Intervention, Micros, Run } from '../../../../src/library.ts';
 import { storyBannerText } from '../../../../src/playground/share/story/banner.ts';
-import { attributeHarms } from '../../../../src/playground/share/story/harm.ts';
+import { harmsWithCauses } from '../../../../src/playground/share/story/harm.ts';
 import { planStory } from '../../../../src/playground/share/story/plan.ts';
 import { en as text } from '../../../../src/playground/share/story/text/en.ts';
 import { fragmentOf, isShown, openAppHarness } from '../../../app/app-harness.ts';
@@ -111,7 +111,7 @@ test(
       const run = { ...drawn.run, interventions };
       const time = (interventions.length + 1) * 4 * SECOND;
       const about = JSON.stringify(run);
-      const harms = attributeHarms(endOf(run, time)).filter(({ kind }) => kind === 'failed');
+      const harms = harmsWithCauses(endOf(run, time)).filter(({ kind }) => kind === 'failed');
       const failures = failuresOf(run, time);
       const blamed = (fits: (kinds: string[]) => boolean) =>
         harms.reduce(

@@ -11,7 +11,10 @@ import { showsWrongBalanceOnPhone } from '../../../../src/ui/wording/expected-ba
 import { sharePercentText } from '../../../../src/ui/wording/figures.ts';
 import { latencyLineText } from '../../../../src/ui/wording/latency-line.ts';
 import { cableSlowdownOf } from '../../../../src/ui/wording/map-choice.ts';
-import { availabilityMeter, consistencyMeter } from '../../../../src/ui/wording/meters.ts';
+import {
+  availabilityMeterContent,
+  consistencyMeterContent,
+} from '../../../../src/ui/wording/meters.ts';
 import { verdictsOf } from '../../../../src/ui/wording/outcomes.ts';
 import { captionOfRun } from '../../../../src/ui/wording/run-caption.ts';
 import { metricsOf } from '../../../../src/worker/shared/metrics.ts';
@@ -25,8 +28,8 @@ export function readingsOf({
   const metrics = metricsOf(summary);
   const run = { words, text: labels, scenario, metrics, mode };
   return {
-    availability: availabilityMeter(run),
-    consistency: consistencyMeter(run, {
+    availability: availabilityMeterContent(run),
+    consistency: consistencyMeterContent(run, {
       verdicts: verdictsOf(words, scenario, metrics, metrics.live.judged),
       expectedBalance: summary.expectedBalance,
       isPhoneWrong: showsWrongBalanceOnPhone(summary),

@@ -18,7 +18,7 @@ import {
 import { en as text } from '../../../../src/playground/what-if/r-and-w/text/en.ts';
 import { en } from '../../../../src/ui/text/en.ts';
 import { createQuorumReplayTask } from '../../../../src/worker/run/quorum-cells.ts';
-import { takeSummary } from '../../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../../src/worker/run/summary.ts';
 import { onLayout } from '../../../engine/layouts.ts';
 import { ISLAND, SECOND, partition, simulated } from '../../../engine/runs.ts';
 import { sized } from '../../../tiers.ts';
@@ -62,7 +62,7 @@ const medianOf = (records) =>
 /** Returns true if the run answered every request of its window, and 0 wrongly. */
 function expectTrueCell({ read, write, cell, verdict, pressed }, until) {
   const simulation = simulated(pressed, until);
-  const { outcomes, reads, medians } = takeSummary(simulation);
+  const { outcomes, reads, medians } = summarizeRun(simulation);
   const { window, anomalies, availability } = outcomes;
   expect(cell).toMatchObject({
     window,

@@ -12,7 +12,7 @@ import type {
   Intervention,
   Run,
   Scenario,
-  ScoreboardRow,
+  ScoreboardColumn,
   SystemRecord,
 } from '../../../../src/engine/internal.ts';
 import type { SeededRandom } from '../../../../src/engine/dice.ts';
@@ -29,7 +29,7 @@ export interface Strategy {
 }
 
 export interface Table {
-  readonly columns: readonly ScoreboardRow[];
+  readonly columns: readonly ScoreboardColumn[];
   readonly strategies: readonly Strategy[];
 }
 

@@ -5,9 +5,9 @@ import type { State } from '../../../../src/app/state/state.ts';
 import type { Scenario, Simulation, SystemText } from '../../../../src/engine/internal.ts';
 import { en } from '../../../../src/ui/text/en.ts';
 import { en as text } from '../../../../src/ui/text/flows/en.ts';
-import { captionText } from '../../../../src/ui/wording/run-caption.ts';
+import { currentCaption } from '../../../../src/ui/wording/run-caption.ts';
 import { flowCaption } from '../../../../src/ui/wording/flow-text.ts';
-import { takeSummary } from '../../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../../src/worker/run/summary.ts';
 import { displayedDataOf, withFocus } from '../../../../src/worker/shared/focus.ts';
 
 export function stateOf(simulation: Simulation, view: Scenario['shown']): State {
@@ -16,7 +16,7 @@ export function stateOf(simulation: Simulation, view: Scenario['shown']): State 
     ...initialState(DEFAULT_PREFERENCES, false),
     guided: null,
     scenario,
-    summary: takeSummary(simulation, scenario),
+    summary: summarizeRun(simulation, scenario),
     mode: displayedDataOf(scenario).settings.mode,
     run: simulation.run,
     playhead: simulation.now,
@@ -31,6 +31,6 @@ export function shownCaption(
 ): string[] {
   const { scenario, summary } = state;
   const ofFlow = flowCaption({ words: en, text, systemText, scenario }, summary, undefined);
-  const { main, secondLine } = captionText(en, state, isSystem);
+  const { main, secondLine } = currentCaption(en, state, isSystem);
   return ofFlow ? [ofFlow] : [main, secondLine ?? ''];
 }

@@ -14,7 +14,7 @@ import { otherModeText } from '../../../../src/ui/wording/other-mode-text.ts';
 import { verdictsOf } from '../../../../src/ui/wording/outcomes.ts';
 import { captionOfRun } from '../../../../src/ui/wording/run-caption.ts';
 import { measureMetrics } from '../../../../src/worker/run/run-figures.ts';
-import { takeSummary } from '../../../../src/worker/run/summary.ts';
+import { summarizeRun } from '../../../../src/worker/run/summary.ts';
 import { metricsOf } from '../../../../src/worker/shared/metrics.ts';
 import { ISLAND, SECOND, ms, simulated } from '../../../engine/runs.ts';
 import { sized } from '../../../tiers.ts';
@@ -197,7 +197,7 @@ function judge({ run, other, lastActionAt }: Play) {
     ...initialState(DEFAULT_PREFERENCES, false),
     guided: null,
     scenario: simulation.scenario,
-    summary: takeSummary(simulation),
+    summary: summarizeRun(simulation),
     mode: simulation.run.mode!,
     run: simulation.run,
     playhead,

@@ -2,7 +2,7 @@
 import { parseTextbookHistory } from '../../../../src/tools/model.ts';
 import type { TextbookHistory } from '../../../../src/tools/model.ts';
 import { fitHistoryToBoard, searchHistory } from '../../../../src/whiteboard/model.ts';
-import type { HistorySystem, HistorySearchResult } from '../../../../src/whiteboard/model.ts';
+import type { ReplicationSystem, HistorySearchResult } from '../../../../src/whiteboard/model.ts';
 import type { HistorySearchInput } from '../../../../src/whiteboard/model/history/search.ts';
 
 export function typed(...lines: readonly string[]): TextbookHistory {
@@ -19,7 +19,7 @@ export function fitted(history: TextbookHistory) {
 
 export const answerOf = (
   history: TextbookHistory,
-  system: HistorySystem,
+  system: ReplicationSystem,
   more: Partial<HistorySearchInput> = {},
 ) =>
   [...searchHistory({ target: fitted(history).target, system, ...more })].at(

@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { textbookKeysOf, precedes, operationValueOf } from '../../../../src/tools/model.ts';
 import type { TextbookHistory } from '../../../../src/tools/model.ts';
 import { decodeLink } from '../../../../src/formats/link/link.ts';
-import { linkTo } from '../../../../src/formats/link/link-to.ts';
+import { linkFragmentForRun } from '../../../../src/formats/link/link-to.ts';
 import {
   boardFromRun,
   emptyBoard,
@@ -12,7 +12,7 @@ import {
 } from '../../../../src/whiteboard/model.ts';
 import type {
   BoardAction,
-  HistorySystem,
+  ReplicationSystem,
   HistorySearchResult,
   TargetHistory,
 } from '../../../../src/whiteboard/model.ts';
@@ -36,7 +36,7 @@ export function expectReplay(history: TextbookHistory, answer: HistorySearchResu
   if (answer.kind !== 'yes') throw new Error(`the answer is ${answer.kind}`);
   const played = replayActions(emptyBoard(answer.settings), answer.actions);
   const run = withLabels(played.board.run, fitted(history).labels);
-  const link = decodeLink(linkTo({ run, until: played.board.simulation.now })!);
+  const link = decodeLink(linkFragmentForRun({ run, until: played.board.simulation.now })!);
   if (!link.ok) throw new Error('the link cannot be read');
   const { board, skipped } = boardFromRun(link.value.run)!;
   expect(played.skipped + skipped).toBe(0);
@@ -69,7 +69,7 @@ export function expectReplay(history: TextbookHistory, answer: HistorySearchResu
   }
 }
 
-const boardFor = (target: TargetHistory, system: HistorySystem) =>
+const boardFor = (target: TargetHistory, system: ReplicationSystem) =>
   emptyBoard({ ...SYSTEM_TRAITS[system].settings, clients: target.length });
 
 interface PlainOptions {
@@ -82,7 +82,7 @@ interface PlainOptions {
 /** Tries every order of requests and deliveries on the simulator itself. It merges no states and skips no message. */
 export function plainlyPossible(
   target: TargetHistory,
-  system: HistorySystem,
+  system: ReplicationSystem,
   options: PlainOptions = {},
 ): boolean {
   const { holdsReplies = true, isSticky = false, first = [] } = options;
@@ -142,7 +142,7 @@ export function plainlyPossible(
 }
 
 /** Uses the steps of "Find a violation", which also hold replies back. It is for quorums, whose clients choose no replica. */
-export function possibleWithHeldReplies(target: TargetHistory, system: HistorySystem): boolean {
+export function possibleWithHeldReplies(target: TargetHistory, system: ReplicationSystem): boolean {
   const requests = target.flatMap((own, client) =>
     own.map((operation) => toRequestAction(operation, client, undefined)),
   );

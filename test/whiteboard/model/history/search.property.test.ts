@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { SECOND } from '../../../../src/engine/model.ts';
 import { checkTextbookHistoryModels } from '../../../../src/tools/model.ts';
 import type { TextbookHistory, TextbookOperation } from '../../../../src/tools/model.ts';
-import { HISTORY_SYSTEMS } from '../../../../src/whiteboard/model.ts';
+import { REPLICATION_SYSTEMS } from '../../../../src/whiteboard/model.ts';
 import { findLegalOrder } from '../../../../src/whiteboard/model/history/legal-order.ts';
 import { findReadOfUnwrittenValue } from '../../../../src/whiteboard/model/history/target.ts';
 import { forAll } from '../../../for-all.ts';
@@ -62,7 +62,7 @@ test(
     const yeses = new Set<string>();
     await fc.assert(
       fc.property(fc.oneof(histories(8), searched(5)), allowed, (history, allows) => {
-        for (const system of HISTORY_SYSTEMS) {
+        for (const system of REPLICATION_SYSTEMS) {
           const answer = answerOf(history, system, { allows, maxStates: 5000 });
           if (answer.kind !== 'yes') continue;
           expectReplay(history, answer);
@@ -71,7 +71,7 @@ test(
       }),
       { numRuns: sized(12, 300) },
     );
-    expect(yeses.size).toBe(HISTORY_SYSTEMS.length);
+    expect(yeses.size).toBe(REPLICATION_SYSTEMS.length);
   },
   SLOW,
 );

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import {
-  HISTORY_SYSTEMS,
+  REPLICATION_SYSTEMS,
   fitHistoryToBoard,
   searchHistory,
 } from '../../../../src/whiteboard/model.ts';
@@ -13,15 +13,15 @@ const SLOW = 120_000;
 
 /** The answers of AP, the primary, quorums without and with read repair, and Raft. Each "yes" is replayed. */
 function kindsFor(history: TextbookHistory): HistorySearchResult['kind'][] {
-  return HISTORY_SYSTEMS.map((system) => {
+  return REPLICATION_SYSTEMS.map((system) => {
     const answer = answerOf(history, system);
     if (answer.kind === 'yes') expectReplay(history, answer);
     return answer.kind;
   });
 }
 
-const ALL_YES = HISTORY_SYSTEMS.map(() => 'yes');
-const ALL_NO = HISTORY_SYSTEMS.map(() => 'no');
+const ALL_YES = REPLICATION_SYSTEMS.map(() => 'yes');
+const ALL_NO = REPLICATION_SYSTEMS.map(() => 'no');
 const OVERWRITTEN = typed('P1: W(x)a', 'P2:       W(x)b', 'P3:             R(x)a');
 
 test.each([
@@ -137,7 +137,7 @@ test('without real time, only each process’s own order counts', () => {
 
 test('no system returns a value that nobody writes', () => {
   const history = typed('P1: W(x)a W(y)b', 'P2:       R(x)b');
-  for (const system of HISTORY_SYSTEMS)
+  for (const system of REPLICATION_SYSTEMS)
     expect(answerOf(history, system)).toMatchObject({ kind: 'no', basis: 'unwritten', read: 2 });
 });
 

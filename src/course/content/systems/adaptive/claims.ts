@@ -7,7 +7,7 @@ import type { SystemVariant } from '../../../../engine/systems/system.ts';
 import {
   PEAK_END,
   HOST_PAIRS_FROM_DELHI,
-  INTERCITY_CABLES,
+  INTERCITY_FIBRE_IDS,
   PEAK_START,
   BASE_CLIENT_COUNT,
   SHOPPERS,
@@ -87,7 +87,7 @@ const MIXED_LEVELS = [
 ];
 
 const STORM: Intervention[] = [
-  { kind: 'storm', at: FAULT, fibres: INTERCITY_CABLES, duration: HALF_MINUTE },
+  { kind: 'storm', at: FAULT, fibres: INTERCITY_FIBRE_IDS, duration: HALF_MINUTE },
 ];
 const ONE_WAY: Intervention[] = [{ kind: 'block', at: FAULT, pairs: HOST_PAIRS_FROM_DELHI }];
 const DATAGRAMS = { path: 'transport', value: 'datagram' };

@@ -1,5 +1,5 @@
 import { ms } from '../../../../engine/scenario/common.ts';
-import { ideallyZero } from '../../../../engine/systems/controls.ts';
+import { ideallyZeroColumn } from '../../../../engine/systems/controls.ts';
 import type { SystemControls } from '../../../../engine/systems/controls.ts';
 import { adaptiveScenario, policySetting } from './scenario.ts';
 
@@ -26,7 +26,7 @@ export const PAGE_CONTROLS: SystemControls = {
   ],
   views: [{ service: 'shop', key: 'price', amounts: [400, 600] }],
   scoreboard: ['needless', 'late', 'blind', 'oscillating'].map((name) => ({
-    ...ideallyZero(name),
+    ...ideallyZeroColumn(name),
     related: ['changes'],
   })),
 };

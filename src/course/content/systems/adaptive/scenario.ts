@@ -117,4 +117,4 @@ export const adaptiveScenario: Scenario = {
   },
 };
 
-export const INTERCITY_CABLES = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
+export const INTERCITY_FIBRE_IDS = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];

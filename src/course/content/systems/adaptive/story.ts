@@ -1,10 +1,10 @@
 import type { Mechanism } from '../../../../engine/mechanism/types.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { ideallyZero } from '../../../../engine/systems/controls.ts';
+import { ideallyZeroColumn } from '../../../../engine/systems/controls.ts';
 import {
   withLastStepAt,
-  captionWhen,
+  captionStepWhen,
   predictionFor,
   predictionBeforeDemo,
 } from '../../../../engine/systems/story.ts';
@@ -14,7 +14,7 @@ import { HOST_PAIRS_FROM_DELHI } from './scenario.ts';
 
 const WITHOUT_POLICY = { strategy: 'quorum' };
 
-export const DEMO_METRICS: Readings = {
+export const DEMO_READINGS: Readings = {
   'quorum-answered': { ...READINGS.answered, ...WITHOUT_POLICY },
   'quorum-stale': { ...READINGS.stale, ...WITHOUT_POLICY },
   unanswered: { measure: 'unanswered', unit: 'count' },
@@ -112,29 +112,29 @@ export const STORY: SystemStory = {
   nextSystem: 'monsoon-2023',
   boards: [],
   chapters: [
-    { id: 'peak', columns: ['unanswered', 'stale'].map(ideallyZero) },
-    { id: 'one-way', columns: ['unanswered-in-fault', 'stale'].map(ideallyZero) },
+    { id: 'peak', columns: ['unanswered', 'stale'].map(ideallyZeroColumn) },
+    { id: 'one-way', columns: ['unanswered-in-fault', 'stale'].map(ideallyZeroColumn) },
   ],
   demos: [
-    peak('quorum', 'quorum', captionWhen('demo.quorum.2', ['unanswered', '>=', 100])),
-    peak('one', 'one', captionWhen('demo.one.2', ['stale', '>=', 1])),
+    peak('quorum', 'quorum', captionStepWhen('demo.quorum.2', ['unanswered', '>=', 100])),
+    peak('one', 'one', captionStepWhen('demo.one.2', ['stale', '>=', 1])),
     peak(
       'peak',
       'by-load',
-      captionWhen('demo.peak.2', ['mumbai-changes', '>=', 3]),
-      captionWhen('demo.peak.3', ['mumbai-lately', 'is', 1], ['delhi-changes', 'is', 0]),
+      captionStepWhen('demo.peak.2', ['mumbai-changes', '>=', 3]),
+      captionStepWhen('demo.peak.3', ['mumbai-lately', 'is', 1], ['delhi-changes', 'is', 0]),
     ),
     oneWay(
       'blind',
       'by-silence',
-      captionWhen('demo.blind.2', ['changes', '>=', 6]),
-      captionWhen('demo.blind.3', ['delhi-unanswered', '>=', 100], ['delhi-changes', 'is', 0]),
+      captionStepWhen('demo.blind.2', ['changes', '>=', 6]),
+      captionStepWhen('demo.blind.3', ['delhi-unanswered', '>=', 100], ['delhi-changes', 'is', 0]),
     ),
     oneWay(
       'late',
       'by-lateness',
-      captionWhen('demo.late.2', ['delhi-changes', '>=', 3]),
-      captionWhen('demo.late.3', ['delhi-lately', 'is', 1], ['stale', '>=', 10]),
+      captionStepWhen('demo.late.2', ['delhi-changes', '>=', 3]),
+      captionStepWhen('demo.late.3', ['delhi-lately', 'is', 1], ['stale', '>=', 10]),
     ),
   ],
   endings: [{ if: [['changes', '>=', 1]], caption: 'end.changes' }, { caption: 'end.no-change' }],

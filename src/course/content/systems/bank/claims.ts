@@ -6,7 +6,7 @@ import type { Claim, SystemVariant } from '../../../../engine/systems/system.ts'
 import {
   CUSTOMERS,
   JOINT_ACCOUNT_KEY,
-  MUMBAI_CABLES,
+  MUMBAI_FIBRE_IDS,
   ACCOUNTS_SERVICE,
   failoverAfterSeconds,
 } from './scenario.ts';
@@ -20,8 +20,8 @@ const SITE_LOST: Intervention[] = [
   { kind: 'restart', at: seconds(50), host },
 ];
 const cutUntil = (end: number): Intervention[] => [
-  { kind: 'cut', at: seconds(10), fibres: MUMBAI_CABLES },
-  { kind: 'heal', at: seconds(end), fibres: MUMBAI_CABLES },
+  { kind: 'cut', at: seconds(10), fibres: MUMBAI_FIBRE_IDS },
+  { kind: 'heal', at: seconds(end), fibres: MUMBAI_FIBRE_IDS },
 ];
 const switchover = (at: number, to: string): Intervention => ({
   kind: 'transfer',

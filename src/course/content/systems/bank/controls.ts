@@ -1,5 +1,5 @@
 import { SECOND } from '../../../../engine/model.ts';
-import { mustBeZero } from '../../../../engine/systems/controls.ts';
+import { mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
 import type { SystemControls } from '../../../../engine/systems/controls.ts';
 import { JOINT_ACCOUNT_KEY, ACCOUNTS_SERVICE, failoverAfterSeconds } from './scenario.ts';
 
@@ -18,10 +18,10 @@ export const PAGE_CONTROLS: SystemControls = {
   ],
   views: [{ service: ACCOUNTS_SERVICE, key: JOINT_ACCOUNT_KEY, amounts: [500, 100] }],
   scoreboard: [
-    mustBeZero('lost', 'lag'),
+    mustBeZeroColumn('lost', 'lag'),
     { reading: 'rpo' },
     { reading: 'rto', related: ['rto-mumbai', 'unanswered'] },
-    mustBeZero('split-brain'),
+    mustBeZeroColumn('split-brain'),
   ],
   grid: {
     rows: STRATEGIES,

@@ -23,7 +23,7 @@ const SITES = [
 const ALL = SITES.map(({ id }) => id);
 const BOTH = ['mumbai', 'hyderabad'];
 
-export const MUMBAI_CABLES = ['mumbai-hyderabad', 'mumbai-bengaluru'];
+export const MUMBAI_FIBRE_IDS = ['mumbai-hyderabad', 'mumbai-bengaluru'];
 
 const link = (a: string, b: string, millis: number) =>
   uniformLatencyFibre(`${a}-${b}`, a, b, ms(millis - 0.5), ms(millis + 0.5));
@@ -130,7 +130,7 @@ export const bankScenario: Scenario = {
     { ...person('ravi', 'hyderabad'), key: JOINT_ACCOUNT_KEY },
     ...CUSTOMERS,
   ],
-  cuts: [{ id: 'mumbai-alone', fibres: MUMBAI_CABLES, groups: [] }],
+  cuts: [{ id: 'mumbai-alone', fibres: MUMBAI_FIBRE_IDS, groups: [] }],
   timeline: [],
   invariants: [...DEFAULT_INVARIANTS, { name: 'nothing-lost', guaranteedIn: ['sync', 'majority'] }],
   strategies: {

@@ -1,14 +1,14 @@
 import { SECOND } from '../../../../engine/model.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
+import { ideallyZeroColumn, mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
 import {
-  captionWhen,
+  captionStepWhen,
   predictionFor,
   predictionBeforeDemo,
 } from '../../../../engine/systems/story.ts';
 import type { DemoAction, SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
-import { JOINT_ACCOUNT_KEY, MUMBAI_CABLES } from './scenario.ts';
+import { JOINT_ACCOUNT_KEY, MUMBAI_FIBRE_IDS } from './scenario.ts';
 
 const FROM = 5 * SECOND;
 /**
@@ -17,7 +17,7 @@ const FROM = 5 * SECOND;
  */
 const FAULT_DELAY = ms(500);
 
-export const DEMO_METRICS: Readings = {
+export const DEMO_READINGS: Readings = {
   'at-risk': { measure: 'atRisk', unit: 'count' },
   'joint-payments': { measure: 'ok', manual: true, unit: 'count' },
   reopened: { measure: 'ok', site: 'hyderabad', from: FROM + FAULT_DELAY, unit: 'count' },
@@ -45,13 +45,13 @@ const failover = (id: string): Demo =>
     // committed.
     { after: FAULT_DELAY - ms(10), caption: `demo.${id}.1` },
     { after: FAULT_DELAY, action: { kind: 'crash', host: 'mumbai' }, caption: 'say.crash' },
-    captionWhen(`demo.${id}.3`, ['reopened', '>=', 20]),
+    captionStepWhen(`demo.${id}.3`, ['reopened', '>=', 20]),
   ]);
 
 const partition = (id: string, strategy: string, ...more: DemoStep[]): Demo => ({
   ...demo(id, strategy, [
-    { after: FAULT_DELAY, action: { kind: 'cut', fibres: MUMBAI_CABLES }, caption: 'say.cut' },
-    captionWhen(`demo.${id}.2`, ['reopened', '>=', 1]),
+    { after: FAULT_DELAY, action: { kind: 'cut', fibres: MUMBAI_FIBRE_IDS }, caption: 'say.cut' },
+    captionStepWhen(`demo.${id}.2`, ['reopened', '>=', 1]),
     { after: 10 * SECOND, action: pays('asha') },
     { wait: ms(500), action: pays('ravi') },
     // Delay the caption until the follower's label on the map also shows Ravi's payment.
@@ -91,7 +91,7 @@ export const STORY: SystemStory = {
     {
       id: 'crash',
       columns: [
-        mustBeZero('lost', 'rpo'),
+        mustBeZeroColumn('lost', 'rpo'),
         { reading: 'rto', goal: ['rto', '<=', 2000] },
         { reading: 'median', goal: ['median', '<=', 20] },
       ],
@@ -99,8 +99,8 @@ export const STORY: SystemStory = {
     {
       id: 'cut',
       columns: [
-        mustBeZero('lost', 'split-brain'),
-        ideallyZero('rto-mumbai'),
+        mustBeZeroColumn('lost', 'split-brain'),
+        ideallyZeroColumn('rto-mumbai'),
         { reading: 'rto', goal: ['rto', '<=', 2000] },
       ],
     },
@@ -112,7 +112,7 @@ export const STORY: SystemStory = {
       'split-brain',
       'async',
       { action: { kind: 'repair' } },
-      captionWhen('say.repair', ['at-risk', 'is', 0]),
+      captionStepWhen('say.repair', ['at-risk', 'is', 0]),
     ),
     { ...partition('majority', 'majority'), omit: [] },
   ],

@@ -1,7 +1,7 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { claimBuilderFor } from '../../../../engine/systems/system.ts';
 import type { SystemVariant } from '../../../../engine/systems/system.ts';
-import { MERGED_STOCK_SETTINGS, timeIntoSale, retryOnceSettings } from './scenario.ts';
+import { MERGED_STOCK_SETTINGS, timeAfterSaleOpens, retryOnceSettings } from './scenario.ts';
 
 /**
  * Scenario variants. In `new-id`, a customer retries a payment under a new id. `remedies` applies two independent
@@ -14,8 +14,8 @@ export const SCENARIO_VARIANTS: Record<string, SystemVariant> = {
 
 const pay = (from: number, to: number) => ({
   service: 'pay',
-  from: timeIntoSale(from),
-  to: timeIntoSale(to),
+  from: timeAfterSaleOpens(from),
+  to: timeAfterSaleOpens(to),
 });
 const share = (from: number, to: number) =>
   ({ measure: 'availability', ...pay(from, to), unit: 'share' }) as const;
@@ -41,7 +41,7 @@ const claimBuilder = (strategy: string, variant: string | null, until: number) =
   const claim = claimBuilderFor<typeof READINGS>({ strategy, ...(variant && { variant }) });
   const name = variant ? `${strategy}-${variant}` : strategy;
   return (reading: keyof typeof READINGS, range: Parameters<typeof claim>[2]) =>
-    claim(`${name}-${reading}`, reading, range, { at: timeIntoSale(until) });
+    claim(`${name}-${reading}`, reading, range, { at: timeAfterSaleOpens(until) });
 };
 
 /**

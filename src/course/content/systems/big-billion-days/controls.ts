@@ -1,10 +1,14 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
-import { ideallyZero, mustBeZero, onOffSlider } from '../../../../engine/systems/controls.ts';
+import {
+  ideallyZeroColumn,
+  mustBeZeroColumn,
+  onOffSlider,
+} from '../../../../engine/systems/controls.ts';
 import type { SystemControls } from '../../../../engine/systems/controls.ts';
 import { MERGED_STOCK_SETTINGS, INITIAL_STOCK, retryOnceSettings } from './scenario.ts';
 
 /** The scoreboard's metrics. `price` is the assumed value or cost, in rupees, of each item counted. */
-export const SCOREBOARD_METRICS: Readings = {
+export const SCOREBOARD_READINGS: Readings = {
   paid: { measure: 'ok', service: 'pay', operation: 'write', unit: 'count', price: 250 },
   untold: { measure: 'posted', service: 'pay', outcome: 'unknown', unit: 'count', price: 200 },
   // The number of items oversold. It is the larger of two figures: how far the confirmed sales
@@ -41,8 +45,8 @@ export const PAGE_CONTROLS: SystemControls = {
   ],
   scoreboard: [
     { reading: 'paid', related: ['waiting'] },
-    ideallyZero('untold'),
-    mustBeZero('charged-twice'),
-    mustBeZero('oversold', 'promised', 'left'),
+    ideallyZeroColumn('untold'),
+    mustBeZeroColumn('charged-twice'),
+    mustBeZeroColumn('oversold', 'promised', 'left'),
   ],
 };

@@ -19,7 +19,7 @@ import type {
  * Returns the simulated time `count` seconds after the sale opens. The sale opens 30 s into the
  * run.
  */
-export const timeIntoSale = (count: number): Micros => ms(30_000 + count * 1000);
+export const timeAfterSaleOpens = (count: number): Micros => ms(30_000 + count * 1000);
 
 /** The number of items in stock when the sale opens. */
 export const INITIAL_STOCK = 2500;
@@ -58,7 +58,7 @@ const customers = (name: string, of: string, keyOf: (n: number) => string, amoun
     ...client(`${name}-${n}`, of, CITIES[n % CITIES.length]!),
     workload: {
       kind: 'open-loop',
-      start: n <= REGULARS ? ms(2000) : timeIntoSale(0),
+      start: n <= REGULARS ? ms(2000) : timeAfterSaleOpens(0),
       gapMin: ms(900),
       gapMax: ms(1100),
       keys: [keyOf(n)],
@@ -87,7 +87,7 @@ const by = 'operator';
 export const bigBillionDaysScenario: Scenario = {
   version: 1,
   name: 'big-billion-days',
-  duration: timeIntoSale(210),
+  duration: timeAfterSaleOpens(210),
   detectionDelay: ms(200),
   sites: INDIA_SITES.filter(({ id }) => CITIES.includes(id)).flatMap((city) => [
     city,
@@ -122,14 +122,28 @@ export const bigBillionDaysScenario: Scenario = {
   shown: { service: 'pay', key: 'account-0' },
   cuts: [{ id: 'delhi-off', fibres: ['mumbai-delhi', 'delhi-bengaluru'], groups: [] }],
   timeline: [
-    { id: 'stock-to-ap', by, kind: 'switch', at: timeIntoSale(15), service: 'stock', mode: 'ap' },
-    { id: 'pay-to-ap', by, kind: 'switch', at: timeIntoSale(60), service: 'pay', mode: 'ap' },
-    { id: 'pay-to-cp', by, kind: 'switch', at: timeIntoSale(120), service: 'pay', mode: 'cp' },
+    {
+      id: 'stock-to-ap',
+      by,
+      kind: 'switch',
+      at: timeAfterSaleOpens(15),
+      service: 'stock',
+      mode: 'ap',
+    },
+    { id: 'pay-to-ap', by, kind: 'switch', at: timeAfterSaleOpens(60), service: 'pay', mode: 'ap' },
+    {
+      id: 'pay-to-cp',
+      by,
+      kind: 'switch',
+      at: timeAfterSaleOpens(120),
+      service: 'pay',
+      mode: 'cp',
+    },
     {
       id: 'room',
       by,
       kind: 'set',
-      at: timeIntoSale(180),
+      at: timeAfterSaleOpens(180),
       path: 'waitingRoom.rate',
       value: ROOM_RATE,
     },
@@ -139,7 +153,7 @@ export const bigBillionDaysScenario: Scenario = {
     'hands-off': setEventsOff(true, ...SWITCHES, 'room'),
     'room-first': [
       ...setEventsOff(true, ...SWITCHES),
-      { path: 'timeline.room.at', value: timeIntoSale(5) },
+      { path: 'timeline.room.at', value: timeAfterSaleOpens(5) },
     ],
   },
 };

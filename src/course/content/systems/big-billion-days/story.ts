@@ -1,14 +1,18 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { withLastStepAt, captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
+import { ideallyZeroColumn, mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
+import {
+  withLastStepAt,
+  captionStepWhen,
+  predictionFor,
+} from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
-import { timeIntoSale, retryOnceSettings } from './scenario.ts';
+import { timeAfterSaleOpens, retryOnceSettings } from './scenario.ts';
 
 const recentAvailability = (service: string) =>
   ({ measure: 'availability', service, last: ms(10_000), unit: 'share' }) as const;
 
-export const DEMO_METRICS: Readings = {
+export const DEMO_READINGS: Readings = {
   'stock-lately': recentAvailability('stock'),
   'pay-lately': recentAvailability('pay'),
   'buyers-unanswered': { measure: 'unanswered', service: 'stock', unit: 'count' },
@@ -23,7 +27,7 @@ export const DEMO_METRICS: Readings = {
 const atOpening = (decision: string): DemoStep => ({
   action: {
     kind: 'settings',
-    settings: [{ path: `timeline.${decision}.at`, value: timeIntoSale(0) }],
+    settings: [{ path: `timeline.${decision}.at`, value: timeAfterSaleOpens(0) }],
   },
 });
 
@@ -34,7 +38,7 @@ const atOpening = (decision: string): DemoStep => ({
 const rush = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy,
-  from: timeIntoSale(0),
+  from: timeAfterSaleOpens(0),
   ...(id === 'stock' && {
     boards: ['mumbai', 'delhi', 'bengaluru'].map((city) => `stock-${city}`),
   }),
@@ -48,12 +52,12 @@ const retry = (id: string, requestId: 'new' | 'same', result: DemoStep): Demo =>
   id,
   chapter: 'retry',
   strategy: 'hands-off',
-  from: timeIntoSale(0),
+  from: timeAfterSaleOpens(0),
   view: { service: 'pay', key: 'account-1' },
   mechanism: { view: 'queue', id: 'retry', repeatedDebits: true, total: 1400 },
   steps: [
     { action: { kind: 'settings', settings: retryOnceSettings(requestId) }, caption: 'say.pay' },
-    captionWhen('say.untold', ['untold', '>=', 10]),
+    captionStepWhen('say.untold', ['untold', '>=', 10]),
     { ...result, after: ms(10_000) },
   ],
   endings: [{ caption: `end.${id}` }],
@@ -79,14 +83,18 @@ export const STORY: SystemStory = {
     {
       id: 'rush',
       columns: [
-        ideallyZero('buyers-unanswered'),
-        mustBeZero('oversold', 'promised', 'left'),
-        ideallyZero('buyers-waiting'),
+        ideallyZeroColumn('buyers-unanswered'),
+        mustBeZeroColumn('oversold', 'promised', 'left'),
+        ideallyZeroColumn('buyers-waiting'),
       ],
     },
     {
       id: 'retry',
-      columns: [{ reading: 'paid' }, mustBeZero('charged-twice'), ideallyZero('untold')],
+      columns: [
+        { reading: 'paid' },
+        mustBeZeroColumn('charged-twice'),
+        ideallyZeroColumn('untold'),
+      ],
     },
   ],
   demos: [
@@ -94,28 +102,28 @@ export const STORY: SystemStory = {
       'hands-off',
       'hands-off',
       { caption: 'demo.hands-off.1' },
-      captionWhen('demo.hands-off.2', ['buyers-unanswered', '>=', 100]),
-      captionWhen('demo.hands-off.3', ['buyers-timed-out', '>=', 500]),
+      captionStepWhen('demo.hands-off.2', ['buyers-unanswered', '>=', 100]),
+      captionStepWhen('demo.hands-off.3', ['buyers-timed-out', '>=', 500]),
     ),
     rush(
       'stock',
       'story',
       { ...atOpening('stock-to-ap'), caption: 'demo.stock.1' },
-      captionWhen('demo.stock.2', ['promised', '>=', 1000], ['left', '>=', 1600]),
-      captionWhen('demo.stock.3', ['oversold', '>=', 1]),
+      captionStepWhen('demo.stock.2', ['promised', '>=', 1000], ['left', '>=', 1600]),
+      captionStepWhen('demo.stock.3', ['oversold', '>=', 1]),
     ),
     rush(
       'room-first',
       'room-first',
       { ...atOpening('room'), caption: 'demo.room-first.1' },
-      captionWhen('demo.room-first.2', ['promised', '>=', 300]),
-      captionWhen('demo.room-first.3', ['buyers-waiting', '>=', 2000]),
+      captionStepWhen('demo.room-first.2', ['promised', '>=', 300]),
+      captionStepWhen('demo.room-first.3', ['buyers-waiting', '>=', 2000]),
     ),
-    retry('again', 'new', captionWhen('demo.again.3', ['charged-twice', '>=', 10])),
+    retry('again', 'new', captionStepWhen('demo.again.3', ['charged-twice', '>=', 10])),
     retry(
       'same-id',
       'same',
-      captionWhen('demo.same-id.3', ['untold', '>=', 30], ['charged-twice', 'is', 0]),
+      captionStepWhen('demo.same-id.3', ['untold', '>=', 30], ['charged-twice', 'is', 0]),
     ),
   ],
   endings: [

@@ -1,4 +1,4 @@
-import { mustBeZero, onOffSlider } from '../../../../engine/systems/controls.ts';
+import { mustBeZeroColumn, onOffSlider } from '../../../../engine/systems/controls.ts';
 import type { SystemControls } from '../../../../engine/systems/controls.ts';
 import { GRID_MEASUREMENT_TIME, PARTITION_IDS } from './claims.ts';
 import { BACKGROUND_PAYMENT_SETTINGS, CONSISTENCY_LEVEL_IDS } from './scenario.ts';
@@ -9,8 +9,8 @@ export const PAGE_CONTROLS: SystemControls = {
   scoreboard: [
     { reading: 'mumbai-answered', goal: ['mumbai-answered', '>=', 0.95] },
     { reading: 'delhi-answered', goal: ['delhi-answered', '>=', 0.95] },
-    mustBeZero('double-spends'),
-    mustBeZero('never-debited'),
+    mustBeZeroColumn('double-spends'),
+    mustBeZeroColumn('never-debited'),
   ],
   grid: {
     rows: CONSISTENCY_LEVEL_IDS,

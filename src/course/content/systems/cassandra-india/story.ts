@@ -2,8 +2,8 @@ import type { ReadingCondition } from '../../../../engine/reading/conditions.ts'
 import type { Mechanism } from '../../../../engine/mechanism/types.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
+import { ideallyZeroColumn, mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
+import { captionStepWhen, predictionFor } from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
 import { READINGS } from './claims.ts';
 import { fibresOfCut, walletWrite } from './scenario.ts';
@@ -12,7 +12,7 @@ const payments = { operation: 'write', change: 'pay', key: 'wallet' } as const;
 const paid = { measure: 'amount', ...payments, outcome: 'ok' } as const;
 const doubleSpendsAt = (strategy: string) => ({ ...READINGS['double-spends'], strategy });
 
-export const DEMO_METRICS: Readings = {
+export const DEMO_READINGS: Readings = {
   'quorum-double-spends': doubleSpendsAt('quorum'),
   'serial-double-spends': doubleSpendsAt('serial'),
   'local-serial-double-spends': doubleSpendsAt('local-serial'),
@@ -67,12 +67,12 @@ const withDelhiCutOff = (strategy: string, ...result: ReadingCondition[]): Demo 
       caption: `demo.cut-${strategy}.1`,
     },
     ...bothPay(ms(1000)),
-    { wait: ms(500), ...captionWhen(`demo.cut-${strategy}.3`, ...result) },
+    { wait: ms(500), ...captionStepWhen(`demo.cut-${strategy}.3`, ...result) },
   ],
   endings: [{ caption: `end.cut-${strategy}` }],
 });
 
-const BALANCE = [{ reading: 'paid' }, mustBeZero('double-spends')];
+const BALANCE = [{ reading: 'paid' }, mustBeZeroColumn('double-spends')];
 
 const PREDICTION = predictionFor(
   'quorum',
@@ -112,17 +112,17 @@ export const STORY: SystemStory = {
       id: 'race',
       columns: [...BALANCE, { reading: 'longest-wait', goal: ['longest-wait', '<=', 200] }],
     },
-    { id: 'cut', columns: [...BALANCE, ideallyZero('unanswered')] },
+    { id: 'cut', columns: [...BALANCE, ideallyZeroColumn('unanswered')] },
   ],
   demos: [
-    race('quorum', ms(46), captionWhen('demo.quorum.3', BOTH_PAID), {
+    race('quorum', ms(46), captionStepWhen('demo.quorum.3', BOTH_PAID), {
       wait: ms(200),
-      ...captionWhen('say.overwritten', ['never-debited', '>=', 1]),
+      ...captionStepWhen('say.overwritten', ['never-debited', '>=', 1]),
     }),
-    race('serial', ms(46), captionWhen('demo.serial.3', ONE_PAID, ['declined', '>=', 1])),
-    race('local-serial', ms(3), captionWhen('demo.local-serial.3', BOTH_PAID), {
+    race('serial', ms(46), captionStepWhen('demo.serial.3', ONE_PAID, ['declined', '>=', 1])),
+    race('local-serial', ms(3), captionStepWhen('demo.local-serial.3', BOTH_PAID), {
       wait: ms(200),
-      ...captionWhen('say.overwritten', ['never-debited', '>=', 1]),
+      ...captionStepWhen('say.overwritten', ['never-debited', '>=', 1]),
     }),
     withDelhiCutOff('all', ['unanswered', '>=', 2]),
     withDelhiCutOff('local-quorum', BOTH_PAID),

@@ -37,7 +37,7 @@ export const metresTravelledIn = (time: Reading): NamedReading => ({
  * Returns a metric for the distance, in metres, by which a rider's displayed position lags behind
  * the real one. The metric takes the given percentile over the selected reads.
  */
-export const positionLagMetric = (percentile: number, filter: OperationFilter) =>
+export const positionLagReading = (percentile: number, filter: OperationFilter) =>
   metresTravelledIn({ measure: 'valueAge', percentile, ...filter });
 
 const asha = { client: RIDER_TRACK.watcher };
@@ -59,15 +59,15 @@ const inRain = { from: ms(40_000) };
  * these names.
  */
 export const READINGS = {
-  median: positionLagMetric(50, asha),
-  worst: positionLagMetric(100, asha),
+  median: positionLagReading(50, asha),
+  worst: positionLagReading(100, asha),
   back: metresTravelledIn({ measure: 'largestDrop', ...asha }),
   leap: metresTravelledIn({ measure: 'largestRise', ...asha, from: HEAL_EVENT.at }),
   standstill: { measure: 'longestUnchanged', ...asha, unit: 'ms' },
   refused: { measure: 'unanswered', ...asha, unit: 'count' },
-  'calm-median': positionLagMetric(50, calm),
-  'calm-worst': positionLagMetric(100, calm),
-  'cut-worst': positionLagMetric(100, inCut),
+  'calm-median': positionLagReading(50, calm),
+  'calm-worst': positionLagReading(100, calm),
+  'cut-worst': positionLagReading(100, inCut),
   availability: { measure: 'availability', operation: 'read', unit: 'share' },
   'cut-off-reads': { measure: 'requests', operation: 'read', ...cutOff, unit: 'count' },
   'cut-off-answers': { measure: 'ok', ...cutOff, unit: 'count' },
@@ -75,10 +75,10 @@ export const READINGS = {
   // report from the isolated site Andheri, and their positions are read at the site Vashi.
   'cut-off-riders': metresTravelledIn({ measure: 'largestRise', ...cutOff, site: 'vashi' }),
   'healed-standstill': { measure: 'longestUnchanged', ...asha, from: HEAL_EVENT.at, unit: 'ms' },
-  'healed-worst': positionLagMetric(100, { ...asha, from: HEAL_EVENT.at + ms(7000) }),
+  'healed-worst': positionLagReading(100, { ...asha, from: HEAL_EVENT.at + ms(7000) }),
   'all-back': metresTravelledIn({ measure: 'largestDrop' }),
-  'rain-median': positionLagMetric(50, inRain),
-  'rain-worst': positionLagMetric(100, inRain),
+  'rain-median': positionLagReading(50, inRain),
+  'rain-worst': positionLagReading(100, inRain),
   'rain-writes': {
     measure: 'requests',
     operation: 'write',

@@ -1,4 +1,4 @@
-import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
+import { ideallyZeroColumn, mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
 import type { SystemControls } from '../../../../engine/systems/controls.ts';
 import { RIDER_TRACK, sendIntervalSettings } from './scenario.ts';
 
@@ -16,7 +16,7 @@ export const PAGE_CONTROLS: SystemControls = {
   ],
   scoreboard: [
     { reading: 'worst', related: ['median'] },
-    mustBeZero('back', 'standstill'),
-    ideallyZero('refused'),
+    mustBeZeroColumn('back', 'standstill'),
+    ideallyZeroColumn('refused'),
   ],
 };

@@ -2,7 +2,7 @@ import type { SystemRecord } from '../../../../engine/systems/system.ts';
 import { EXPECTED_RESULTS, READINGS, SCENARIO_VARIANTS } from './claims.ts';
 import { PAGE_CONTROLS } from './controls.ts';
 import { RIDER_TRACK, deliveryScenario } from './scenario.ts';
-import { STORY, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
+import { STORY, DEMO_READINGS, DEMO_VARIANTS } from './story.ts';
 
 export const DELIVERY_SYSTEM: SystemRecord = {
   scenario: deliveryScenario,
@@ -10,7 +10,7 @@ export const DELIVERY_SYSTEM: SystemRecord = {
   mechanism: { view: 'values' },
   track: RIDER_TRACK,
   variants: { ...SCENARIO_VARIANTS, ...DEMO_VARIANTS },
-  readings: { ...READINGS, ...DEMO_METRICS },
+  readings: { ...READINGS, ...DEMO_READINGS },
   claims: EXPECTED_RESULTS,
   ...PAGE_CONTROLS,
   ...STORY,

@@ -1,10 +1,10 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
+import { ideallyZeroColumn, mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
+import { captionStepWhen, predictionFor } from '../../../../engine/systems/story.ts';
 import type { DemoAction, SystemStory, Demo } from '../../../../engine/systems/story.ts';
 import type { SystemVariant } from '../../../../engine/systems/system.ts';
-import { positionLagMetric, metresTravelledIn } from './claims.ts';
+import { positionLagReading, metresTravelledIn } from './claims.ts';
 import {
   PARTITION_EVENT,
   REPLICA_SWITCH_EVENT,
@@ -16,7 +16,7 @@ import {
 
 const asha = { client: RIDER_TRACK.watcher };
 
-export const DEMO_METRICS: Readings = {
+export const DEMO_READINGS: Readings = {
   'stale-reads': { measure: 'staleReads', ...asha, unit: 'count' },
   // A position is stored as the time at which the rider was there. So the current time minus the
   // last value read is the age of the displayed position.
@@ -27,7 +27,7 @@ export const DEMO_METRICS: Readings = {
       { measure: 'lastRead', ...asha },
     ],
   }),
-  'behind-in-cut': positionLagMetric(100, { ...asha, from: 'partition', to: 'heal' }),
+  'behind-in-cut': positionLagReading(100, { ...asha, from: 'partition', to: 'heal' }),
   'reads-in-cut': { measure: 'requests', ...asha, from: 'partition', unit: 'count' },
   'reads-after-repair': { measure: 'requests', ...asha, from: 'heal', unit: 'count' },
 };
@@ -54,8 +54,8 @@ const partition = (id: string, strategy: string, symptom: string): Demo => ({
   from: ms(12_000),
   steps: [
     { action: cut, caption: 'say.cut' },
-    captionWhen(`demo.${id}.2`, [symptom, '>=', 2]),
-    captionWhen(`demo.${id}.3`, ['reads-in-cut', '>=', 10]),
+    captionStepWhen(`demo.${id}.2`, [symptom, '>=', 2]),
+    captionStepWhen(`demo.${id}.3`, ['reads-in-cut', '>=', 10]),
   ],
   endings: [{ caption: `end.${id}` }],
 });
@@ -79,10 +79,10 @@ const skewedClock = (id: string): Demo => ({
     },
     {
       after: REPLICA_SWITCH_EVENT.at - PARTITION_EVENT.at,
-      ...captionWhen(`demo.${id}.2`, ['behind-now', '<=', 40]),
+      ...captionStepWhen(`demo.${id}.2`, ['behind-now', '<=', 40]),
     },
     { after: HEAL_EVENT.at - PARTITION_EVENT.at, action: { kind: 'repair' } },
-    captionWhen(`demo.${id}.3`, ['reads-after-repair', '>=', 2]),
+    captionStepWhen(`demo.${id}.3`, ['reads-after-repair', '>=', 2]),
   ],
   endings: [{ caption: `end.${id}` }],
 });
@@ -109,12 +109,15 @@ export const STORY: SystemStory = {
   nextSystem: 'whatsapp',
   boards: ['bkc', 'andheri'],
   chapters: [
-    { id: 'cut', columns: [BEHIND, ideallyZero('stale-reads'), ideallyZero('refused')] },
+    {
+      id: 'cut',
+      columns: [BEHIND, ideallyZeroColumn('stale-reads'), ideallyZeroColumn('refused')],
+    },
     {
       id: 'clock',
       columns: [
         { reading: 'behind-in-cut', goal: ['behind-in-cut', '<=', 40] },
-        mustBeZero('back'),
+        mustBeZeroColumn('back'),
         BEHIND,
       ],
     },

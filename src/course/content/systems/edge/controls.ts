@@ -1,6 +1,6 @@
 import { ms } from '../../../../engine/scenario/common.ts';
-import { mustBeZero, onOffSlider } from '../../../../engine/systems/controls.ts';
-import type { SystemControls, ScoreboardRow } from '../../../../engine/systems/controls.ts';
+import { mustBeZeroColumn, onOffSlider } from '../../../../engine/systems/controls.ts';
+import type { SystemControls, ScoreboardColumn } from '../../../../engine/systems/controls.ts';
 import {
   LIKES_LOCATION,
   PRODUCT_PAGE_LOCATION,
@@ -9,7 +9,7 @@ import {
   walletServiceSettings,
 } from './scenario.ts';
 
-const answered = (reading: string, ...related: string[]): ScoreboardRow => ({
+const answered = (reading: string, ...related: string[]): ScoreboardColumn => ({
   reading,
   goal: [reading, '>=', 1],
   ...(related.length > 0 && { related }),
@@ -35,7 +35,7 @@ export const PAGE_CONTROLS: SystemControls = {
         answered('pay-now', 'exact-now'),
         answered('bounded-now', 'stalest'),
         answered('cached-now', 'page-age'),
-        mustBeZero('wrong', 'too-old', 'lost'),
+        mustBeZeroColumn('wrong', 'too-old', 'lost'),
       ],
     },
     {

@@ -2,7 +2,7 @@ import type { SystemRecord } from '../../../../engine/systems/system.ts';
 import { EXPECTED_RESULTS, READINGS, SCENARIO_VARIANTS } from './claims.ts';
 import { PAGE_CONTROLS } from './controls.ts';
 import { edgeScenario } from './scenario.ts';
-import { STORY, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
+import { STORY, DEMO_READINGS, DEMO_VARIANTS } from './story.ts';
 
 export const EDGE_SYSTEM: SystemRecord = {
   scenario: edgeScenario,
@@ -19,7 +19,7 @@ export const EDGE_SYSTEM: SystemRecord = {
     ],
   },
   variants: { ...SCENARIO_VARIANTS, ...DEMO_VARIANTS },
-  readings: { ...READINGS, ...DEMO_METRICS },
+  readings: { ...READINGS, ...DEMO_READINGS },
   claims: EXPECTED_RESULTS,
   ...PAGE_CONTROLS,
   ...STORY,

@@ -1,7 +1,7 @@
 import type { ReadingCondition } from '../../../../engine/reading/conditions.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
+import { ideallyZeroColumn, mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
 import { predictionFor } from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
 import type { SystemVariant } from '../../../../engine/systems/system.ts';
@@ -33,7 +33,7 @@ export const DEMO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   'phones-exact': phonesOnly({ path: 'clients.asha.linearizableReads', value: true }),
 };
 
-export const DEMO_METRICS: Readings = {
+export const DEMO_READINGS: Readings = {
   'read-time': {
     measure: 'latency',
     percentile: 100,
@@ -129,11 +129,15 @@ export const STORY: SystemStory = {
   chapters: [
     {
       id: 'reads',
-      columns: [{ reading: 'read-time' }, ideallyZero('stale'), ideallyZero('refused')],
+      columns: [{ reading: 'read-time' }, ideallyZeroColumn('stale'), ideallyZeroColumn('refused')],
     },
     {
       id: 'payments',
-      columns: [{ reading: 'pay-time' }, mustBeZero('overspent'), ideallyZero('refused')],
+      columns: [
+        { reading: 'pay-time' },
+        mustBeZeroColumn('overspent'),
+        ideallyZeroColumn('refused'),
+      ],
     },
   ],
   demos: [

@@ -1,4 +1,8 @@
-import { DEFAULT_CHOICE, mustBeZero, onOffSlider } from '../../../../engine/systems/controls.ts';
+import {
+  DEFAULT_CHOICE,
+  mustBeZeroColumn,
+  onOffSlider,
+} from '../../../../engine/systems/controls.ts';
 import type { SystemControls } from '../../../../engine/systems/controls.ts';
 import { AMPLE_STOCK_SETTING, PHONE_PRICE, STOCK_LOCATION } from './scenario.ts';
 
@@ -11,7 +15,7 @@ export const PAGE_CONTROLS: SystemControls = {
       sliders: [onOffSlider('plenty', [AMPLE_STOCK_SETTING])],
       scoreboard: [
         { reading: 'sold', related: ['left', 'held', 'paid-without-order'] },
-        mustBeZero('oversold'),
+        mustBeZeroColumn('oversold'),
         { reading: 'refused', related: ['sales-missed'] },
       ],
     },
@@ -19,7 +23,7 @@ export const PAGE_CONTROLS: SystemControls = {
       service: 'cart',
       key: 'cart',
       choices: [DEFAULT_CHOICE, 'cart-lww', 'cart-siblings'],
-      scoreboard: [mustBeZero('cart-lost'), { reading: 'cart-siblings' }],
+      scoreboard: [mustBeZeroColumn('cart-lost'), { reading: 'cart-siblings' }],
     },
     {
       service: 'catalogue',

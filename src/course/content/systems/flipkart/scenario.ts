@@ -18,7 +18,7 @@ import type {
 } from '../../../../engine/scenario/types.ts';
 
 export const CITIES = ['chennai', 'hyderabad', 'mumbai'];
-export const HYDERABAD_CABLES = ['hyderabad-chennai', 'mumbai-hyderabad'];
+export const HYDERABAD_FIBRE_IDS = ['hyderabad-chennai', 'mumbai-hyderabad'];
 export const SALE_PERIOD = { from: 10 * SECOND, to: 40 * SECOND };
 export const PARTITION_PERIOD = { from: 12 * SECOND, to: 50 * SECOND };
 export const PHONE_PRICE = 15_000;
@@ -237,7 +237,7 @@ export const flipkartScenario: Scenario = {
   cuts: [
     {
       id: 'hyderabad-off',
-      fibres: HYDERABAD_CABLES,
+      fibres: HYDERABAD_FIBRE_IDS,
       groups: [
         { name: 'hyderabad', hosts: ['hyderabad'] },
         { name: 'all-others', hosts: ['chennai', 'mumbai'] },
@@ -247,11 +247,11 @@ export const flipkartScenario: Scenario = {
   timeline: [
     { ...cartEdit('asha-cart', 'add', 'toaster'), at: 2 * SECOND },
     { ...cartEdit('asha-cart', 'add', 'kettle'), at: 3 * SECOND },
-    { kind: 'cut', at: PARTITION_PERIOD.from, fibres: HYDERABAD_CABLES },
+    { kind: 'cut', at: PARTITION_PERIOD.from, fibres: HYDERABAD_FIBRE_IDS },
     { ...cartEdit('asha-cart', 'add', 'lamp'), at: 15 * SECOND },
     { ...cartEdit('ravi-cart', 'remove', 'toaster'), at: 20 * SECOND },
     { ...writeBy('seller', { kind: 'set', amount: 16_000 }), at: 25 * SECOND },
-    { kind: 'heal', at: PARTITION_PERIOD.to, fibres: HYDERABAD_CABLES },
+    { kind: 'heal', at: PARTITION_PERIOD.to, fibres: HYDERABAD_FIBRE_IDS },
   ],
   strategies: {
     'stock-cp': [{ path: 'services.stock.mode', value: 'cp' }],

@@ -1,11 +1,11 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
+import { ideallyZeroColumn, mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
+import { captionStepWhen, predictionFor } from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
-import { HYDERABAD_CABLES, SALE_PERIOD, STOCK_LOCATION, cartEdit } from './scenario.ts';
+import { HYDERABAD_FIBRE_IDS, SALE_PERIOD, STOCK_LOCATION, cartEdit } from './scenario.ts';
 
-export const DEMO_METRICS: Readings = {
+export const DEMO_READINGS: Readings = {
   'buyers-done': { measure: 'requests', service: 'checkout-*', unit: 'count' },
   'told-no': { measure: 'requests', service: 'checkout-*', outcome: 'declined', unit: 'count' },
   'sold-in-hyderabad': { measure: 'ok', service: 'checkout-hyderabad', unit: 'count' },
@@ -14,10 +14,10 @@ export const DEMO_METRICS: Readings = {
   'time-apart': { measure: 'partitionTime', unit: 'ms' },
 };
 
-const cut = { kind: 'cut', fibres: HYDERABAD_CABLES } as const;
+const cut = { kind: 'cut', fibres: HYDERABAD_FIBRE_IDS } as const;
 const repair = { kind: 'repair' } as const;
 const UNDER_AP: DemoStep = { action: { kind: 'mode', mode: 'ap' } };
-const BOTH_SELL = captionWhen(
+const BOTH_SELL = captionStepWhen(
   'say.both-sell',
   ['sold-in-hyderabad', '>=', 5],
   ['refused', 'is', 0],
@@ -39,7 +39,7 @@ const sale = (id: string, setup: readonly DemoStep[], during: DemoStep): Demo =>
     during,
     { when: [['buyers-done', 'is', 150]] },
     { wait: ms(500), action: repair },
-    captionWhen(
+    captionStepWhen(
       `demo.${id}.3`,
       ['unfinished', 'is', 0],
       ['left-in-hyderabad', 'is', 'left'],
@@ -63,7 +63,7 @@ const cart = (id: string, cartsWithLamp: number): Demo => ({
     { wait: ms(300), caption: 'say.lamp' },
     { wait: ms(700), action: cartEdit('ravi-cart', 'remove', 'toaster'), caption: 'say.toaster' },
     { wait: ms(1000), action: repair },
-    captionWhen(
+    captionStepWhen(
       `demo.${id}.3`,
       ['carts-with-toaster', 'is', 0],
       ['carts-with-lamp', 'is', cartsWithLamp],
@@ -85,12 +85,15 @@ export const STORY: SystemStory = {
   further: { chapters: ['cart'] },
   nextSystem: 'upi',
   chapters: [
-    { id: 'stock', columns: [{ reading: 'sold' }, mustBeZero('oversold'), ideallyZero('refused')] },
-    { id: 'cart', columns: [mustBeZero('cart-lost'), { reading: 'time-apart' }] },
+    {
+      id: 'stock',
+      columns: [{ reading: 'sold' }, mustBeZeroColumn('oversold'), ideallyZeroColumn('refused')],
+    },
+    { id: 'cart', columns: [mustBeZeroColumn('cart-lost'), { reading: 'time-apart' }] },
   ],
   demos: [
     sale('ap', [UNDER_AP], BOTH_SELL),
-    sale('cp', [], captionWhen('demo.cp.2', ['refused-in-hyderabad', '>=', 10])),
+    sale('cp', [], captionStepWhen('demo.cp.2', ['refused-in-hyderabad', '>=', 10])),
     { ...cart('cart', 0), strategy: 'cart-lww' },
     cart('cart-merge', 3),
   ],

@@ -82,7 +82,7 @@ const settingsForCity = (
 
 const ASK_OWN_CENTRE = OTHERS.flatMap((city) => settingsForCity(city, 'host', `${city.id}-1`));
 
-const MUMBAI_CABLES = ['mumbai-delhi', 'mumbai-chennai'];
+const MUMBAI_FIBRE_IDS = ['mumbai-delhi', 'mumbai-chennai'];
 
 /** Settings that isolate Mumbai. The partition starts just before booking opens and heals at `PARTITION_HEALS_AT`. */
 export const ISOLATE_MUMBAI_SETTINGS: Setting[] = [
@@ -134,13 +134,13 @@ export const irctcScenario: Scenario = {
   ],
   waitingRoom: { rate: 0 },
   cuts: [
-    alone('mumbai', MUMBAI_CABLES),
+    alone('mumbai', MUMBAI_FIBRE_IDS),
     alone('delhi', ['mumbai-delhi', 'delhi-kolkata']),
     { id: 'one-line', fibres: ['mumbai-delhi'], groups: [] },
   ],
   timeline: [
-    { id: 'cut', off: true, kind: 'cut', at: ms(4000), fibres: MUMBAI_CABLES },
-    { id: 'repair', off: true, kind: 'heal', at: PARTITION_HEALS_AT, fibres: MUMBAI_CABLES },
+    { id: 'cut', off: true, kind: 'cut', at: ms(4000), fibres: MUMBAI_FIBRE_IDS },
+    { id: 'repair', off: true, kind: 'heal', at: PARTITION_HEALS_AT, fibres: MUMBAI_FIBRE_IDS },
   ],
   invariants: [{ name: 'not-below-zero', guaranteedIn: ['cp'] }],
   strategies: {

@@ -1,11 +1,11 @@
 import type { ReadingCondition } from '../../../../engine/reading/conditions.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
-import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
+import { ideallyZeroColumn, mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
+import { captionStepWhen, predictionFor } from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
 import { BERTH_COUNT, BOOKING_OPENS_AT } from './scenario.ts';
 
-export const DEMO_METRICS: Readings = {
+export const DEMO_READINGS: Readings = {
   'delhi-copy': { measure: 'stored', service: 'train', host: 'delhi-1', unit: 'count' },
   'merged-copies': { measure: 'stored', service: 'train', unit: 'count' },
   'in-room': { measure: 'waiting', unit: 'count' },
@@ -63,62 +63,66 @@ export const STORY: SystemStory = {
     {
       id: 'rush',
       columns: [
-        mustBeZero('sold-twice'),
-        ideallyZero('empty'),
-        ideallyZero('retried'),
+        mustBeZeroColumn('sold-twice'),
+        ideallyZeroColumn('empty'),
+        ideallyZeroColumn('retried'),
         { reading: 'last-answer', goal: ['last-answer', '<=', 5000], related: ['last-berth'] },
       ],
     },
     {
       id: 'cut',
-      columns: [mustBeZero('sold-twice'), ideallyZero('empty'), ideallyZero('gave-up')],
+      columns: [
+        mustBeZeroColumn('sold-twice'),
+        ideallyZeroColumn('empty'),
+        ideallyZeroColumn('gave-up'),
+      ],
     },
   ],
   demos: [
     rush(
       'later',
       'later',
-      captionWhen('demo.later.2', ['sold-twice', '>=', 1]),
-      captionWhen('demo.later.3', ALL_ANSWERED, ['delhi-copy', 'is', 'merged-copies']),
+      captionStepWhen('demo.later.2', ['sold-twice', '>=', 1]),
+      captionStepWhen('demo.later.3', ALL_ANSWERED, ['delhi-copy', 'is', 'merged-copies']),
     ),
     rush(
       'quota',
       'split',
-      captionWhen('demo.quota.2', SOLD_OUT),
-      captionWhen('demo.quota.3', ALL_ANSWERED),
+      captionStepWhen('demo.quota.2', SOLD_OUT),
+      captionStepWhen('demo.quota.3', ALL_ANSWERED),
     ),
     rush(
       'plain',
       'plain',
-      captionWhen('demo.plain.2', ['retried', '>=', 40]),
+      captionStepWhen('demo.plain.2', ['retried', '>=', 40]),
       NEARLY_DONE,
-      captionWhen('demo.plain.3', ALL_ANSWERED),
+      captionStepWhen('demo.plain.3', ALL_ANSWERED),
     ),
     rush(
       'room',
       'room',
-      captionWhen('demo.room.2', FULL, ['in-room', '>=', 1]),
+      captionStepWhen('demo.room.2', FULL, ['in-room', '>=', 1]),
       NEARLY_DONE,
-      captionWhen('demo.room.3', ALL_ANSWERED),
+      captionStepWhen('demo.room.3', ALL_ANSWERED),
     ),
     ...[
       rush(
         'cut-later',
         'later',
-        captionWhen('demo.cut-later.2', ['sold-twice', '>=', 1]),
-        captionWhen('demo.cut-later.3', ALL_ANSWERED),
+        captionStepWhen('demo.cut-later.2', ['sold-twice', '>=', 1]),
+        captionStepWhen('demo.cut-later.3', ALL_ANSWERED),
       ),
       rush(
         'cut',
         'plain',
-        captionWhen('demo.cut.2', FULL, ['mumbai-retrying', '>=', 1]),
-        captionWhen('demo.cut.3', ['gave-up', '>=', 72]),
+        captionStepWhen('demo.cut.2', FULL, ['mumbai-retrying', '>=', 1]),
+        captionStepWhen('demo.cut.3', ['gave-up', '>=', 72]),
       ),
       rush(
         'split',
         'split',
-        captionWhen('demo.split.2', ['mumbai-confirmed', '>=', 15]),
-        captionWhen('demo.quota.3', ALL_ANSWERED),
+        captionStepWhen('demo.split.2', ['mumbai-confirmed', '>=', 15]),
+        captionStepWhen('demo.quota.3', ALL_ANSWERED),
       ),
     ].map(withMumbaiCutOff),
   ],

@@ -6,11 +6,11 @@ import type { SystemVariant } from '../../../../engine/systems/system.ts';
 import {
   BYZANTINE_HOST_SETTING,
   CUT_AT,
-  DELHI_CABLES,
+  DELHI_FIBRE_IDS,
   WALLET_COUNT,
   LONGER_PARTITION_SETTING,
   PLAIN_MAJORITY_BUG_SETTING,
-  ONE_RACK_CABLES,
+  ONE_RACK_FIBRE_IDS,
   BLOCK_DELHI_BENGALURU,
   REPAIRED_AT,
   confirmationDepthSetting,
@@ -89,7 +89,7 @@ const withByzantine = (...settings: NonNullable<SystemVariant['settings']>): Sys
 
 export const SCENARIO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   joined: { timeline: [] },
-  'one-rack': { timeline: [{ kind: 'cut', at: CUT_AT, fibres: ONE_RACK_CABLES }] },
+  'one-rack': { timeline: [{ kind: 'cut', at: CUT_AT, fibres: ONE_RACK_FIBRE_IDS }] },
   'delhi-off': {},
   'longer-partition': {
     settings: [confirmationDepthSetting(12), { path: 'duration', value: ms(160_000) }],
@@ -97,7 +97,7 @@ export const SCENARIO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
       ledgersScenario.timeline[0]!,
       { ...walletPayment('kabir', 400), at: ms(11_000) },
       { ...walletPayment('divya', 300), at: ms(11_000) },
-      { kind: 'heal', at: LONGER_PARTITION_SETTING.value as number, fibres: DELHI_CABLES },
+      { kind: 'heal', at: LONGER_PARTITION_SETTING.value as number, fibres: DELHI_FIBRE_IDS },
     ],
   },
   byzantine: withByzantine(),

@@ -1,4 +1,4 @@
-import { mustBeZero } from '../../../../engine/systems/controls.ts';
+import { mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
 import type { SystemControls } from '../../../../engine/systems/controls.ts';
 import {
   BYZANTINE_HOST_SETTING,
@@ -31,8 +31,8 @@ export const PAGE_CONTROLS: SystemControls = {
   scoreboard: [
     { reading: 'delhi-paid' },
     { reading: 'south-paid' },
-    mustBeZero('double-spends'),
-    mustBeZero('undone', 'forked-blocks'),
+    mustBeZeroColumn('double-spends'),
+    mustBeZeroColumn('undone', 'forked-blocks'),
   ],
   grid: {
     rows: PROTOCOLS,

@@ -57,9 +57,9 @@ export const walletPayment = (who: string, amount: number): Action => ({
   request: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
 });
 
-export const DELHI_CABLES = ['mumbai-delhi', 'delhi-bengaluru'];
+export const DELHI_FIBRE_IDS = ['mumbai-delhi', 'delhi-bengaluru'];
 /** The cables to cut in order to isolate a single host in Delhi. */
-export const ONE_RACK_CABLES = ['delhi-1-link'];
+export const ONE_RACK_FIBRE_IDS = ['delhi-1-link'];
 export const CUT_AT = ms(10_000);
 /** The time at which the partition heals. */
 export const REPAIRED_AT = ms(70_000);
@@ -125,7 +125,7 @@ export const ledgersScenario: Scenario = {
   cuts: [
     {
       id: 'delhi-off',
-      fibres: DELHI_CABLES,
+      fibres: DELHI_FIBRE_IDS,
       groups: [
         { name: 'delhi', hosts: DELHI },
         { name: 'mumbai-and-bengaluru', hosts: SOUTH },
@@ -133,7 +133,7 @@ export const ledgersScenario: Scenario = {
     },
     {
       id: 'one-rack',
-      fibres: ONE_RACK_CABLES,
+      fibres: ONE_RACK_FIBRE_IDS,
       groups: [
         { name: 'one-rack', hosts: ['delhi-1'] },
         { name: 'other-racks', hosts: HOSTS.filter((host) => host !== 'delhi-1') },
@@ -141,8 +141,8 @@ export const ledgersScenario: Scenario = {
     },
   ],
   timeline: [
-    { kind: 'cut', at: CUT_AT, fibres: DELHI_CABLES },
-    { kind: 'heal', at: REPAIRED_AT, fibres: DELHI_CABLES, id: 'repair' },
+    { kind: 'cut', at: CUT_AT, fibres: DELHI_FIBRE_IDS },
+    { kind: 'heal', at: REPAIRED_AT, fibres: DELHI_FIBRE_IDS, id: 'repair' },
   ],
   invariants: [
     { name: 'linearizable', guaranteedIn: ['cp', 'bft'] },

@@ -1,13 +1,13 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
+import { ideallyZeroColumn, mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
+import { captionStepWhen, predictionFor } from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
 import type { SystemVariant } from '../../../../engine/systems/system.ts';
 import { READINGS } from './claims.ts';
 import {
   BYZANTINE_HOST_SETTING,
-  DELHI_CABLES,
+  DELHI_FIBRE_IDS,
   PLAIN_MAJORITY_BUG_SETTING,
   BLOCK_DELHI_BENGALURU,
   confirmationDepthSetting,
@@ -43,7 +43,7 @@ export const DEMO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   'phones-majority': phonesOnly(BYZANTINE_HOST_SETTING, PLAIN_MAJORITY_BUG_SETTING),
 };
 
-export const DEMO_METRICS: Readings = {
+export const DEMO_READINGS: Readings = {
   'chain-undone': { ...READINGS.undone, strategy: 'chain' },
   'chain-double-spends': { ...READINGS['double-spends'], strategy: 'chain' },
   'phones-paid': { measure: 'amount', manual: true, outcome: 'ok', unit: 'rupees' },
@@ -83,18 +83,19 @@ const bothPay =
     ],
     endings: [{ caption: `end.${id}` }],
   });
-const cutOff = bothPay({ kind: 'cut', fibres: DELHI_CABLES }, 'cut');
+const cutOff = bothPay({ kind: 'cut', fibres: DELHI_FIBRE_IDS }, 'cut');
 const withLiar = bothPay(BLOCK_DELHI_BENGALURU, 'liar');
 
 const SENT: DemoStep = { wait: ms(1), caption: 'say.both-pay' };
-const bothPaid = (caption: string): DemoStep => captionWhen(caption, ['phones-paid', '>=', 700]);
+const bothPaid = (caption: string): DemoStep =>
+  captionStepWhen(caption, ['phones-paid', '>=', 700]);
 const bothWait = (caption: string): DemoStep => ({
   wait: ms(20_000),
-  ...captionWhen(caption, ['waiting', '>=', 2]),
+  ...captionStepWhen(caption, ['waiting', '>=', 2]),
 });
 const FORK_DISCARDED: DemoStep[] = [
   { wait: ms(1000), action: { kind: 'repair' } },
-  captionWhen('say.discarded', ['undone', '>=', 1]),
+  captionStepWhen('say.discarded', ['undone', '>=', 1]),
 ];
 
 export const STORY: SystemStory = {
@@ -106,10 +107,10 @@ export const STORY: SystemStory = {
       settings: [confirmationDepthSetting(depth)],
     })),
     timeline: [
-      { kind: 'cut', at: ms(4000), fibres: DELHI_CABLES },
+      { kind: 'cut', at: ms(4000), fibres: DELHI_FIBRE_IDS },
       { ...walletPayment('kabir', 400), at: ms(4100) },
       { ...walletPayment('divya', 300), at: ms(4100) },
-      { kind: 'heal', at: ms(34_000), fibres: DELHI_CABLES },
+      { kind: 'heal', at: ms(34_000), fibres: DELHI_FIBRE_IDS },
     ],
     at: ms(40_000),
     goal: ['undone', 'is', 0],
@@ -133,11 +134,19 @@ export const STORY: SystemStory = {
   chapters: [
     {
       id: 'cut',
-      columns: [mustBeZero('undone'), ideallyZero('unserved'), { reading: 'confirmed-after' }],
+      columns: [
+        mustBeZeroColumn('undone'),
+        ideallyZeroColumn('unserved'),
+        { reading: 'confirmed-after' },
+      ],
     },
     {
       id: 'liar',
-      columns: [{ reading: 'phones-paid' }, mustBeZero('double-spends'), ideallyZero('unserved')],
+      columns: [
+        { reading: 'phones-paid' },
+        mustBeZeroColumn('double-spends'),
+        ideallyZeroColumn('unserved'),
+      ],
     },
   ],
   demos: [
@@ -146,7 +155,7 @@ export const STORY: SystemStory = {
     cutOff('votes', 'votes', 'phones', bothWait('demo.votes.3')),
     cutOff('bank', 'bank', 'phones-raft', SENT, {
       wait: ms(1000),
-      ...captionWhen('demo.bank.3', ['south-paid', '>=', 1], ['waiting', 'is', 0]),
+      ...captionStepWhen('demo.bank.3', ['south-paid', '>=', 1], ['waiting', 'is', 0]),
     }),
     withLiar('majority', 'votes', 'phones-majority', bothPaid('demo.majority.3')),
     withLiar('byzantine', 'votes', 'phones-byzantine', bothWait('demo.byzantine.3')),

@@ -5,7 +5,7 @@ import type { SystemControls, SystemView } from '../../../../engine/systems/cont
 
 const writes = (key: string) => ({ key, operation: 'write', unit: 'count' }) as const;
 
-export const SCOREBOARD_METRICS: Readings = {
+export const SCOREBOARD_READINGS: Readings = {
   'likes-accepted': { measure: 'ok', ...writes('likes') },
   'likes-refused': { measure: 'unanswered', ...writes('likes') },
   'tickets-sold': { measure: 'ok', ...writes('seats') },

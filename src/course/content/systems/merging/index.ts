@@ -1,9 +1,9 @@
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
 import { EXPECTED_RESULTS, READINGS } from './claims.ts';
-import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
+import { PAGE_CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
 import { EDITS_TYPED_BACKWARDS } from './people.ts';
 import { mergingScenario, timelineWithPartition } from './scenario.ts';
-import { STORY, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
+import { STORY, DEMO_READINGS, DEMO_VARIANTS } from './story.ts';
 
 export const MERGING_SYSTEM: SystemRecord = {
   scenario: mergingScenario,
@@ -20,7 +20,7 @@ export const MERGING_SYSTEM: SystemRecord = {
     'one-city': { only: { service: 'seats', site: 'mumbai' } },
     ...DEMO_VARIANTS,
   },
-  readings: { ...READINGS, ...DEMO_METRICS, ...SCOREBOARD_METRICS },
+  readings: { ...READINGS, ...DEMO_READINGS, ...SCOREBOARD_READINGS },
   ...PAGE_CONTROLS,
   claims: EXPECTED_RESULTS,
   freePlay: true,

@@ -15,7 +15,7 @@ import { SCRIPTED_EDITS, EDITING_CLIENTS } from './people.ts';
 
 export const CITIES = ['mumbai', 'delhi', 'bengaluru'] as const;
 const HOSTS = CITIES.map((city) => `${city}-1`);
-export const INTERCITY_CABLES = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
+export const INTERCITY_FIBRE_IDS = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
 export const PARTITION_PERIOD = { from: ms(10_000), to: ms(40_000) };
 /** Time at which the generated workloads stop. */
 const LIKED_UNTIL = ms(55_000);
@@ -77,8 +77,8 @@ const byHand = (names: readonly string[], key: string): ClientSettings[] =>
  * Returns a timeline with the given interventions and a partition that separates all three cities.
  */
 export const timelineWithPartition = (interventions: readonly Intervention[]): Intervention[] => [
-  { kind: 'cut', at: PARTITION_PERIOD.from, fibres: INTERCITY_CABLES },
-  { kind: 'heal', at: PARTITION_PERIOD.to, fibres: INTERCITY_CABLES },
+  { kind: 'cut', at: PARTITION_PERIOD.from, fibres: INTERCITY_FIBRE_IDS },
+  { kind: 'heal', at: PARTITION_PERIOD.to, fibres: INTERCITY_FIBRE_IDS },
   ...interventions,
 ];
 
@@ -121,7 +121,7 @@ export const mergingScenario: Scenario = {
   cuts: [
     {
       id: 'each-alone',
-      fibres: INTERCITY_CABLES,
+      fibres: INTERCITY_FIBRE_IDS,
       groups: HOSTS.map((host, i) => ({ name: CITIES[i]!, hosts: [host] })),
     },
     {

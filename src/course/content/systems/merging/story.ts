@@ -1,7 +1,7 @@
 import type { Reading, Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
+import { ideallyZeroColumn, mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
+import { captionStepWhen, predictionFor } from '../../../../engine/systems/story.ts';
 import type {
   DemoAction,
   EndingSentence,
@@ -9,11 +9,11 @@ import type {
   Demo,
 } from '../../../../engine/systems/story.ts';
 import type { SystemVariant } from '../../../../engine/systems/system.ts';
-import { INTERCITY_CABLES, CITIES, SEAT_COUNT } from './scenario.ts';
+import { INTERCITY_FIBRE_IDS, CITIES, SEAT_COUNT } from './scenario.ts';
 
-/** The item that a reading in `DEMO_METRICS` looks for in the shared list. */
+/** The item that a reading in `DEMO_READINGS` looks for in the shared list. */
 const ITEM = 'candles';
-/** The lines that a reading in `DEMO_METRICS` looks for in the shared text document. */
+/** The lines that a reading in `DEMO_READINGS` looks for in the shared text document. */
 const LINES = { meera: 'Meera brings sweets.', kabir: 'Kabir brings lamps.' } as const;
 
 const likesByCity = CITIES.map((city): Reading => ({
@@ -29,7 +29,7 @@ const citiesWith = (key: string, ...containing: string[]) =>
 const excess = (of: Reading, over: Reading | number) =>
   ({ op: 'max', of: [{ op: 'minus', of: [of, over] }, 0], unit: 'count' }) as const;
 
-export const DEMO_METRICS: Readings = {
+export const DEMO_READINGS: Readings = {
   'likes-ok': { ...likes, unit: 'count' },
   'likes-lowest': { ...lowest, unit: 'count' },
   'likes-highest': { ...highest, unit: 'count' },
@@ -60,7 +60,7 @@ export const DEMO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   'burst-cp': { timeline: [], settings: [...BURSTS, { path: 'services.likes.mode', value: 'cp' }] },
 };
 
-const cut: DemoAction = { kind: 'cut', fibres: INTERCITY_CABLES };
+const cut: DemoAction = { kind: 'cut', fibres: INTERCITY_FIBRE_IDS };
 
 /**
  * Builds a demo that partitions the cities just before the burst of requests on `key`, and heals
@@ -74,9 +74,9 @@ const partitionDemo = (id: string, key: 'likes' | 'seats', effect: string): Demo
   view: { service: key, key },
   steps: [
     { action: cut, caption: `demo.${id}.1` },
-    { wait: ms(3200), ...captionWhen(`demo.${id}.2`, [effect, '>=', 1]) },
+    { wait: ms(3200), ...captionStepWhen(`demo.${id}.2`, [effect, '>=', 1]) },
     { wait: ms(500), action: { kind: 'repair' } },
-    { wait: ms(2500), ...captionWhen(`demo.${id}.3`, ['convergence', '>=', 0]) },
+    { wait: ms(2500), ...captionStepWhen(`demo.${id}.3`, ['convergence', '>=', 0]) },
   ],
   ...(key === 'seats' && { mechanism: { view: 'values', id: key } }),
   endings: [{ caption: `end.${id}` }],
@@ -104,12 +104,15 @@ export const STORY: SystemStory = {
     {
       id: 'likes',
       columns: [
-        mustBeZero('likes-lost'),
-        ideallyZero('likes-refused'),
-        ideallyZero('likes-unseen'),
+        mustBeZeroColumn('likes-lost'),
+        ideallyZeroColumn('likes-refused'),
+        ideallyZeroColumn('likes-unseen'),
       ],
     },
-    { id: 'seats', columns: [mustBeZero('seats-oversold'), ideallyZero('seats-empty')] },
+    {
+      id: 'seats',
+      columns: [mustBeZeroColumn('seats-oversold'), ideallyZeroColumn('seats-empty')],
+    },
   ],
   demos: [
     { ...partitionDemo('later-wins', 'likes', 'likes-ok'), strategy: 'later-wins' },

@@ -1,8 +1,8 @@
 import { SECOND } from '../../../../engine/model.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
+import { ideallyZeroColumn, mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
+import { captionStepWhen, predictionFor } from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
 import { COLD_START_TIME } from './claims.ts';
 import { FIRST_ORDER_TIME, LIST_READ_COUNT } from './read-model.ts';
@@ -11,7 +11,7 @@ import { INITIAL_BALANCE, dinerKey, cablesToService, lunchOrderBy } from './scen
 /** The time at which the demos start. By then, all background customers have begun to order. */
 const BUSY = 12 * SECOND;
 
-export const DEMO_METRICS: Readings = {
+export const DEMO_READINGS: Readings = {
   'meera-paid': {
     op: 'minus',
     of: [INITIAL_BALANCE, { measure: 'stored', service: 'pay', key: dinerKey('meera') }],
@@ -41,7 +41,7 @@ const kitchenOff = (id: string): Demo =>
     { after: ms(3000), action: { kind: 'cut', fibres: cablesToService('kitchen') } },
     { after: ms(6200), caption: `demo.${id}.2` },
     { after: ms(8000), action: { kind: 'repair' } },
-    { ...captionWhen(`demo.${id}.3`, ['meera-unfinished', 'is', 0]), wait: ms(1500) },
+    { ...captionStepWhen(`demo.${id}.3`, ['meera-unfinished', 'is', 0]), wait: ms(1500) },
   ]);
 
 const coldStart = (id: string): Demo => ({
@@ -65,8 +65,8 @@ const list = (id: string, symptom: string): Demo => ({
   mechanism: { view: 'log', id: 'list' },
   steps: [
     { after: ms(50), caption: `demo.${id}.1` },
-    captionWhen(`demo.${id}.2`, [symptom, '>=', 1]),
-    captionWhen(`demo.${id}.3`, ['lists', 'is', LIST_READ_COUNT]),
+    captionStepWhen(`demo.${id}.2`, [symptom, '>=', 1]),
+    captionStepWhen(`demo.${id}.3`, ['lists', 'is', LIST_READ_COUNT]),
   ],
   endings: [{ caption: `end.${id}` }],
 });
@@ -85,12 +85,12 @@ export const STORY: SystemStory = {
     {
       id: 'kitchen',
       columns: [
-        mustBeZero('no-lunch'),
+        mustBeZeroColumn('no-lunch'),
         { reading: 'meera-wait', goal: ['meera-wait', '<=', 6000] },
       ],
     },
-    { id: 'list', columns: [ideallyZero('stale-lists'), ideallyZero('forwarded')] },
-    { id: 'cold-start', columns: [mustBeZero('done-twice'), { reading: 'meera-paid' }] },
+    { id: 'list', columns: [ideallyZeroColumn('stale-lists'), ideallyZeroColumn('forwarded')] },
+    { id: 'cold-start', columns: [mustBeZeroColumn('done-twice'), { reading: 'meera-paid' }] },
   ],
   demos: [
     { ...kitchenOff('dual-write'), strategy: 'dual-write' },

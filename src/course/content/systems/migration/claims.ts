@@ -7,7 +7,7 @@ import type { Claim, SystemVariant } from '../../../../engine/systems/system.ts'
 import { PHASE_DURATION, PHASED_MIGRATION_VARIANTS } from './phases.ts';
 import {
   COPY_DURATION,
-  OLD_TO_NEW_CABLES,
+  OLD_TO_NEW_FIBRE_IDS,
   MIGRATION_START,
   WALLETS_SERVICE,
   SLOW_HOST_SETTINGS,
@@ -19,8 +19,8 @@ import {
 const cutFrom = (at: Micros): SystemVariant => ({
   timeline: [
     ...migrationScenario.timeline,
-    { kind: 'cut', at, fibres: OLD_TO_NEW_CABLES },
-    { kind: 'heal', at: at + 10 * SECOND, fibres: OLD_TO_NEW_CABLES },
+    { kind: 'cut', at, fibres: OLD_TO_NEW_FIBRE_IDS },
+    { kind: 'heal', at: at + 10 * SECOND, fibres: OLD_TO_NEW_FIBRE_IDS },
   ],
 });
 

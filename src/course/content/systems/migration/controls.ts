@@ -1,5 +1,5 @@
 import { SECOND } from '../../../../engine/model.ts';
-import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
+import { ideallyZeroColumn, mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
 import type { SystemControls } from '../../../../engine/systems/controls.ts';
 import {
   COPY_DURATION,
@@ -22,8 +22,8 @@ export const PAGE_CONTROLS: SystemControls = {
     },
   ],
   scoreboard: [
-    mustBeZero('lost'),
-    { ...ideallyZero('unanswered'), related: ['outage'] },
+    mustBeZeroColumn('lost'),
+    { ...ideallyZeroColumn('unanswered'), related: ['outage'] },
     { reading: 'median', related: ['median-before'] },
   ],
   grid: {

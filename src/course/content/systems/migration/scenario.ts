@@ -25,7 +25,7 @@ const SITES = [
 ];
 
 /** The cable between the old site and the new ones. There is only one. */
-export const OLD_TO_NEW_CABLES = ['mumbai-hyderabad'];
+export const OLD_TO_NEW_FIBRE_IDS = ['mumbai-hyderabad'];
 
 const link = (a: string, b: string, millis: number) =>
   uniformLatencyFibre(`${a}-${b}`, a, b, ms(millis - 0.5), ms(millis + 0.5));
@@ -206,7 +206,7 @@ export const migrationScenario: Scenario = {
       },
     })),
   ],
-  cuts: [{ id: 'new-unheard', fibres: OLD_TO_NEW_CABLES, groups: [] }],
+  cuts: [{ id: 'new-unheard', fibres: OLD_TO_NEW_FIBRE_IDS, groups: [] }],
   timeline: Object.entries(PLANS)
     .flatMap(([name, steps]) => steps.map((step) => ({ ...step, off: name !== DEFAULT_PLAN })))
     .toSorted((a, b) => a.at - b.at),

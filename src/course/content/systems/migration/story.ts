@@ -1,13 +1,13 @@
 import { SECOND } from '../../../../engine/model.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
+import { ideallyZeroColumn, mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
+import { captionStepWhen, predictionFor } from '../../../../engine/systems/story.ts';
 import type { DemoAction, SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
 import { PHASE_DURATION } from './phases.ts';
 import { COPY_DURATION, MIGRATION_START, walletKeyOf } from './scenario.ts';
 
-export const DEMO_METRICS: Readings = {
+export const DEMO_READINGS: Readings = {
   reopened: { measure: 'ok', from: MIGRATION_START + COPY_DURATION, unit: 'count' },
   unfinished: { measure: 'inProgress', unit: 'count' },
   moved: { measure: 'ok', from: MIGRATION_START, unit: 'count' },
@@ -79,12 +79,12 @@ export const STORY: SystemStory = {
     {
       id: 'data',
       columns: [
-        mustBeZero('lost'),
-        ideallyZero('unanswered'),
+        mustBeZeroColumn('lost'),
+        ideallyZeroColumn('unanswered'),
         { reading: 'slowest', goal: ['slowest', '<=', 70] },
       ],
     },
-    { id: 'phases', columns: ['failed-payments', 'failed-reads', 'stale'].map(ideallyZero) },
+    { id: 'phases', columns: ['failed-payments', 'failed-reads', 'stale'].map(ideallyZeroColumn) },
   ],
   demos: [
     {
@@ -93,7 +93,7 @@ export const STORY: SystemStory = {
         { ...at(8 * SECOND), action: pays, caption: 'demo.dual-writes.2' },
         {
           ...at(MIGRATION_START),
-          ...captionWhen('demo.dual-writes.3', ['lost', '>=', 1], ['unfinished', 'is', 0]),
+          ...captionStepWhen('demo.dual-writes.3', ['lost', '>=', 1], ['unfinished', 'is', 0]),
         },
       ),
       view: { service: 'app', key: walletKeyOf('asha') },
@@ -102,14 +102,14 @@ export const STORY: SystemStory = {
     copying(
       'stop-and-copy',
       { ...at(8 * SECOND), action: pays },
-      captionWhen('demo.stop-and-copy.2', ['unanswered', '>=', 60]),
-      captionWhen('demo.stop-and-copy.3', ['reopened', '>=', 60]),
+      captionStepWhen('demo.stop-and-copy.2', ['unanswered', '>=', 60]),
+      captionStepWhen('demo.stop-and-copy.3', ['reopened', '>=', 60]),
     ),
     {
       ...copying(
         'log-shipping',
         { ...at(8 * SECOND), action: pays, caption: 'demo.log-shipping.2' },
-        captionWhen('demo.log-shipping.3', ['moved', '>=', 60]),
+        captionStepWhen('demo.log-shipping.3', ['moved', '>=', 60]),
       ),
       mechanism: { view: 'log', hosts: ['mumbai', 'hyderabad'], catchUp: true },
     },
@@ -119,14 +119,14 @@ export const STORY: SystemStory = {
       { ...at(PHASE_DURATION + ms(600)), caption: 'demo.slow.1' },
       {
         ...at(2 * PHASE_DURATION + 2 * SECOND),
-        ...captionWhen('demo.slow.2', ['failed-payments', '>=', 10]),
+        ...captionStepWhen('demo.slow.2', ['failed-payments', '>=', 10]),
       },
     ),
     switching(
       'reads-first',
       'reads-first-slow',
       { ...at(PHASE_DURATION + ms(300)), caption: 'demo.reads-first.1' },
-      captionWhen('demo.reads-first.2', ['failed-reads', '>=', 10]),
+      captionStepWhen('demo.reads-first.2', ['failed-reads', '>=', 10]),
       { ...at(2 * PHASE_DURATION + 2 * SECOND), caption: 'demo.reads-first.3' },
     ),
   ],

@@ -4,7 +4,7 @@ import type {
   Reading,
   Readings,
 } from '../../../../engine/reading/types.ts';
-import { mustBeZero } from '../../../../engine/systems/controls.ts';
+import { mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
 import type { SystemControls } from '../../../../engine/systems/controls.ts';
 import { fictionalHoursToMicros } from './scenario.ts';
 
@@ -12,7 +12,7 @@ import { fictionalHoursToMicros } from './scenario.ts';
 const PRICES = { refusal: 20, lostWrite: 300 };
 
 const andheri = { service: 'orders', site: 'andheri' } as const;
-export const REFUSED_AT_ANDHERI_METRIC = { measure: 'unanswered', ...andheri } as const;
+export const REFUSED_AT_ANDHERI_READING = { measure: 'unanswered', ...andheri } as const;
 const LOST = { measure: 'lostWrites', service: 'orders' } as const;
 
 const refusals = (n: ReadingOperand): Reading => ({
@@ -27,23 +27,23 @@ const lostWrites = (n: ReadingOperand): Reading => ({
 });
 const cost = (run: Pick<Measurement, 'strategy'>): Reading => ({
   op: 'plus',
-  of: [refusals({ ...REFUSED_AT_ANDHERI_METRIC, ...run }), lostWrites({ ...LOST, ...run })],
+  of: [refusals({ ...REFUSED_AT_ANDHERI_READING, ...run }), lostWrites({ ...LOST, ...run })],
 });
 
-export const SCOREBOARD_METRICS: Readings = {
+export const SCOREBOARD_READINGS: Readings = {
   'andheri-now': {
     measure: 'availability',
     ...andheri,
     last: fictionalHoursToMicros(0.5),
     unit: 'share',
   },
-  'andheri-unanswered': { ...REFUSED_AT_ANDHERI_METRIC, unit: 'count', price: PRICES.refusal },
+  'andheri-unanswered': { ...REFUSED_AT_ANDHERI_READING, unit: 'count', price: PRICES.refusal },
   'orders-lost': { ...LOST, unit: 'count', price: PRICES.lostWrite },
   'refusal-price': { ...refusals(1), unit: 'rupees' },
   'lost-write-price': { ...lostWrites(1), unit: 'rupees' },
   cost: { ...cost({}), unit: 'rupees' },
   'cost-hands-off': { ...cost({ strategy: 'hands-off' }), unit: 'rupees' },
-  'pay-unanswered': { ...REFUSED_AT_ANDHERI_METRIC, service: 'pay', unit: 'count' },
+  'pay-unanswered': { ...REFUSED_AT_ANDHERI_READING, service: 'pay', unit: 'count' },
 };
 
 export const PAGE_CONTROLS: SystemControls = {
@@ -54,13 +54,13 @@ export const PAGE_CONTROLS: SystemControls = {
       service: 'pay',
       key: 'wallet-andheri',
       choices: [],
-      scoreboard: [{ reading: 'pay-unanswered' }, mustBeZero('pay-violations')],
+      scoreboard: [{ reading: 'pay-unanswered' }, mustBeZeroColumn('pay-violations')],
     },
   ],
   scoreboard: [
     { reading: 'andheri-now', goal: ['andheri-now', '>=', 0.9] },
     { reading: 'andheri-unanswered' },
-    mustBeZero('orders-lost'),
+    mustBeZeroColumn('orders-lost'),
     { reading: 'cost', related: ['cost-hands-off'] },
   ],
 };

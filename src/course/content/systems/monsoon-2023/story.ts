@@ -1,11 +1,11 @@
 import type { ReadingCondition } from '../../../../engine/reading/conditions.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
+import { ideallyZeroColumn, mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
+import { captionStepWhen, predictionFor } from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
 import type { SystemVariant } from '../../../../engine/systems/system.ts';
-import { REFUSED_AT_ANDHERI_METRIC } from './controls.ts';
+import { REFUSED_AT_ANDHERI_READING } from './controls.ts';
 import { fictionalHoursToMicros, monsoonScenario } from './scenario.ts';
 
 const ORDER = { service: 'orders', key: 'order-1' };
@@ -16,7 +16,7 @@ const REPLICAS = monsoonScenario.hosts.map(
 const ELSEWHERE = monsoonScenario.sites.map(({ id }) => id).filter((id) => id !== 'andheri');
 const lostWrites = { measure: 'lostWrites', service: ORDER.service, unit: 'count' } as const;
 
-export const DEMO_METRICS: Readings = {
+export const DEMO_READINGS: Readings = {
   status: { measure: 'stored', ...ORDER, host: 'andheri', unit: 'count' },
   'andheri-lost': { ...lostWrites, site: 'andheri' },
   'others-lost': { ...lostWrites, site: ELSEWHERE },
@@ -30,30 +30,30 @@ export const DEMO_METRICS: Readings = {
   },
   'answers-gained': {
     op: 'minus',
-    of: [{ ...REFUSED_AT_ANDHERI_METRIC, strategy: 'hands-off' }, REFUSED_AT_ANDHERI_METRIC],
+    of: [{ ...REFUSED_AT_ANDHERI_READING, strategy: 'hands-off' }, REFUSED_AT_ANDHERI_READING],
     unit: 'count',
   },
-  'updates-unanswered': { ...REFUSED_AT_ANDHERI_METRIC, operation: 'write', unit: 'count' },
+  'updates-unanswered': { ...REFUSED_AT_ANDHERI_READING, operation: 'write', unit: 'count' },
   'andheri-served': {
-    ...REFUSED_AT_ANDHERI_METRIC,
+    ...REFUSED_AT_ANDHERI_READING,
     measure: 'ok',
     from: fictionalHoursToMicros(5),
     unit: 'count',
   },
   'reads-alone': {
-    ...REFUSED_AT_ANDHERI_METRIC,
+    ...REFUSED_AT_ANDHERI_READING,
     measure: 'ok',
     operation: 'read',
     minority: true,
     unit: 'count',
   },
   'refused-last-hour': {
-    ...REFUSED_AT_ANDHERI_METRIC,
+    ...REFUSED_AT_ANDHERI_READING,
     last: fictionalHoursToMicros(1),
     unit: 'count',
   },
   'requests-last-hour': {
-    ...REFUSED_AT_ANDHERI_METRIC,
+    ...REFUSED_AT_ANDHERI_READING,
     measure: 'requests',
     last: fictionalHoursToMicros(1),
     unit: 'count',
@@ -113,7 +113,7 @@ const oneOrder = (
     marks('ravi', STATUS.delivered, `demo.${id}.1`),
     marks('asha', STATUS.cooked, 'say.cooked'),
     { wait: ms(1500), action: { kind: 'repair' } },
-    { wait: ms(1500), ...captionWhen(`demo.${id}.3`, REPLICAS_AGREE, ...result) },
+    { wait: ms(1500), ...captionStepWhen(`demo.${id}.3`, REPLICAS_AGREE, ...result) },
   ],
   endings: [{ caption: `end.${id}` }],
 });
@@ -126,7 +126,7 @@ const START = 3.8;
  */
 const at = (time: number, caption: string, ...when: ReadingCondition[]): DemoStep => ({
   after: Math.round(fictionalHoursToMicros(time - START)),
-  ...captionWhen(caption, ...when),
+  ...captionStepWhen(caption, ...when),
 });
 
 const night = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
@@ -179,13 +179,16 @@ export const STORY: SystemStory = {
   boards: [],
   clock: { hour: fictionalHoursToMicros(1) },
   chapters: [
-    { id: 'order', columns: [ideallyZero('updates-unanswered'), mustBeZero('orders-lost')] },
+    {
+      id: 'order',
+      columns: [ideallyZeroColumn('updates-unanswered'), mustBeZeroColumn('orders-lost')],
+    },
     {
       id: 'night',
       columns: [
-        ideallyZero('updates-unanswered'),
-        mustBeZero('orders-lost'),
-        ideallyZero('reads-alone'),
+        ideallyZeroColumn('updates-unanswered'),
+        mustBeZeroColumn('orders-lost'),
+        ideallyZeroColumn('reads-alone'),
       ],
     },
   ],

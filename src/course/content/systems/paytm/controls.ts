@@ -1,6 +1,10 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
-import { DEFAULT_CHOICE, ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import type { SystemControls, ScoreboardRow } from '../../../../engine/systems/controls.ts';
+import {
+  DEFAULT_CHOICE,
+  ideallyZeroColumn,
+  mustBeZeroColumn,
+} from '../../../../engine/systems/controls.ts';
+import type { SystemControls, ScoreboardColumn } from '../../../../engine/systems/controls.ts';
 import { ACCOUNT_KEY, CARD_KEY, WALLET_KEY } from './scenario.ts';
 
 const inRupees = { measure: 'discrepancyAmount', unit: 'rupees' } as const;
@@ -27,7 +31,7 @@ function reconciliationOf(service: string, asked: string): Readings {
   };
 }
 
-export const SCOREBOARD_METRICS: Readings = {
+export const SCOREBOARD_READINGS: Readings = {
   ...reconciliationOf('wallet', 'wallet'),
   ...reconciliationOf('cards', 'terminals-*'),
   ...reconciliationOf('neft', 'orders-*'),
@@ -39,7 +43,7 @@ export const SCOREBOARD_METRICS: Readings = {
   'neft-declined-later': { ...inRupees, service: 'neft', kind: 'declined' },
 };
 
-const scoreboardOf = (service: string, ...own: ScoreboardRow[]): ScoreboardRow[] => [
+const scoreboardOf = (service: string, ...own: ScoreboardColumn[]): ScoreboardColumn[] => [
   { reading: `${service}-approved` },
   ...own,
   { reading: `${service}-difference`, related: [`${service}-promised`, `${service}-covered`] },
@@ -53,8 +57,8 @@ export const PAGE_CONTROLS: SystemControls = {
       key: WALLET_KEY,
       scoreboard: scoreboardOf(
         'wallet',
-        mustBeZero('wallet-overdrawn'),
-        mustBeZero('wallet-never-debited'),
+        mustBeZeroColumn('wallet-overdrawn'),
+        mustBeZeroColumn('wallet-never-debited'),
       ),
     },
     {
@@ -64,7 +68,7 @@ export const PAGE_CONTROLS: SystemControls = {
       scoreboard: scoreboardOf(
         'cards',
         { reading: 'cards-approved-offline' },
-        mustBeZero('cards-declined-later'),
+        mustBeZeroColumn('cards-declined-later'),
       ),
     },
     {
@@ -76,7 +80,7 @@ export const PAGE_CONTROLS: SystemControls = {
         { reading: 'neft-unposted' },
         // By accepting a transfer order, the bank promises only to process it later. Declining it
         // then violates no guarantee, so zero is only the ideal for this count, not a requirement.
-        ideallyZero('neft-declined-later'),
+        ideallyZeroColumn('neft-declined-later'),
       ),
     },
   ],

@@ -46,7 +46,7 @@ const CABLES: readonly (readonly [a: string, b: string, time: number])[] = [
   ['hyderabad', 'chennai', 12],
   ['bengaluru', 'chennai', 8],
 ];
-export const NORTH_SOUTH_CABLES = [
+export const NORTH_SOUTH_FIBRE_IDS = [
   'mumbai-bengaluru',
   'mumbai-hyderabad',
   'delhi-bengaluru',
@@ -174,12 +174,12 @@ export const paymentBy = (client: string, amount: number) =>
   }) as const;
 
 const TIMELINE: Intervention[] = [
-  { kind: 'cut', at: PARTITION_PERIOD.from, fibres: NORTH_SOUTH_CABLES },
+  { kind: 'cut', at: PARTITION_PERIOD.from, fibres: NORTH_SOUTH_FIBRE_IDS },
   { ...paymentBy('kabir', 200), at: 25 * SECOND },
   { ...paymentBy('divya', 200), at: 27 * SECOND },
   { ...paymentBy('divya-card', 400), at: 30 * SECOND },
   { ...paymentBy('kabir-card', 300), at: 32 * SECOND },
-  { kind: 'heal', at: PARTITION_PERIOD.to, fibres: NORTH_SOUTH_CABLES },
+  { kind: 'heal', at: PARTITION_PERIOD.to, fibres: NORTH_SOUTH_FIBRE_IDS },
 ];
 
 export const paytmScenario: Scenario = {
@@ -210,7 +210,7 @@ export const paytmScenario: Scenario = {
   cuts: [
     {
       id: 'north-off',
-      fibres: NORTH_SOUTH_CABLES,
+      fibres: NORTH_SOUTH_FIBRE_IDS,
       groups: [
         { name: 'north', hosts: [...NORTH_CITIES] },
         { name: 'south', hosts: CITIES.filter((city) => !NORTH_CITIES.includes(city)) },

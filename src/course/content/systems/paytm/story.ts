@@ -1,7 +1,7 @@
 import type { OperationFilter, Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
-import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
+import { ideallyZeroColumn, mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
+import { captionStepWhen, predictionFor } from '../../../../engine/systems/story.ts';
 import type {
   DemoAction,
   EndingSentence,
@@ -9,7 +9,7 @@ import type {
   Demo,
 } from '../../../../engine/systems/story.ts';
 import type { SystemVariant } from '../../../../engine/systems/system.ts';
-import { ACCOUNT_KEY, CARD_KEY, NORTH_SOUTH_CABLES, WALLET_KEY, paymentBy } from './scenario.ts';
+import { ACCOUNT_KEY, CARD_KEY, NORTH_SOUTH_FIBRE_IDS, WALLET_KEY, paymentBy } from './scenario.ts';
 
 const wallet = { service: 'wallet', operation: 'write' } as const;
 const count = (measure: 'requests' | 'ok', filter: OperationFilter) =>
@@ -24,7 +24,7 @@ const rupees = { measure: 'discrepancyAmount', unit: 'rupees' } as const;
 const BANK_CUT = ms(4000);
 const KABIR_ORDERS = ms(7000);
 
-export const DEMO_METRICS: Readings = {
+export const DEMO_READINGS: Readings = {
   wallets: { measure: 'keys', ...wallet, unit: 'count' },
   'wallet-requests': count('requests', wallet),
   'wallet-answered': {
@@ -68,7 +68,7 @@ export const DEMO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   },
 };
 
-const cut: DemoAction = { kind: 'cut', fibres: NORTH_SOUTH_CABLES };
+const cut: DemoAction = { kind: 'cut', fibres: NORTH_SOUTH_FIBRE_IDS };
 const repair: DemoAction = { kind: 'repair' };
 /**
  * The time that every service needs to elect a leader, after the run starts or after a partition.
@@ -91,7 +91,7 @@ const bothPay = (id: string): Demo => ({
     { wait: ELECTION_TIME, action: paymentBy('divya', 200) },
     { wait: ms(500), action: paymentBy('kabir', 200), caption: `demo.${id}.2` },
     { wait: ms(1000), when: [['family-requests', '>=', 2]], action: repair },
-    { wait: ms(1000), ...captionWhen(`demo.${id}.3`, ['convergence', '>=', 0]) },
+    { wait: ms(1000), ...captionStepWhen(`demo.${id}.3`, ['convergence', '>=', 0]) },
   ],
   endings: [{ caption: `end.${id}` }],
 });
@@ -144,14 +144,14 @@ export const STORY: SystemStory = {
     {
       id: 'wallet',
       columns: [
-        mustBeZero('wallet-overdrawn'),
-        mustBeZero('wallet-never-debited'),
-        ideallyZero('family-unanswered'),
+        mustBeZeroColumn('wallet-overdrawn'),
+        mustBeZeroColumn('wallet-never-debited'),
+        ideallyZeroColumn('family-unanswered'),
       ],
     },
     {
       id: 'bank',
-      columns: [mustBeZero('family-card-declined-rupees'), ideallyZero('order-wait')],
+      columns: [mustBeZeroColumn('family-card-declined-rupees'), ideallyZeroColumn('order-wait')],
     },
   ],
   demos: [

@@ -7,14 +7,14 @@ import {
   MEMBERSHIP_CHANGE_TIMES,
   MONSOON_SETTINGS,
   REPAIRED_AT,
-  variantAddingReplicasAt,
+  variantThatAddsReplicasAt,
 } from './scenario.ts';
 
 export const SCENARIO_VARIANTS: Readonly<Record<string, SystemVariant>> = {
   dry: {},
   monsoon: { settings: MONSOON_SETTINGS },
-  'grow-early': variantAddingReplicasAt(MEMBERSHIP_CHANGE_TIMES.early),
-  'grow-late': variantAddingReplicasAt(MEMBERSHIP_CHANGE_TIMES.late),
+  'grow-early': variantThatAddsReplicasAt(MEMBERSHIP_CHANGE_TIMES.early),
+  'grow-late': variantThatAddsReplicasAt(MEMBERSHIP_CHANGE_TIMES.late),
 };
 
 const wait = (site: string) =>

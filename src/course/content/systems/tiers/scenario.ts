@@ -131,7 +131,7 @@ export const MEMBERSHIP_CHANGE_TIMES = { early: 12 * SECOND, late: 24 * SECOND }
  * Returns a scenario variant that runs Raft, and starts a membership change from three to five
  * voters at time `at`. A flood cuts the village's and the town's cables together.
  */
-export function variantAddingReplicasAt(at: number) {
+export function variantThatAddsReplicasAt(at: number) {
   const hosts = SITES.map(({ id }) => id);
   const fibres = ['village-line', 'town-line'];
   const timeline: Scenario['timeline'] = [

@@ -2,9 +2,9 @@ import type { Mechanism } from '../../../../engine/mechanism/types.ts';
 import { SECOND } from '../../../../engine/model.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
+import { ideallyZeroColumn, mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
 import {
-  captionWhen,
+  captionStepWhen,
   predictionFor,
   predictionBeforeDemo,
 } from '../../../../engine/systems/story.ts';
@@ -35,7 +35,7 @@ export const WRITE_SPREAD_VIEW: Mechanism = {
  */
 const MONSOON_DIAGRAM_START = VILLAGE_CUT_AT - 5 * SECOND;
 
-export const DEMO_METRICS: Readings = {
+export const DEMO_READINGS: Readings = {
   'metro-answers': { measure: 'ok', site: 'metro', unit: 'count' },
   'metro-stale-in-floods': {
     measure: 'staleReads',
@@ -74,9 +74,9 @@ const monsoon = (strategy: string, firstCut: string, secondCut: string): Demo =>
     from: VILLAGE_CUT_AT - SECOND,
     steps: [
       { caption: `demo.${id}.1` },
-      { ...captionWhen(`demo.${id}.2`, [firstCut, '>=', 5]), after: 5 * SECOND },
+      { ...captionStepWhen(`demo.${id}.2`, [firstCut, '>=', 5]), after: 5 * SECOND },
       {
-        ...captionWhen(`demo.${id}.3`, [secondCut, '>=', 5]),
+        ...captionStepWhen(`demo.${id}.3`, [secondCut, '>=', 5]),
         after: REPAIRED_AT - VILLAGE_CUT_AT - SECOND,
       },
     ],
@@ -160,25 +160,28 @@ export const STORY: SystemStory = {
       columns: [
         { reading: 'metro-wait' },
         { reading: 'village-wait', goal: ['village-wait', '<=', 200] },
-        ideallyZero('stale'),
+        ideallyZeroColumn('stale'),
       ],
     },
     {
       id: 'monsoon',
-      columns: ['metro-unanswered', 'rural-unanswered', 'stale'].map(ideallyZero),
+      columns: ['metro-unanswered', 'rural-unanswered', 'stale'].map(ideallyZeroColumn),
     },
     {
       id: 'grow',
       columns: [
         { reading: 'answered-in-flood', goal: ['answered-in-flood', '>=', 1] },
-        ideallyZero('metro-unanswered'),
-        mustBeZero('violations'),
+        ideallyZeroColumn('metro-unanswered'),
+        mustBeZeroColumn('violations'),
       ],
     },
   ],
   demos: [
-    dry('quorum', { wait: SECOND, ...captionWhen('demo.quorum.2', ['metro-answers', '>=', 8]) }),
-    dry('one', { wait: SECOND, ...captionWhen('demo.one.2', ['stale', '>=', 1]) }),
+    dry('quorum', {
+      wait: SECOND,
+      ...captionStepWhen('demo.quorum.2', ['metro-answers', '>=', 8]),
+    }),
+    dry('one', { wait: SECOND, ...captionStepWhen('demo.one.2', ['stale', '>=', 1]) }),
     dry('by-tier'),
     monsoon('quorum', 'village-unanswered', 'metro-unanswered'),
     monsoon('by-tier', 'metro-stale-in-floods', 'metro-unanswered'),

@@ -1,8 +1,8 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
-import { mustBeZero } from '../../../../engine/systems/controls.ts';
+import { mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
 import type { SystemControls } from '../../../../engine/systems/controls.ts';
 
-export const SCOREBOARD_METRICS: Readings = {
+export const SCOREBOARD_READINGS: Readings = {
   'blank-boards': { measure: 'unanswered', operation: 'read', unit: 'count' },
   'worst-staleness': { measure: 'staleness', operation: 'read', unit: 'ms' },
   'lost-announcements': { measure: 'lostWrites', unit: 'count' },
@@ -18,6 +18,6 @@ export const PAGE_CONTROLS: SystemControls = {
     { reading: 'blank-boards' },
     { reading: 'stale-reads' },
     { reading: 'worst-staleness' },
-    mustBeZero('lost-announcements'),
+    mustBeZeroColumn('lost-announcements'),
   ],
 };

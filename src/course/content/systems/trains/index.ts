@@ -2,9 +2,9 @@ import { ms } from '../../../../engine/scenario/common.ts';
 import type { Intervention } from '../../../../engine/scenario/types.ts';
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
 import { EXPECTED_RESULTS, READINGS } from './claims.ts';
-import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
-import { CONTROL_ROOM_CABLE, announcerClient, trainsScenario } from './scenario.ts';
-import { STORY, DEMO_METRICS, DEMO_VARIANTS } from './story.ts';
+import { PAGE_CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
+import { CONTROL_ROOM_FIBRE_ID, announcerClient, trainsScenario } from './scenario.ts';
+import { STORY, DEMO_READINGS, DEMO_VARIANTS } from './story.ts';
 
 const announce = (at: number, client: string, platform: number): Intervention => ({
   kind: 'invoke',
@@ -30,12 +30,12 @@ export const TRAINS_SYSTEM: SystemRecord = {
     control: {
       timeline: trainsScenario.timeline.map((intervention) => ({
         ...intervention,
-        fibres: [CONTROL_ROOM_CABLE],
+        fibres: [CONTROL_ROOM_FIBRE_ID],
       })),
     },
     ...DEMO_VARIANTS,
   },
-  readings: { ...READINGS, ...DEMO_METRICS, ...SCOREBOARD_METRICS },
+  readings: { ...READINGS, ...DEMO_READINGS, ...SCOREBOARD_READINGS },
   ...PAGE_CONTROLS,
   claims: EXPECTED_RESULTS,
   freePlay: true,

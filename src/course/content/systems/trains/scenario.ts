@@ -21,9 +21,9 @@ const STATIONS: readonly Site[] = [
 ];
 const HOSTS = STATIONS.map(({ id }) => id);
 /** Cutting this cable separates the two northern stations from the rest. */
-export const NORTH_CABLE = 'dadar-andheri';
+export const NORTH_FIBRE_ID = 'dadar-andheri';
 /** Cutting this cable leaves the control room on the minority side of the partition. */
-export const CONTROL_ROOM_CABLE = 'mumbai-central-dadar';
+export const CONTROL_ROOM_FIBRE_ID = 'mumbai-central-dadar';
 
 /** Returns a client that connects to the replica at its own station. */
 const clientAt = (station: string, id: string, more: Partial<ClientSettings>): ClientSettings => ({
@@ -122,11 +122,11 @@ export const trainsScenario: Scenario = {
     ...passengers,
   ],
   cuts: [
-    part('north-off', [NORTH_CABLE], 3),
-    part('control-off', [CONTROL_ROOM_CABLE], 2),
+    part('north-off', [NORTH_FIBRE_ID], 3),
+    part('control-off', [CONTROL_ROOM_FIBRE_ID], 2),
     {
       id: 'both-off',
-      fibres: [CONTROL_ROOM_CABLE, NORTH_CABLE],
+      fibres: [CONTROL_ROOM_FIBRE_ID, NORTH_FIBRE_ID],
       groups: [
         { name: 'south', hosts: HOSTS.slice(0, 2) },
         { name: 'dadar', hosts: ['dadar'] },
@@ -135,8 +135,8 @@ export const trainsScenario: Scenario = {
     },
   ],
   timeline: [
-    { kind: 'cut', at: ms(20_000), fibres: [NORTH_CABLE] },
-    { kind: 'heal', at: ms(40_000), fibres: [NORTH_CABLE] },
+    { kind: 'cut', at: ms(20_000), fibres: [NORTH_FIBRE_ID] },
+    { kind: 'heal', at: ms(40_000), fibres: [NORTH_FIBRE_ID] },
   ],
   invariants: [
     { name: 'linearizable', guaranteedIn: ['cp'] },

@@ -1,16 +1,16 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { ideallyZero } from '../../../../engine/systems/controls.ts';
+import { ideallyZeroColumn } from '../../../../engine/systems/controls.ts';
 import { predictionFor } from '../../../../engine/systems/story.ts';
 import type { DemoAction, SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
 import type { SystemVariant } from '../../../../engine/systems/system.ts';
-import { NORTH_CABLE, announcerClient, trainsScenario } from './scenario.ts';
+import { NORTH_FIBRE_ID, announcerClient, trainsScenario } from './scenario.ts';
 
 const reads = { operation: 'read', unit: 'count' } as const;
 const cutOff = { ...reads, minority: true } as const;
 const writes = { operation: 'write', minority: true, unit: 'count' } as const;
 
-export const DEMO_METRICS: Readings = {
+export const DEMO_READINGS: Readings = {
   reads: { measure: 'requests', ...reads },
   'reads-ok': { measure: 'ok', ...reads },
   'minority-reads': { measure: 'requests', ...cutOff },
@@ -47,7 +47,7 @@ const lateTrain = (id: string, when: NonNullable<DemoStep['when']>): Demo => ({
   view: { service: 'boards', key },
   host: 'borivali',
   steps: [
-    { action: { kind: 'cut', fibres: [NORTH_CABLE] }, caption: `demo.${id}.1` },
+    { action: { kind: 'cut', fibres: [NORTH_FIBRE_ID] }, caption: `demo.${id}.1` },
     // Wait before announcing the delay, because the southern replicas may first have to elect a
     // leader.
     { wait: ms(2000), action: announceDelay, caption: `demo.${id}.2` },
@@ -72,7 +72,7 @@ export const STORY: SystemStory = {
   ),
   nextSystem: 'delivery',
   boards: ['borivali', 'mumbai-central'],
-  chapters: [{ id: 'late', columns: ['stale-reads', 'blank-boards'].map(ideallyZero) }],
+  chapters: [{ id: 'late', columns: ['stale-reads', 'blank-boards'].map(ideallyZeroColumn) }],
   demos: [
     lateTrain('guess', [['minority-stale-reads', '>=', 1]]),
     lateTrain('wait', [['minority-reads-refused', '>=', 1]]),

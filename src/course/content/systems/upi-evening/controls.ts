@@ -1,13 +1,13 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
-import { mustBeZero } from '../../../../engine/systems/controls.ts';
+import { mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
 import type { SystemControls } from '../../../../engine/systems/controls.ts';
 import * as upi from '../upi/controls.ts';
 import { accountKeyOf } from '../upi/scenario.ts';
 
 const OTHER_BANKS = [accountKeyOf('*', 'mumbai'), accountKeyOf('*', 'delhi')];
 
-export const SCOREBOARD_METRICS: Readings = {
-  ...upi.SCOREBOARD_METRICS,
+export const SCOREBOARD_READINGS: Readings = {
+  ...upi.SCOREBOARD_READINGS,
   'other-banks-answered': {
     measure: 'availability',
     operation: 'write',
@@ -21,7 +21,7 @@ export const SCOREBOARD_METRICS: Readings = {
 export const PAGE_CONTROLS: SystemControls = {
   ...upi.PAGE_CONTROLS,
   scoreboard: [
-    mustBeZero('money-created', 'on-accounts', 'in-transit', 'credit-spent'),
+    mustBeZeroColumn('money-created', 'on-accounts', 'in-transit', 'credit-spent'),
     ...upi.PENDING_PAYMENT_ROWS,
     { reading: 'other-banks-answered' },
   ],

@@ -2,9 +2,9 @@ import { oneWayBlockIntervention } from '../../../../engine/scenario/one-way.ts'
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
 import { LOST_REPLIES_PARTITION } from '../upi/scenario.ts';
 import { EXPECTED_RESULTS, READINGS } from './claims.ts';
-import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
+import { PAGE_CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
 import { PARTITION_PERIOD, upiEveningScenario } from './scenario.ts';
-import { LOAD_VIEW, STORY, DEMO_METRICS } from './story.ts';
+import { LOAD_VIEW, STORY, DEMO_READINGS } from './story.ts';
 
 const { pairs } = oneWayBlockIntervention(upiEveningScenario, LOST_REPLIES_PARTITION);
 
@@ -21,7 +21,7 @@ export const UPI_EVENING_SYSTEM: SystemRecord = {
       ],
     },
   },
-  readings: { ...READINGS, ...DEMO_METRICS, ...SCOREBOARD_METRICS },
+  readings: { ...READINGS, ...DEMO_READINGS, ...SCOREBOARD_READINGS },
   ...PAGE_CONTROLS,
   claims: EXPECTED_RESULTS,
   ...STORY,

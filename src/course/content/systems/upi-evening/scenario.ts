@@ -3,7 +3,7 @@ import { SECOND } from '../../../../engine/model.ts';
 import type { Scenario, Workload } from '../../../../engine/scenario/types.ts';
 import {
   BANK_CITIES,
-  BENGALURU_BANK_CABLES,
+  BENGALURU_BANK_FIBRE_IDS,
   STATUS_POLL_SCHEDULES,
   accountKeyOf,
   buildUpiScenario,
@@ -42,7 +42,7 @@ export const upiEveningScenario: Scenario = {
     paysOthers,
   ),
   timeline: [
-    { kind: 'cut', at: PARTITION_PERIOD.from, fibres: BENGALURU_BANK_CABLES },
-    { kind: 'heal', at: PARTITION_PERIOD.to, fibres: BENGALURU_BANK_CABLES },
+    { kind: 'cut', at: PARTITION_PERIOD.from, fibres: BENGALURU_BANK_FIBRE_IDS },
+    { kind: 'heal', at: PARTITION_PERIOD.to, fibres: BENGALURU_BANK_FIBRE_IDS },
   ],
 };

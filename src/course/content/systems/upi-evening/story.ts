@@ -1,11 +1,15 @@
 import type { Mechanism } from '../../../../engine/mechanism/types.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { ideallyZero } from '../../../../engine/systems/controls.ts';
-import { withLastStepAt, captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
+import { ideallyZeroColumn } from '../../../../engine/systems/controls.ts';
+import {
+  withLastStepAt,
+  captionStepWhen,
+  predictionFor,
+} from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo, DemoStep } from '../../../../engine/systems/story.ts';
 import { upiScenario } from '../upi/scenario.ts';
-import { MEERA_ACCOUNT_VIEW, MONEY_SUMMARY_SENTENCES } from '../upi/story.ts';
+import { MEERA_ACCOUNT_LOCATION, MONEY_SUMMARY_SENTENCES } from '../upi/story.ts';
 import { UNAFFECTED_BANK_ACCOUNTS } from './claims.ts';
 import { PARTITION_PERIOD } from './scenario.ts';
 
@@ -17,7 +21,7 @@ const refused = {
   from: 'partition',
 } as const;
 
-export const DEMO_METRICS: Readings = {
+export const DEMO_READINGS: Readings = {
   payments: { measure: 'requests', operation: 'write', unit: 'count' },
   'money-lost': { op: 'minus', of: [0, { measure: 'moneyCreated' }], unit: 'rupees' },
   pending: { measure: 'pending', unit: 'count' },
@@ -64,7 +68,7 @@ const outage = (id: string, strategy: string, ...steps: DemoStep[]): Demo => ({
   id,
   strategy,
   from: PARTITION_PERIOD.from,
-  view: MEERA_ACCOUNT_VIEW,
+  view: MEERA_ACCOUNT_LOCATION,
   steps: withLastStepAt(PARTITION_PERIOD.to - PARTITION_PERIOD.from - ms(100), steps),
   endings: [{ caption: `end.${id}` }],
 });
@@ -105,7 +109,7 @@ export const STORY: SystemStory = {
   chapters: [
     {
       id: 'outage',
-      columns: ['bystanders-refused', 'pending-now', 'refused-by-breaker'].map(ideallyZero),
+      columns: ['bystanders-refused', 'pending-now', 'refused-by-breaker'].map(ideallyZeroColumn),
     },
   ],
   demos: [
@@ -113,23 +117,23 @@ export const STORY: SystemStory = {
       'storm',
       'storm',
       CUT_OFF,
-      captionWhen('demo.storm.2', ['pending', '>=', 10]),
-      captionWhen('demo.storm.3', ['bystanders-refused', '>=', 1]),
+      captionStepWhen('demo.storm.2', ['pending', '>=', 10]),
+      captionStepWhen('demo.storm.3', ['bystanders-refused', '>=', 1]),
     ),
     outage(
       'backoff',
       'growing',
       CUT_OFF,
-      captionWhen('demo.backoff.2', ['pending', '>=', 10]),
-      captionWhen('demo.backoff.3', ['pending', '>=', 80], ['refused-by-overload', 'is', 0]),
+      captionStepWhen('demo.backoff.2', ['pending', '>=', 10]),
+      captionStepWhen('demo.backoff.3', ['pending', '>=', 80], ['refused-by-overload', 'is', 0]),
     ),
     outage(
       'storm-breaker',
       'breaker',
       { action: { kind: 'settings', settings: upiScenario.strategies!['growing']! } },
       CUT_OFF,
-      captionWhen('demo.storm-breaker.2', ['refused-by-breaker', '>=', 10]),
-      captionWhen('demo.storm-breaker.3', ['pending', '>=', 25]),
+      captionStepWhen('demo.storm-breaker.2', ['refused-by-breaker', '>=', 10]),
+      captionStepWhen('demo.storm-breaker.3', ['pending', '>=', 25]),
     ),
   ],
   endings: [

@@ -1,12 +1,16 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
-import { DEFAULT_CHOICE, mustBeZero, onOffSlider } from '../../../../engine/systems/controls.ts';
+import {
+  DEFAULT_CHOICE,
+  mustBeZeroColumn,
+  onOffSlider,
+} from '../../../../engine/systems/controls.ts';
 import type { SystemControls, Slider } from '../../../../engine/systems/controls.ts';
 import { STATUS_POLL_SCHEDULES, upiScenario } from './scenario.ts';
 
 const payments = { measure: 'requests', operation: 'write', unit: 'count' } as const;
 const timedOut = { ...payments, outcome: 'unknown' } as const;
 
-export const SCOREBOARD_METRICS: Readings = {
+export const SCOREBOARD_READINGS: Readings = {
   'money-created': { measure: 'moneyCreated', unit: 'rupees' },
   'on-accounts': { measure: 'stored', service: 'bank-*', unit: 'rupees' },
   'in-transit': { measure: 'moneyInTransit', unit: 'rupees' },
@@ -57,8 +61,8 @@ export const PAGE_CONTROLS: SystemControls = {
   choices: [DEFAULT_CHOICE, 'saga', 'two-phase'],
   sliders,
   scoreboard: [
-    mustBeZero('money-created', 'on-accounts', 'in-transit'),
-    mustBeZero('credit-spent'),
+    mustBeZeroColumn('money-created', 'on-accounts', 'in-transit'),
+    mustBeZeroColumn('credit-spent'),
     ...PENDING_PAYMENT_ROWS,
   ],
 };

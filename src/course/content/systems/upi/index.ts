@@ -1,9 +1,9 @@
 import { ms } from '../../../../engine/scenario/common.ts';
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
 import { EXPECTED_RESULTS, READINGS } from './claims.ts';
-import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
-import { BENGALURU_BANK_CABLES, upiScenario } from './scenario.ts';
-import { STORY, DEMO_METRICS, paymentBetween } from './story.ts';
+import { PAGE_CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
+import { BENGALURU_BANK_FIBRE_IDS, upiScenario } from './scenario.ts';
+import { STORY, DEMO_READINGS, paymentBetween } from './story.ts';
 
 const PAID_AT = ms(3000);
 const payment = { ...paymentBetween('meera', 'divya'), at: PAID_AT };
@@ -28,7 +28,9 @@ export const UPI_SYSTEM: SystemRecord = {
   topic: 'transactions',
   mechanism: { view: 'lanes' },
   variants: {
-    cut: { timeline: [{ kind: 'cut', at: PAID_AT - 1, fibres: BENGALURU_BANK_CABLES }, payment] },
+    cut: {
+      timeline: [{ kind: 'cut', at: PAID_AT - 1, fibres: BENGALURU_BANK_FIBRE_IDS }, payment],
+    },
     failover: { timeline: [payment], crashLeader },
     alone: { settings: alone, timeline: [payment], crashLeader },
     'alone-gone': {
@@ -36,7 +38,7 @@ export const UPI_SYSTEM: SystemRecord = {
       timeline: [payment, { kind: 'crash', at: PAID_AT + ms(20), host: ONLY_SWITCH_HOST }],
     },
   },
-  readings: { ...READINGS, ...DEMO_METRICS, ...SCOREBOARD_METRICS },
+  readings: { ...READINGS, ...DEMO_READINGS, ...SCOREBOARD_READINGS },
   ...PAGE_CONTROLS,
   claims: EXPECTED_RESULTS,
   ...STORY,

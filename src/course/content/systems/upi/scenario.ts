@@ -133,7 +133,7 @@ const strategies: NonNullable<Scenario['strategies']> = {
   'slow-bank-limit': [...SLOW, ...within('switch.raft.limits', { 'bank-bengaluru': 4 })],
 };
 
-export const BENGALURU_BANK_CABLES = ['bank-bengaluru-line'];
+export const BENGALURU_BANK_FIBRE_IDS = ['bank-bengaluru-line'];
 const BANK = machinesOf('bank-bengaluru');
 const HOSTS: Host[] = [
   ...SWITCH.map((site) => ({ id: `switch-${site}`, site })),
@@ -151,7 +151,7 @@ const SIDES = [
 /** A one-way partition: the Bengaluru bank receives requests, but its replies are lost. */
 export const LOST_REPLIES_PARTITION = {
   id: 'answers-lost',
-  fibres: BENGALURU_BANK_CABLES,
+  fibres: BENGALURU_BANK_FIBRE_IDS,
   oneWay: true,
   groups: SIDES,
 };
@@ -207,7 +207,7 @@ export const buildUpiScenario = (
     ...crowd.map(([name, city]) => customer(name, city, workload?.(name, city))),
   ],
   cuts: [
-    { id: 'bank-line', fibres: BENGALURU_BANK_CABLES, groups: SIDES },
+    { id: 'bank-line', fibres: BENGALURU_BANK_FIBRE_IDS, groups: SIDES },
     LOST_REPLIES_PARTITION,
     {
       id: 'mumbai-off',

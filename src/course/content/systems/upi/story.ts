@@ -1,8 +1,8 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { oneWayBlockIntervention } from '../../../../engine/scenario/one-way.ts';
-import { mustBeZero } from '../../../../engine/systems/controls.ts';
-import { captionWhen, predictionFor } from '../../../../engine/systems/story.ts';
+import { mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
+import { captionStepWhen, predictionFor } from '../../../../engine/systems/story.ts';
 import type {
   EndingSentence,
   SystemStory,
@@ -35,7 +35,7 @@ const balanceOf = (friend: Friend) =>
     unit: 'rupees',
   }) as const;
 
-export const DEMO_METRICS: Readings = {
+export const DEMO_READINGS: Readings = {
   payments: { measure: 'requests', ...payments, unit: 'count' },
   // The median latency. Percentile 50.001 selects the higher of the two middle values when the count is even.
   'payment-median': { measure: 'latency', percentile: 50.001, ...payments, unit: 'ms' },
@@ -67,7 +67,7 @@ export const MONEY_SUMMARY_SENTENCES: readonly EndingSentence[] = [
 ];
 
 /** The service and key that the demos display, which are those of the client Meera's account. */
-export const MEERA_ACCOUNT_VIEW = { service: 'switch', key: accountOf('meera') };
+export const MEERA_ACCOUNT_LOCATION = { service: 'switch', key: accountOf('meera') };
 
 /**
  * Builds a demo in which Meera pays Divya while the replies of Divya's bank are lost. It starts at
@@ -76,7 +76,7 @@ export const MEERA_ACCOUNT_VIEW = { service: 'switch', key: accountOf('meera') }
 const payment = (id: string, ...steps: DemoStep[]): Demo => ({
   id,
   from: ms(3000),
-  view: MEERA_ACCOUNT_VIEW,
+  view: MEERA_ACCOUNT_LOCATION,
   steps: [
     { action: oneWayBlockIntervention(upiScenario, LOST_REPLIES_PARTITION) },
     { action: paymentBetween('meera', 'divya') },
@@ -85,8 +85,8 @@ const payment = (id: string, ...steps: DemoStep[]): Demo => ({
   endings: [{ caption: `end.${id}` }],
 });
 const REPAIR: DemoStep = { wait: ms(4000), action: { kind: 'repair' } };
-const DEBITED = captionWhen('say.debited', ['in-transit', '>=', 1]);
-const CREDITED = captionWhen('say.credited', ['divya-received', '>=', 1]);
+const DEBITED = captionStepWhen('say.debited', ['in-transit', '>=', 1]);
+const CREDITED = captionStepWhen('say.credited', ['divya-received', '>=', 1]);
 
 export const STORY: SystemStory = {
   prediction: predictionFor(
@@ -104,7 +104,7 @@ export const STORY: SystemStory = {
       columns: [
         { reading: 'resolution-time', goal: ['resolution-time', '<=', 15_000] },
         { reading: 'divya-received', goal: ['divya-received', '>=', 300] },
-        mustBeZero('money-created', 'on-accounts', 'in-transit'),
+        mustBeZeroColumn('money-created', 'on-accounts', 'in-transit'),
       ],
     },
   ],
@@ -113,16 +113,16 @@ export const STORY: SystemStory = {
       'pending',
       DEBITED,
       CREDITED,
-      captionWhen('demo.pending.3', ['pending-now', '>=', 1]),
+      captionStepWhen('demo.pending.3', ['pending-now', '>=', 1]),
       REPAIR,
-      captionWhen('demo.pending.4', ['pending-now', 'is', 0]),
+      captionStepWhen('demo.pending.4', ['pending-now', 'is', 0]),
     ),
     {
       ...payment(
         'hasty',
         DEBITED,
         CREDITED,
-        captionWhen('demo.hasty.3', ['payments', '>=', 1], ['unfinished', 'is', 0]),
+        captionStepWhen('demo.hasty.3', ['payments', '>=', 1], ['unfinished', 'is', 0]),
       ),
       strategy: 'hasty',
     },
@@ -130,19 +130,19 @@ export const STORY: SystemStory = {
       ...payment(
         'returned',
         CREDITED,
-        captionWhen('demo.returned.2', ['divya-received', 'is', 0]),
+        captionStepWhen('demo.returned.2', ['divya-received', 'is', 0]),
         { when: [['pending-now', '>=', 1]] },
         REPAIR,
-        captionWhen('demo.returned.3', ['pending-now', 'is', 0]),
+        captionStepWhen('demo.returned.3', ['pending-now', 'is', 0]),
       ),
       strategy: 'saga',
     },
     {
       ...payment(
         'two-phase',
-        captionWhen('demo.two-phase.1', ['prepared', 'is', 2]),
-        { ...captionWhen('demo.two-phase.2', ['prepared', 'is', 2]), wait: ms(1000) },
-        captionWhen('demo.two-phase.3', ['payments', '>=', 1], ['prepared', 'is', 0]),
+        captionStepWhen('demo.two-phase.1', ['prepared', 'is', 2]),
+        { ...captionStepWhen('demo.two-phase.2', ['prepared', 'is', 2]), wait: ms(1000) },
+        captionStepWhen('demo.two-phase.3', ['payments', '>=', 1], ['prepared', 'is', 0]),
       ),
       strategy: 'two-phase',
     },

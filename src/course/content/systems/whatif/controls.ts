@@ -1,13 +1,13 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
 import { STRATEGY_SETTING_PATH } from '../../../../engine/scenario/strategy-path.ts';
-import { mustBeZero } from '../../../../engine/systems/controls.ts';
+import { mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
 import type { SystemControls } from '../../../../engine/systems/controls.ts';
 import { whatifScenario } from './scenario.ts';
 
 const lately = { measure: 'availability', last: ms(2000), unit: 'share' } as const;
 
-export const SCOREBOARD_METRICS: Readings = {
+export const SCOREBOARD_READINGS: Readings = {
   'delhi-now': { ...lately, site: 'delhi' },
 };
 
@@ -39,7 +39,7 @@ export const PAGE_CONTROLS: SystemControls = {
   scoreboard: [
     { reading: 'payment-p50' },
     { reading: 'delhi-now', goal: ['delhi-now', '>=', 0.95], related: ['delhi-unanswered'] },
-    mustBeZero('violations'),
+    mustBeZeroColumn('violations'),
   ],
   grid: {
     rows: [...DELAYS, ...SATELLITES],

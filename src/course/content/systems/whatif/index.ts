@@ -1,9 +1,9 @@
 import { ms } from '../../../../engine/scenario/common.ts';
 import type { SystemRecord } from '../../../../engine/systems/system.ts';
 import { EXPECTED_RESULTS, READINGS } from './claims.ts';
-import { PAGE_CONTROLS, SCOREBOARD_METRICS } from './controls.ts';
+import { PAGE_CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
 import { whatifScenario } from './scenario.ts';
-import { STORY, DEMO_METRICS, WAITING_TIMES_VIEW } from './story.ts';
+import { STORY, DEMO_READINGS, WAITING_TIMES_VIEW } from './story.ts';
 
 const AP = { path: 'services.main.mode', value: 'ap' };
 const NO_PARTITION = whatifScenario.timeline.map(({ id }) => ({
@@ -34,7 +34,7 @@ export const WHATIF_SYSTEM: SystemRecord = {
     'whole-ap': { settings: [...NO_PARTITION, AP] },
     'storm-mumbai': { settings: [leader('mumbai-1')] },
   },
-  readings: { ...READINGS, ...SCOREBOARD_METRICS, ...DEMO_METRICS },
+  readings: { ...READINGS, ...SCOREBOARD_READINGS, ...DEMO_READINGS },
   claims: EXPECTED_RESULTS,
   ...PAGE_CONTROLS,
   ...STORY,

@@ -10,7 +10,7 @@ import type { Scenario, Setting } from '../../../../engine/scenario/types.ts';
 const WALLET = 'family-1';
 
 const DELHI_OFF = INDIA_CUTS[0]!;
-export const DELHI_SATELLITE_LINKS = DELHI_OFF.fibres.map((id) => `${id}-satellite`);
+export const DELHI_SATELLITE_FIBRES = DELHI_OFF.fibres.map((id) => `${id}-satellite`);
 
 /**
  * Backup satellite links, used only when the fibres are cut. Light needs 7.5 ms from Mumbai to Delhi via a 550 km
@@ -65,7 +65,7 @@ export const whatifScenario: Scenario = {
     access: PHONE,
   },
   cuts: [
-    { ...DELHI_OFF, fibres: [...DELHI_OFF.fibres, ...DELHI_SATELLITE_LINKS] },
+    { ...DELHI_OFF, fibres: [...DELHI_OFF.fibres, ...DELHI_SATELLITE_FIBRES] },
     { id: 'cables-only', fibres: DELHI_OFF.fibres, groups: [] },
   ],
   timeline: [
@@ -75,7 +75,7 @@ export const whatifScenario: Scenario = {
       by: 'storm',
       kind: 'cut',
       at: ms(10_000),
-      fibres: DELHI_SATELLITE_LINKS,
+      fibres: DELHI_SATELLITE_FIBRES,
     },
     { id: 'cables-repaired', by: 'crew', kind: 'heal', at: ms(30_000), fibres: DELHI_OFF.fibres },
     {
@@ -83,7 +83,7 @@ export const whatifScenario: Scenario = {
       by: 'crew',
       kind: 'heal',
       at: ms(30_000),
-      fibres: DELHI_SATELLITE_LINKS,
+      fibres: DELHI_SATELLITE_FIBRES,
     },
   ],
   strategies: {

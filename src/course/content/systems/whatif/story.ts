@@ -2,11 +2,11 @@ import type { ReadingCondition } from '../../../../engine/reading/conditions.ts'
 import type { Mechanism } from '../../../../engine/mechanism/types.ts';
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
+import { ideallyZeroColumn, mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
 import { predictionFor } from '../../../../engine/systems/story.ts';
 import type { SystemStory, Demo } from '../../../../engine/systems/story.ts';
 import type { SystemSetup } from '../../../../engine/systems/system.ts';
-import { DELHI_SATELLITE_LINKS } from './scenario.ts';
+import { DELHI_SATELLITE_FIBRES } from './scenario.ts';
 
 const today = { strategy: 'today', mode: 'cp' } as const;
 const refused = { measure: 'unanswered', unit: 'count' } as const;
@@ -17,7 +17,7 @@ const refused = { measure: 'unanswered', unit: 'count' } as const;
  */
 const REROUTED = ms(11_000);
 
-export const DEMO_METRICS: Readings = {
+export const DEMO_READINGS: Readings = {
   'today-p50': { measure: 'latency', percentile: 50, operation: 'write', ...today, unit: 'ms' },
   'today-delhi-unanswered': { ...refused, site: 'delhi', ...today },
   'south-unanswered': { ...refused, site: ['mumbai', 'bengaluru'] },
@@ -111,13 +111,20 @@ export const STORY: SystemStory = {
   further: { chapters: ['links'], demos: ['radio'] },
   nextSystem: 'ledgers',
   boards: [],
-  omit: [...DELHI_SATELLITE_LINKS, SOUTH_SATELLITE],
+  omit: [...DELHI_SATELLITE_FIBRES, SOUTH_SATELLITE],
   chapters: [
     {
       id: 'speed',
-      columns: [{ reading: 'payment-p50' }, ideallyZero('unanswered'), mustBeZero('stale-reads')],
+      columns: [
+        { reading: 'payment-p50' },
+        ideallyZeroColumn('unanswered'),
+        mustBeZeroColumn('stale-reads'),
+      ],
     },
-    { id: 'links', columns: [ideallyZero('delhi-unanswered'), ideallyZero('south-unanswered')] },
+    {
+      id: 'links',
+      columns: [ideallyZeroColumn('delhi-unanswered'), ideallyZeroColumn('south-unanswered')],
+    },
   ],
   demos: [
     storm('today', cp('today'), DELHI_UNANSWERED, 'say.refuses'),

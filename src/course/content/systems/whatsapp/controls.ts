@@ -1,5 +1,9 @@
 import { ms } from '../../../../engine/scenario/common.ts';
-import { ideallyZero, mustBeZero, onOffSlider } from '../../../../engine/systems/controls.ts';
+import {
+  ideallyZeroColumn,
+  mustBeZeroColumn,
+  onOffSlider,
+} from '../../../../engine/systems/controls.ts';
 import type { SystemControls } from '../../../../engine/systems/controls.ts';
 import { ASHA_POSTS_LOCATION, WITHDRAW_ROUTES_SETTINGS } from './scenario.ts';
 
@@ -10,8 +14,8 @@ export const PAGE_CONTROLS: SystemControls = {
   sliders: [onOffSlider('routes', WITHDRAW_ROUTES_SETTINGS)],
   views: [{ ...ASHA_POSTS_LOCATION, amounts: [1] }],
   scoreboard: [
-    mustBeZero('missing', 'stalest'),
-    ideallyZero('own-refused'),
+    mustBeZeroColumn('missing', 'stalest'),
+    ideallyZeroColumn('own-refused'),
     { reading: 'answered-now', related: ['unanswered', 'withdrawn'] },
   ],
   grid: {

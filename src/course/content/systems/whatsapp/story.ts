@@ -1,6 +1,6 @@
 import type { Readings } from '../../../../engine/reading/types.ts';
 import { ms } from '../../../../engine/scenario/common.ts';
-import { ideallyZero, mustBeZero } from '../../../../engine/systems/controls.ts';
+import { ideallyZeroColumn, mustBeZeroColumn } from '../../../../engine/systems/controls.ts';
 import { predictionFor } from '../../../../engine/systems/story.ts';
 import type { DemoAction, SystemStory, Demo } from '../../../../engine/systems/story.ts';
 import type { SystemVariant } from '../../../../engine/systems/system.ts';
@@ -11,7 +11,7 @@ import {
   whatsappScenario,
 } from './scenario.ts';
 
-export const DEMO_METRICS: Readings = {
+export const DEMO_READINGS: Readings = {
   'friend-missing': { measure: 'staleReads', client: 'ravi', unit: 'count' },
   'asha-slowest': { measure: 'latency', percentile: 100, client: 'asha', unit: 'ms' },
 };
@@ -103,12 +103,15 @@ export const STORY: SystemStory = {
     {
       id: 'journey',
       columns: [
-        mustBeZero('missing'),
-        ideallyZero('friend-missing'),
+        mustBeZeroColumn('missing'),
+        ideallyZeroColumn('friend-missing'),
         { reading: 'asha-slowest', goal: ['asha-slowest', '<=', 10] },
       ],
     },
-    { id: 'outage', columns: [ideallyZero('unanswered'), ideallyZero('friend-missing')] },
+    {
+      id: 'outage',
+      columns: [ideallyZeroColumn('unanswered'), ideallyZeroColumn('friend-missing')],
+    },
   ],
   demos: [
     journey('vanishes', 'eventual'),

@@ -12,7 +12,7 @@ import {
   hasNoPartition,
   sideSizeOf,
 } from '../scene.ts';
-import type { PartitionLayout, ConsistencySetting } from '../scene.ts';
+import type { PartitionLayout, PracticeConsistencySetting } from '../scene.ts';
 import {
   AP_SETTING,
   CP_SETTING,
@@ -32,7 +32,10 @@ export const generateReadQuestion: QuestionGenerator = (random) => {
   const { first: payer, second: reader, initial, firstAmount: amount } = randomWalletSetup(random);
   const hasMajority = (candidate: PartitionLayout) =>
     sideSizeOf(candidate, reader) >= MAJORITY_SIZE;
-  const cases: readonly (readonly [ConsistencySetting, (layout: PartitionLayout) => boolean])[] = [
+  const cases: readonly (readonly [
+    PracticeConsistencySetting,
+    (layout: PartitionLayout) => boolean,
+  ])[] = [
     [AP_SETTING, areClientsSeparated],
     [AP_SETTING, areClientsOnSameSide],
     [CP_SETTING, (candidate) => areClientsSeparated(candidate) && hasMajority(candidate)],
@@ -141,7 +144,7 @@ export const generateRaceQuestion: QuestionGenerator = (random) => {
   const initial = 100 * random.between(4, 7);
   const amount = initial - 100;
   const strict = { mode: 'tunable', read: MAJORITY_SIZE, write: random.between(3, 4) } as const;
-  const [setting, isConcurrent] = random.oneOf<readonly [ConsistencySetting, boolean]>([
+  const [setting, isConcurrent] = random.oneOf<readonly [PracticeConsistencySetting, boolean]>([
     [CP_SETTING, true],
     [strict, false],
     [strict, true],

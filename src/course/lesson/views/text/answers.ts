@@ -5,9 +5,13 @@
  */
 import { DATABASE_MODELS } from '../../../content/answers/database-models.ts';
 import { DATABASES } from '../../../content/answers/databases.ts';
-import { ANSWERS, lessonIdOfAnswer, sceneOfAnswer } from '../../../content/answers/list.ts';
+import {
+  SCRIPTED_ANSWERS,
+  lessonIdOfAnswer,
+  sceneOfAnswer,
+} from '../../../content/answers/list.ts';
 import type { DatabaseModelId } from '../../../content/answers/database-models.ts';
-import type { Answer, SceneId } from '../../../content/answers/list.ts';
+import type { ScriptedAnswer, SceneId } from '../../../content/answers/list.ts';
 import { loadBugMessages } from '../../../../ui/text/bugs/load.ts';
 import { loadDatabaseText } from '../../../learn/databases/text/settings/load.ts';
 import { upperFirst } from '../../../../ui/text/datatypes/record.ts';
@@ -34,7 +38,7 @@ export async function withAnswerTexts(
     loadDatabaseText(language),
   ]);
 
-  function headingOf({ subject }: Answer): Words {
+  function headingOf({ subject }: ScriptedAnswer): Words {
     if ('question' in subject) {
       const { question, answer } = questions[subject.question];
       return { title: question, answer };
@@ -61,7 +65,7 @@ export async function withAnswerTexts(
     };
   }
 
-  function sceneWordsOf(answer: Answer): Words {
+  function sceneWordsOf(answer: ScriptedAnswer): Words {
     const id = answer.scene as SceneId;
     const scene = sceneOfAnswer(answer);
     const name = (SAFEGUARD_NAMES as Words)[id];
@@ -73,7 +77,7 @@ export async function withAnswerTexts(
     };
   }
 
-  const answers = ANSWERS.map((answer) => {
+  const answers = SCRIPTED_ANSWERS.map((answer) => {
     const { subject, scene } = answer;
     const words =
       'database' in subject

@@ -3,7 +3,7 @@
  * a space-time diagram.
  */
 import { diagramOf } from '../../../../engine/diagram/diagram.ts';
-import { replayFromStart } from '../../../../engine/diagram/recording.ts';
+import { createReplayFromStart } from '../../../../engine/diagram/recording.ts';
 import type { Diagram } from '../../../../engine/diagram/types.ts';
 import { walletPaymentAmount } from '../../../../engine/reading/debits.ts';
 import type { ObservedRun } from '../short-forms.ts';
@@ -24,7 +24,7 @@ export function eventsFigureData(seen: ObservedRun, figure: LessonFigure): Event
   const cutAt = interventions.find(({ kind }) => kind === 'cut')?.at ?? 1;
   const { since = 0, shows = [] } =
     figure.kind === 'leaders' ? { since: cutAt - 1, shows: ['elections'] } : figure;
-  const replay = replayFromStart({ ...simulation.run, interventions: [...interventions] });
+  const replay = createReplayFromStart({ ...simulation.run, interventions: [...interventions] });
   const diagram = diagramOf({ simulation, replay }, { service, key, from: since, shows });
   const confirmed = diagram.requests.filter(({ record }) => record.outcome === 'ok');
   return {

@@ -7,7 +7,7 @@ import { MODE_PRESETS } from '../../../../engine/protocol/modes.ts';
 import { walletPaymentAmount } from '../../../../engine/reading/debits.ts';
 import { withSettings } from '../../../../formats/lesson/exercise-rules.ts';
 import type { ObservedRun } from '../short-forms.ts';
-import { manualPaymentsIn, restartSimulation } from './replay.ts';
+import { manualPaymentsIn, freshSimulationOf } from './replay.ts';
 
 export interface QuorumLevelsCell {
   /** The ids of the clients whose payments were confirmed. */
@@ -29,7 +29,7 @@ export function quorumLevelsFigureData(seen: ObservedRun): QuorumLevelsCell[][] 
       { path: `services.${service}.read`, value: read },
       { path: `services.${service}.write`, value: write },
     ]);
-    const replay = restartSimulation(seen, { settings });
+    const replay = freshSimulationOf(seen, { settings });
     replay.runUntil(simulation.now);
     const paid = replay.manualOperations
       .filter((operation) => walletPaymentAmount(operation) && operation.outcome === 'ok')

@@ -15,7 +15,7 @@ export const manualPaymentsIn = ({ history, key }: ObservedRun) =>
  * Creates a new simulation of the observed run at time 0, optionally with `changes` applied. A
  * figure uses this when the run's final state is not enough.
  */
-export const restartSimulation = (
+export const freshSimulationOf = (
   { simulation, interventions }: ObservedRun,
   changes: Partial<Run> = {},
   observer?: RunObserver,

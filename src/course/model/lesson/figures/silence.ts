@@ -17,7 +17,7 @@ import {
 import type { Intervention } from '../../../../engine/scenario/types.ts';
 import { leaderOf, leadersOf } from '../../../../engine/simulation/leader.ts';
 import type { ObservedRun } from '../short-forms.ts';
-import { manualPaymentsIn, restartSimulation } from './replay.ts';
+import { manualPaymentsIn, freshSimulationOf } from './replay.ts';
 
 interface SilentWorld {
   readonly fault: 'crash' | 'cut';
@@ -61,7 +61,7 @@ const isFault = ({ kind }: Intervention): boolean => kind === 'crash' || kind ==
 
 function record(seen: ObservedRun, interventions: readonly Intervention[], faultAt: Micros) {
   const flights: Flight[] = [];
-  const simulation = restartSimulation(
+  const simulation = freshSimulationOf(
     seen,
     { interventions: interventions.toSorted((a, b) => a.at - b.at) },
     { sent: (flight) => void flights.push(flight) },

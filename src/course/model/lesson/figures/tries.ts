@@ -7,7 +7,7 @@ import type { OperationId, Outcome } from '../../../../engine/model.ts';
 import { walletPaymentAmount } from '../../../../engine/reading/debits.ts';
 import { leaderOf } from '../../../../engine/simulation/leader.ts';
 import type { ObservedRun } from '../short-forms.ts';
-import { manualPaymentsIn, restartSimulation } from './replay.ts';
+import { manualPaymentsIn, freshSimulationOf } from './replay.ts';
 
 interface PaymentTry {
   readonly id: OperationId;
@@ -80,7 +80,7 @@ export function paymentAttemptsFigureData(seen: ObservedRun): PaymentAttemptsDat
       if (answered) answered.answer ??= outcome;
     },
   };
-  const simulation = restartSimulation(seen, {}, observer);
+  const simulation = freshSimulationOf(seen, {}, observer);
   simulation.runUntil(seen.simulation.now);
   for (const { id, outcome } of own) if (latest(id)) latest(id)!.answer = outcome;
   return {

@@ -177,14 +177,14 @@ function meterSection(id: number, section: Reader): Uint8Array {
 }
 
 /** The WebAssembly globals that a module exports after `addFuelMetering` has rewritten it. */
-export interface MeteredExports {
+export interface FuelMeteringExports {
   readonly fuel: { value: number };
   readonly stackPointer: { value: number };
 }
 
 /**
  * Returns a copy of a WebAssembly module that consumes fuel as it runs. The copy also exports the
- * globals listed in `MeteredExports`.
+ * globals listed in `FuelMeteringExports`.
  */
 export function addFuelMetering(wasm: Uint8Array): Uint8Array {
   const reader = new Reader(wasm.subarray(PREAMBLE_BYTES));

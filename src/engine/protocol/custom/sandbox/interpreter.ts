@@ -12,7 +12,7 @@ import variant from '@jitl/quickjs-wasmfile-release-sync';
 import { newQuickJSWASMModuleFromVariant, newVariant } from 'quickjs-emscripten-core';
 import { PROTOCOL_LIMITS } from '../limits.ts';
 import { addFuelMetering } from './fuel.ts';
-import type { MeteredExports } from './fuel.ts';
+import type { FuelMeteringExports } from './fuel.ts';
 
 /**
  * The engine is compiled without the DOM's or Node's types, so it declares `atob` and `WebAssembly`
@@ -21,7 +21,7 @@ import type { MeteredExports } from './fuel.ts';
 declare const atob: (base64: string) => string;
 declare const WebAssembly: {
   readonly Memory: new (pages: { initial: number; maximum: number }) => { buffer: ArrayBuffer };
-  readonly Instance: new (module: object, imports: object) => { exports: MeteredExports };
+  readonly Instance: new (module: object, imports: object) => { exports: FuelMeteringExports };
   compile(bytes: Uint8Array): Promise<object>;
 };
 
@@ -52,7 +52,7 @@ export async function startInterpreter() {
   const compiled = await WebAssembly.compile(addFuelMetering(await loadBinary()));
   const pages = PROTOCOL_LIMITS.memoryMegabytes * PAGES_PER_MEGABYTE;
   const memory = new WebAssembly.Memory({ initial: pages, maximum: pages });
-  let meters!: MeteredExports;
+  let meters!: FuelMeteringExports;
   const refuel = (): void => void (meters.fuel.value = FUEL);
   const instantiateWasm = (imports: object, onReady: (instance: never) => void) => {
     const instance = new WebAssembly.Instance(compiled, imports);

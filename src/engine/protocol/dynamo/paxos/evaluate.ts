@@ -4,16 +4,16 @@ import { applyUpdateToVersion, newVersion } from '../new-version.ts';
 import type { DynamoStep, DynamoVersion } from '../types.ts';
 import { ballotTime } from './ballot.ts';
 import type { Ballot } from './ballot.ts';
-import type { Proposal, ClientResult } from './types.ts';
+import type { Proposal, DecidedWriteResult } from './types.ts';
 
 /**
  * Returns the reply that Paxos has already decided for operation `id`, or null if `results` has
  * none.
  */
 export function decidedReply(
-  results: readonly ClientResult[],
+  results: readonly DecidedWriteResult[],
   id: OperationId,
-): ClientResult['reply'] | null {
+): DecidedWriteResult['reply'] | null {
   return results.find((result) => result.id === id)?.reply ?? null;
 }
 
@@ -21,7 +21,7 @@ export function decidedReply(
  * Returns true if the client has given up on operation `id`. The evidence is that `results` holds a
  * later operation of the same client.
  */
-export const isAbandoned = (results: readonly ClientResult[], id: OperationId): boolean =>
+export const isAbandoned = (results: readonly DecidedWriteResult[], id: OperationId): boolean =>
   results.some((result) => clientOf(result.id) === clientOf(id) && result.id > id);
 
 /**
@@ -33,7 +33,7 @@ export function proposalFor(
   request: Request,
   ballot: Ballot,
   current: DynamoVersion,
-  results: readonly ClientResult[],
+  results: readonly DecidedWriteResult[],
 ): Proposal {
   const { id, op } = request;
   if (op.f === 'read' || decidedReply(results, id)) return { ballot, version: null, results };
@@ -44,7 +44,7 @@ export function proposalFor(
 
 interface Evaluated {
   readonly version: DynamoVersion | null;
-  readonly reply: ClientResult['reply'];
+  readonly reply: DecidedWriteResult['reply'];
 }
 
 function evaluateWrite(

@@ -17,7 +17,7 @@ import { withItemAppended } from '../../../model.ts';
 import type { OperationId, ReplicaId, Request } from '../../../model.ts';
 import { isAlive } from '../failure-detector.ts';
 import { findQuorumShortfall } from '../levels.ts';
-import { placementOf, regionLookupFor } from '../placement.ts';
+import { keyPlacementOf, regionLookupFor } from '../placement.ts';
 import { preferenceListOf } from '../ring.ts';
 import { newestVersionOf } from '../store.ts';
 import type { DynamoStep } from '../types.ts';
@@ -32,7 +32,7 @@ import type {
   PaxosMessage,
   Proposal,
   Proposer,
-  ClientResult,
+  DecidedWriteResult,
   PaxosRound,
   ProposalWithVersion,
 } from './types.ts';
@@ -58,7 +58,7 @@ export function startPaxosOperation(step: DynamoStep, request: Request): void {
   const { id, op } = request;
   const { key } = op;
   const regionOfReplica = regionLookupFor(config);
-  const quorum = placementOf(step, key).required.write;
+  const quorum = keyPlacementOf(step, key).required.write;
   const { region } = quorum[0]!;
   const acceptors = preferenceListOf(state.ring, key).owners.filter(
     (owner) => region === null || regionOfReplica(owner) === region,
@@ -223,7 +223,7 @@ function propose(
   step: DynamoStep,
   proposer: Proposer,
   proposal: Proposal,
-  reply: ClientResult['reply'] | null,
+  reply: DecidedWriteResult['reply'] | null,
 ): void {
   const possibleAcceptors = liveOf(step, proposer.acceptors);
   // A proposal that comes straight after the prepare round must be completing an earlier ballot.
@@ -273,7 +273,7 @@ function onCommitted(step: DynamoStep, proposer: Proposer, { results }: Proposal
   else prepare(step, proposer);
 }
 
-function respond(step: DynamoStep, proposer: Proposer, reply: ClientResult['reply']): void {
+function respond(step: DynamoStep, proposer: Proposer, reply: DecidedWriteResult['reply']): void {
   const { state, out } = step;
   const { operation, key } = headerOf(proposer);
   state.paxos.proposers.delete(operation);

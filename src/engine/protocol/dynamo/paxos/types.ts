@@ -12,7 +12,7 @@ import type { DynamoVersion } from '../types.ts';
 import type { Ballot } from './ballot.ts';
 
 /** The result of a client's write, kept so that a retry gets the same reply and has no second effect. */
-export interface ClientResult {
+export interface DecidedWriteResult {
   readonly id: OperationId;
   readonly reply: Omit<Reply, 'answeredBy'>;
 }
@@ -22,7 +22,7 @@ export interface Proposal {
   /** The key's next version. It is null in a no-op proposal, which leaves the key unchanged. */
   readonly version: DynamoVersion | null;
   /** The result of each client's latest write to this key, including the write now being proposed. */
-  readonly results: readonly ClientResult[];
+  readonly results: readonly DecidedWriteResult[];
 }
 
 export interface ProposalWithVersion extends Proposal {
@@ -97,7 +97,7 @@ export type PaxosRound =
   | { readonly name: 'prepare'; readonly promises: readonly PaxosMessageOfKind<'paxos-promise'>[] }
   | {
       readonly name: 'read';
-      readonly results: readonly ClientResult[];
+      readonly results: readonly DecidedWriteResult[];
       readonly versions: readonly DynamoVersion[];
     }
   | {
@@ -107,7 +107,7 @@ export type PaxosRound =
        * For a read, the reply to send once this proposal is chosen. A write's reply is stored in
        * the proposal's `results` instead.
        */
-      readonly reply: ClientResult['reply'] | null;
+      readonly reply: DecidedWriteResult['reply'] | null;
       /** The acceptors that were sent the proposal and have not rejected it. */
       readonly possibleAcceptors: readonly ReplicaId[];
       readonly finishesEarlierBallot: boolean;

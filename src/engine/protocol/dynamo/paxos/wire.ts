@@ -30,7 +30,7 @@ export function paxosVersionsIn(message: PaxosMessage): readonly DynamoVersion[]
 /**
  * Returns true if this kind of message can carry a committed value, which the receiver then stores.
  */
-export const isStoredByReceiver = ({ kind }: PaxosMessage): boolean =>
+export const mayCarryCommittedValue = ({ kind }: PaxosMessage): boolean =>
   kind === 'paxos-commit' || kind === 'paxos-read';
 
 /**

@@ -7,10 +7,15 @@ import type { InspectorMessages } from '../../../../ui/text/inspector/en/index.t
 import { useActions, useApp, useMessages } from '../../../../ui/kit/context.ts';
 import { linkGlossaryTerms } from '../../../../ui/kit/terms.tsx';
 import { DisplayedKeyNote } from '../../focus-notes.tsx';
-import { KindIcon } from './kind-icon.tsx';
+import { EventLogCategoryIcon } from './kind-icon.tsx';
 import { logFilterForDisplayedKey } from '../focus-filter.ts';
-import { FEED_KINDS, involvesHost, feedKindOf, displayedRepeatCount } from '../kinds.ts';
-import type { FeedKind } from '../kinds.ts';
+import {
+  EVENT_LOG_CATEGORIES,
+  involvesHost,
+  eventLogCategoryOf,
+  displayedRepeatCount,
+} from '../kinds.ts';
+import type { EventLogCategory } from '../kinds.ts';
 import type { EventLogTextContext } from '../../../../ui/wording/parts.ts';
 import { createHostLookup } from '../../../../ui/wording/places.ts';
 import { logEventSentence } from '../../../../ui/wording/sentence.ts';
@@ -22,7 +27,7 @@ import './feed.css';
 
 const EMPTY: EventLog = { firstSerial: 0, lines: [] };
 
-export function LogView() {
+export function EventLogView() {
   const inspectorText = usePanelChunk(loadInspectorMessages);
   return inspectorText && <Log inspectorText={inspectorText} />;
 }
@@ -37,7 +42,7 @@ function Log({ inspectorText }: { readonly inspectorText: InspectorMessages }) {
     (): EventLogTextContext => ({ words, inspectorText, scenario, places }),
     [words, inspectorText, scenario, places],
   );
-  const [kinds, setKinds] = useState<ReadonlySet<FeedKind>>(new Set());
+  const [kinds, setKinds] = useState<ReadonlySet<EventLogCategory>>(new Set());
   const [host, setHost] = useState('');
   // `held` is a frozen copy of the log (`feed`). It is shown while the list is hovered or focused,
   // so that lines do not move when the user tries to click one.
@@ -48,7 +53,7 @@ function Log({ inspectorText }: { readonly inspectorText: InspectorMessages }) {
   const newer = feed.lines.filter((line) => line.serial > last).flatMap(about).length;
   const lines = shown.lines
     .flatMap(about)
-    .filter((line) => kinds.size === 0 || kinds.has(feedKindOf(line)))
+    .filter((line) => kinds.size === 0 || kinds.has(eventLogCategoryOf(line)))
     .filter((line) => host === '' || involvesHost(line, host, places, scenario))
     .toReversed();
   const hold = () => {
@@ -96,8 +101,8 @@ function Log({ inspectorText }: { readonly inspectorText: InspectorMessages }) {
 
 function Filters(props: {
   readonly textContext: EventLogTextContext;
-  readonly kinds: ReadonlySet<FeedKind>;
-  readonly onKinds: (kinds: ReadonlySet<FeedKind>) => void;
+  readonly kinds: ReadonlySet<EventLogCategory>;
+  readonly onKinds: (kinds: ReadonlySet<EventLogCategory>) => void;
   readonly host: string;
   readonly onHost: (host: string) => void;
 }) {
@@ -106,17 +111,17 @@ function Filters(props: {
   const places = textContext.scenario.hosts.map(
     ({ id }) => [id, textContext.places.hostName(id)] as const,
   );
-  const toggle = (kind: FeedKind) => {
+  const toggle = (kind: EventLogCategory) => {
     const next = new Set(kinds);
     if (!next.delete(kind)) next.add(kind);
-    props.onKinds(next.size === FEED_KINDS.length ? new Set() : next);
+    props.onKinds(next.size === EVENT_LOG_CATEGORIES.length ? new Set() : next);
   };
   return (
     <fieldset className="feed-filters">
       <legend className="sr-only">{feed.show}</legend>
-      {FEED_KINDS.map((kind) => (
+      {EVENT_LOG_CATEGORIES.map((kind) => (
         <ToggleButton key={kind} aria-pressed={kinds.has(kind)} onClick={() => toggle(kind)}>
-          <KindIcon kind={kind} />
+          <EventLogCategoryIcon kind={kind} />
           {feed.kinds[kind]}
         </ToggleButton>
       ))}
@@ -178,7 +183,7 @@ const Line = memo(function FeedLine({
 }) {
   const actions = useActions();
   const { feed } = textContext.inspectorText;
-  const kind = feedKindOf(line);
+  const kind = eventLogCategoryOf(line);
   const repeats = displayedRepeatCount(line);
   return (
     <li className={`feed-line feed-${kind} feed-is-${line.event.kind}`}>
@@ -190,7 +195,7 @@ const Line = memo(function FeedLine({
         }}
       >
         <span className="feed-time">{simTimeToMillis(line.first)}</span>
-        <KindIcon kind={kind} />
+        <EventLogCategoryIcon kind={kind} />
         <span className="feed-says">
           {logEventSentence(textContext, line)}
           {repeats > 1 && (

@@ -1,6 +1,6 @@
 /** Icons for the event categories. They match the map's message shapes, such as a diamond for a vote. */
 import type { ReactNode } from 'react';
-import type { FeedKind } from '../kinds.ts';
+import type { EventLogCategory } from '../kinds.ts';
 
 const line = {
   fill: 'none',
@@ -10,7 +10,7 @@ const line = {
   strokeLinejoin: 'round',
 } as const;
 
-const SHAPES: Readonly<Record<FeedKind, ReactNode>> = {
+const SHAPES: Readonly<Record<EventLogCategory, ReactNode>> = {
   votes: <path d="M10 2.5l7.5 7.5-7.5 7.5L2.5 10z" fill="currentColor" />,
   copies: <rect x="3.5" y="3.5" width="13" height="13" rx="1.5" fill="currentColor" />,
   answers: <circle cx="10" cy="10" r="6" {...line} strokeWidth={3.4} />,
@@ -24,7 +24,7 @@ const SHAPES: Readonly<Record<FeedKind, ReactNode>> = {
   ),
 };
 
-export function KindIcon({ kind }: { readonly kind: FeedKind }) {
+export function EventLogCategoryIcon({ kind }: { readonly kind: EventLogCategory }) {
   return (
     <svg viewBox="0 0 20 20" className="icon feed-icon" aria-hidden="true" focusable="false">
       {SHAPES[kind]}

@@ -3,7 +3,7 @@ import type { OperationRecord } from '../../../../engine/internal.ts';
 import type { MeterMessages } from '../text/en.ts';
 import { RowTable } from '../../../../ui/kit/facts.tsx';
 import { LinkButton, NumberButton } from '../../../../ui/kit/buttons.tsx';
-import { OperationsLink } from '../../../../ui/meters/operations-link.tsx';
+import { OperationCountButton } from '../../../../ui/meters/operations-link.tsx';
 import { operationIdsOf } from '../ids.ts';
 import { count } from '../../../../ui/text/format.ts';
 import { Chart } from '../../../../ui/kit/chart/chart.tsx';
@@ -194,9 +194,9 @@ function PlotView(props: ChartFrameProps) {
       <p className="chart-foot">{props.footnote}</p>
       <p className="chart-says">
         <b>{readout[0]}</b> {readout.slice(1).join(' · ')}{' '}
-        <OperationsLink count={closed.length} ids={() => operationIdsOf(closed)}>
+        <OperationCountButton count={closed.length} ids={() => operationIdsOf(closed)}>
           {metricsText.show({ operationCount: closed.length })}
-        </OperationsLink>{' '}
+        </OperationCountButton>{' '}
         {shared.selectedColumn !== null && (
           <NumberButton onClick={() => shared.onSelectColumn(null)}>
             {metricsText.charts.newest}

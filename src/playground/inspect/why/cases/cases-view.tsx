@@ -10,8 +10,8 @@ import type { ControlMessages } from '../../../../ui/text/controls/en.ts';
 import { useScreen, useShell } from '../../../../ui/kit/context.ts';
 import { usePanelChunk } from '../../../../ui/kit/lazy.ts';
 import { useScoreboard } from '../../../../ui/systems/scoreboard.ts';
-import { metricCellText } from '../../../../ui/text/readings.ts';
-import { useMetricCases, useReadings, useSystemText } from '../../../../ui/systems/system.ts';
+import { readingCellText } from '../../../../ui/text/readings.ts';
+import { useReadingCases, useReadingValues, useSystemText } from '../../../../ui/systems/system.ts';
 import { MetricCaseTable } from './case-table.tsx';
 import { linkGlossaryTerms } from '../../../../ui/kit/terms.tsx';
 import { NumberField } from '../../../../ui/kit/number-field.tsx';
@@ -40,9 +40,9 @@ export function MetricCasesView() {
     rows[0];
   const names = row ? [row.reading, ...(row.related ?? [])] : [];
   const name = names.find((candidate) => candidate === chosen) ?? row?.reading ?? '';
-  const values = useReadings([...rows.map(({ reading }) => reading), ...names], readings);
+  const values = useReadingValues([...rows.map(({ reading }) => reading), ...names], readings);
   const reading = readings[name];
-  const groups = useMetricCases(reading);
+  const groups = useReadingCases(reading);
   const gloss = useSystemText(`reading.${name}.gloss`);
   if (!text) return null;
   const show = (casesMetric: string): void => shell.screen.setState({ casesMetric });
@@ -52,7 +52,7 @@ export function MetricCasesView() {
       prices: { ...prices, [system]: { ...prices?.[system], [name]: price } },
     }));
   const valueOf = (metric: string): string =>
-    metricCellText(shell.words, readings, metric, values ?? {})
+    readingCellText(shell.words, readings, metric, values ?? {})
       .filter(Boolean)
       .join(', ');
   const chip = (metric: string) => (

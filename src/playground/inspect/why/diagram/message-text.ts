@@ -20,7 +20,7 @@ import type {
 import { list } from '../../../../ui/text/format.ts';
 import { fibreName } from '../../../../ui/text/names.ts';
 import { shortHash } from '../../../../ui/wording/block-sentence.ts';
-import { callStepSentence } from '../../../../ui/wording/call-sentence.ts';
+import { serviceCallStepSentence } from '../../../../ui/wording/call-sentence.ts';
 import { ballotAsDecimal, ballotText } from '../../../../ui/wording/paxos-sentence.ts';
 import {
   resultAsClause,
@@ -138,7 +138,7 @@ class PayloadDescriber {
 
   call({ id }: Request, isRepeated = false): string {
     const { from, to } = this.message;
-    return callStepSentence(
+    return serviceCallStepSentence(
       this.textContext,
       isRepeated ? 'again' : 'asks',
       this.callFacts(id, from, to),
@@ -147,7 +147,7 @@ class PayloadDescriber {
 
   callReply({ id, reply }: ReplyMessage): string {
     const { from, to } = this.message;
-    return callStepSentence(
+    return serviceCallStepSentence(
       this.textContext,
       CALL_ANSWERS[reply.outcome],
       this.callFacts(id, to, from),

@@ -8,8 +8,12 @@ import type { ProofMessages } from '../../../../ui/proof/text/en.ts';
 import { requestedAmountOf, balanceInReply, writeVerb } from '../../../../ui/wording/phone-text.ts';
 import { clientName } from '../../../../ui/wording/evidence.ts';
 import type { EvidenceContext } from '../../../../ui/wording/evidence.ts';
-import { linksCausingViolation } from '../../../../ui/proof/cause-text.ts';
-import { proofRoleNote, proofRoles, buildProofDiagram } from '../../../../ui/proof/picture.ts';
+import { fibresCausingViolation } from '../../../../ui/proof/cause-text.ts';
+import {
+  proofRoleNote,
+  proofRolesAndArrows,
+  buildProofDiagram,
+} from '../../../../ui/proof/picture.ts';
 import type { ProofDiagramModel } from '../../../../ui/proof/picture.ts';
 
 /**
@@ -27,7 +31,7 @@ export function buildRunProofDiagram(drawn: {
 }): ProofDiagramModel {
   const { text, evidence, interventions, violation, operations, cycle } = drawn;
   const blame = operations.findIndex(({ id }) => id === violation.blame);
-  const { roleOf, arrows } = proofRoles(cycle, blame);
+  const { roleOf, arrows } = proofRolesAndArrows(cycle, blame);
   const cut = cutAround(evidence, violation, interventions);
   const at = positionsOf(operations, cut ? [cut.from, cut.to] : []);
   const last = operations[blame];
@@ -112,7 +116,7 @@ function cutAround(
   interventions: readonly Intervention[],
 ): { readonly from: number; readonly to: number } | null {
   const { cause, time } = violation;
-  const fibres = cause.kind === 'cut' ? linksCausingViolation(evidence, violation) : [];
+  const fibres = cause.kind === 'cut' ? fibresCausingViolation(evidence, violation) : [];
   const touches = (intervention: Intervention, kind: 'cut' | 'heal'): boolean =>
     intervention.kind === kind && intervention.fibres.some((fibre) => fibres.includes(fibre));
   const from = interventions

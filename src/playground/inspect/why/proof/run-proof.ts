@@ -34,7 +34,7 @@ import { validReplyText } from './valid-reply-text.ts';
 import type { ProofDiagramModel } from '../../../../ui/proof/picture.ts';
 import { buildRunProofDiagram } from './run-picture.ts';
 
-export interface RunProof {
+export interface RunViolationProof {
   readonly headline: string;
   readonly diagram: ProofDiagramModel;
   /** The operations in the diagram, starting with the one that got the wrong reply. */
@@ -49,12 +49,12 @@ export interface RunProof {
 }
 
 /** Explains a violation in a simulated run. `interventions` must include both scripted and user-injected faults. */
-export function buildRunProof(
+export function buildRunViolationProof(
   text: ProofMessages,
   evidence: EvidenceContext,
   violation: FoundViolation,
   interventions: readonly Intervention[],
-): RunProof {
+): RunViolationProof {
   const { violation: simplified, operations, cycle } = simplify(evidence, violation);
   // Build the sentences from the diagram's operations alone, so that they mention nothing that is
   // not shown.
@@ -189,7 +189,7 @@ function orderSentencesOf(
   evidence: EvidenceContext,
   operations: readonly OperationRecord[],
   { after, before }: OrderCycle,
-): NonNullable<RunProof['orderSentences']> {
+): NonNullable<RunViolationProof['orderSentences']> {
   const name = createOperationLabeler(evidence, operations);
   const a = operations[0]!;
   const b = operations[1]!;

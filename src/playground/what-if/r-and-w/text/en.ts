@@ -65,4 +65,4 @@ export const en = {
   },
 };
 
-export type GridText = typeof en;
+export type QuorumGridText = typeof en;

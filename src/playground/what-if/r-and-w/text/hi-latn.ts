@@ -1,7 +1,7 @@
 import { count, plural } from '../../../../ui/text/format.ts';
-import type { GridText } from './en.ts';
+import type { QuorumGridText } from './en.ts';
 
-export const hiLatn: GridText = {
+export const hiLatn: QuorumGridText = {
   name: 'Har R aur W',
   withoutUnanswered: 'bina jawab wali requests chhodkar',
   lead: {

@@ -1,7 +1,7 @@
 import { count } from '../../../../ui/text/format.ts';
-import type { GridText } from './en.ts';
+import type { QuorumGridText } from './en.ts';
 
-export const hi: GridText = {
+export const hi: QuorumGridText = {
   name: 'हर R और W',
   withoutUnanswered: 'बिना जवाब वाली रिक्वेस्ट छोड़कर',
   lead: {

@@ -1,6 +1,6 @@
 import { catalogueLoader } from '../../../../ui/text/catalogue.ts';
 
-export const loadGridText = catalogueLoader({
+export const loadQuorumGridText = catalogueLoader({
   en: () => import('./en.ts'),
   'hi-Latn': () => import('./hi-latn.ts'),
   hi: () => import('./hi.ts'),

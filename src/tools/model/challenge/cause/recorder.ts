@@ -5,7 +5,7 @@
  */
 import type { ReplyMessage } from '../../../../engine/kernel/envelopes.ts';
 import type { Flight, RunObserver, ReplicaView } from '../../../../engine/kernel/ports.ts';
-import type { Input, Micros, ProtocolTypes } from '../../../../engine/model.ts';
+import type { ReplicaInput, Micros, ProtocolTypes } from '../../../../engine/model.ts';
 import type { FailedStep } from '../../../../engine/protocol/custom/problem.ts';
 import type {
   CustomMessage,
@@ -113,8 +113,8 @@ export class StepRecorder implements RunObserver {
     this.arrived = this.messages.get(id);
   }
 
-  stepped(at: Micros, replica: number, input: Input<ProtocolTypes>): void {
-    const trigger = this.triggerOf(input as Input<CustomTypes>, replica);
+  stepped(at: Micros, replica: number, input: ReplicaInput<ProtocolTypes>): void {
+    const trigger = this.triggerOf(input as ReplicaInput<CustomTypes>, replica);
     if (!trigger) return;
     const state = this.replicas()[replica]!.state as CustomState;
     const before = this.latest[replica];
@@ -188,7 +188,7 @@ export class StepRecorder implements RunObserver {
     this.steps[message.sentBy]!.sent.push(message);
   }
 
-  private triggerOf(input: Input<CustomTypes>, replica: number): StepTrigger | undefined {
+  private triggerOf(input: ReplicaInput<CustomTypes>, replica: number): StepTrigger | undefined {
     if (input.kind === 'started') return { kind: this.latest[replica] ? 'restart' : 'start' };
     if (input.kind === 'invoke') return { kind: 'request', operation: input.request.id };
     if (input.kind === 'timeout')

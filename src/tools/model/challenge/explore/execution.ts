@@ -7,7 +7,7 @@
  */
 import type { ReplyMessage } from '../../../../engine/kernel/envelopes.ts';
 import type { Flight, RunObserver } from '../../../../engine/kernel/ports.ts';
-import type { Input, Micros, ProtocolTypes } from '../../../../engine/model.ts';
+import type { ReplicaInput, Micros, ProtocolTypes } from '../../../../engine/model.ts';
 import type {
   CustomMessage,
   CustomState,
@@ -50,8 +50,8 @@ export class SearchObserver implements RunObserver {
     this.checksSafety = checksSafety;
   }
 
-  stepped(now: Micros, slot: number, input: Input<ProtocolTypes>): void {
-    this.advancing?.onStep(now, slot, input as Input<CustomTypes>);
+  stepped(now: Micros, slot: number, input: ReplicaInput<ProtocolTypes>): void {
+    this.advancing?.onStep(now, slot, input as ReplicaInput<CustomTypes>);
   }
 
   touched(_now: Micros, action: string): void {
@@ -169,7 +169,7 @@ export class SearchExecution {
     return this.steps;
   }
 
-  onStep(now: Micros, replica: number, input: Input<CustomTypes>): void {
+  onStep(now: Micros, replica: number, input: ReplicaInput<CustomTypes>): void {
     const state = this.simulation.replicas[replica]!.state as CustomState;
     const before = this.summaries[replica]!;
     this.recipients = input.kind === 'deliver' ? new Set([replica]) : null;
@@ -231,7 +231,7 @@ export class SearchExecution {
     this.changes++;
   }
 
-  private triggerOf(input: Input<CustomTypes>, { term }: ReplicaSummary): string {
+  private triggerOf(input: ReplicaInput<CustomTypes>, { term }: ReplicaSummary): string {
     if (input.kind === 'invoke') return input.request.op.f;
     if (input.kind === 'timeout') return /^\D*/.exec(input.timer)![0];
     if (input.kind !== 'deliver') return input.kind;

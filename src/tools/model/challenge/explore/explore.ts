@@ -27,7 +27,7 @@ import type { ScheduleStep } from '../schedules.ts';
 import { FuzzingCorpus } from './corpus.ts';
 import { coverageSignaturesOf } from './coverage.ts';
 import { SearchExecution, SearchObserver } from './execution.ts';
-import { TIMER_WAIT_MAX, drawMoves, sendRandomRequest } from './moves.ts';
+import { TIMER_WAIT_MAX, pickMoves, sendRandomRequest } from './moves.ts';
 import type { FaultModel, MoveContext } from './moves.ts';
 import {
   sendRequestToStaleLeader,
@@ -227,7 +227,7 @@ export class SafetySearch {
   private disturb(turn: MoveContext): void {
     const { execution, dice } = turn;
     const { simulation, faults } = execution;
-    const moves = drawMoves(dice);
+    const moves = pickMoves(dice);
     if (dice.chance(60)) faults.filters = [];
     for (let left = dice.between(2, MOVES_MAX); left > 0 && !this.isOver(execution); left--) {
       if (simulation.now > 0) dice.oneOf(moves)(turn);

@@ -57,7 +57,7 @@ export const allReplicaIds = ({ execution }: MoveContext): number[] =>
  * Chooses the replica that a move acts on: usually the replica whose state changed last, otherwise
  * a random replica.
  */
-export const drawTargetReplica = (turn: MoveContext): number =>
+export const pickTargetReplica = (turn: MoveContext): number =>
   turn.dice.chance(60) ? turn.execution.actor : turn.dice.oneOf(allReplicaIds(turn));
 
 /** Returns a set of `size` replicas: the given replica, and others chosen at random. */
@@ -71,7 +71,7 @@ function groupAround(turn: MoveContext, replica: number, size: number): Set<numb
  * Returns a random minority of the replicas that includes `replica`. Its size is random too, unless
  * `size` asks for the largest minority.
  */
-export function drawMinorityContaining(
+export function pickMinorityContaining(
   turn: MoveContext,
   replica: number,
   size?: 'largest',
@@ -94,9 +94,9 @@ export const presumedLeaderOf = ({ execution }: MoveContext): number =>
 
 function drawPairs(turn: MoveContext): ReplicaPairPredicate {
   const { dice } = turn;
-  const chosen = drawTargetReplica(turn);
+  const chosen = pickTargetReplica(turn);
   const count = allReplicaIds(turn).length;
-  const minority = drawMinorityContaining(turn, chosen);
+  const minority = pickMinorityContaining(turn, chosen);
   const majority = groupAround(turn, chosen, majorityThreshold(count));
   const other = dice.oneOf(allReplicaIds(turn).toSpliced(chosen, 1));
   return dice.oneOf<ReplicaPairPredicate>([
@@ -124,7 +124,7 @@ const repair: Move = ({ execution: { faults }, dice }) => {
 const release: Move = (turn) => {
   const { execution, dice } = turn;
   const { faults } = execution;
-  const to = drawTargetReplica(turn);
+  const to = pickTargetReplica(turn);
   const isAll = dice.chance(30);
   if (dice.chance(70)) faults.setPairs('block', NO_PAIRS);
   faults.setPairs('hold', NO_PAIRS);
@@ -144,7 +144,7 @@ const disturbOneKind: Move = (turn) => {
       ? dice.oneOf(flying.slice(dice.chance(50) ? -1 : 0))
       : {
           kind: dice.oneOf(kinds),
-          flight: { from: drawTargetReplica(turn), to: dice.oneOf(allReplicaIds(turn)) },
+          flight: { from: pickTargetReplica(turn), to: dice.oneOf(allReplicaIds(turn)) },
         };
   const treatments: MessageTreatment[] = ['drop', 'drop', 'hold', 'hold', drawDelay(dice)];
   if (model.duplicates) treatments.push('double', 'repeat');
@@ -185,7 +185,7 @@ const restart: Move = (turn) => {
   const until = execution.simulation.now + (dice.chance(80) ? ms(1) : ms(dice.between(50, 2000)));
   if (model.oneCrash && execution.faults.steps.some(([first]) => first!.kind === 'crash')) return;
   for (const replica of dice.chance(85)
-    ? [drawTargetReplica(turn)]
+    ? [pickTargetReplica(turn)]
     : dice.subsetOf(allReplicaIds(turn)))
     if (model.crashes && canStop(turn, replica)) execution.faults.stop('crash', replica, until);
 };
@@ -203,7 +203,7 @@ function timersOf(simulation: Simulation, replica: number) {
  */
 const collideTimers: Move = (turn) => {
   const { simulation, faults } = turn.execution;
-  const group = [...groupAround(turn, drawTargetReplica(turn), turn.dice.between(1, 2))];
+  const group = [...groupAround(turn, pickTargetReplica(turn), turn.dice.between(1, 2))];
   const deadlines = group.flatMap((id) => timersOf(simulation, id).map((timer) => timer.deadline));
   const until = Math.min(Math.max(0, ...deadlines) + 1, simulation.now + TIMER_WAIT_MAX);
   for (const replica of until > simulation.now ? group : [])
@@ -245,7 +245,7 @@ export function sendRequestTo(
   );
 }
 
-export const sendRandomRequest: Move = (turn) => sendRequestTo(turn, drawTargetReplica(turn));
+export const sendRandomRequest: Move = (turn) => sendRequestTo(turn, pickTargetReplica(turn));
 
 const askEveryone: Move = (turn) =>
   allReplicaIds(turn).forEach((replica) => sendRequestTo(turn, replica));
@@ -254,7 +254,7 @@ const askEveryone: Move = (turn) =>
 export const isolateLeader: Move = (turn) =>
   turn.execution.faults.setPairs(
     'block',
-    crossesPartition(drawMinorityContaining(turn, presumedLeaderOf(turn))),
+    crossesPartition(pickMinorityContaining(turn, presumedLeaderOf(turn))),
   );
 
 export const sendRequestToLeader: Move = (turn) => sendRequestTo(turn, presumedLeaderOf(turn), 10);
@@ -263,7 +263,7 @@ export const sendRequestToLeader: Move = (turn) => sendRequestTo(turn, presumedL
  * Stops dropping and delaying individual messages. Then, at random, it keeps the current partition,
  * heals it, or replaces it with another.
  */
-export const settleNetwork: Move = (turn) => {
+export const stopMessageFaults: Move = (turn) => {
   const { faults } = turn.execution;
   const network = turn.dice.oneOf([null, NO_PAIRS, NO_PAIRS, drawPairs(turn), drawPairs(turn)]);
   faults.filters = [];
@@ -314,7 +314,7 @@ const MOVES: readonly (readonly [Move, number])[] = [
  * As in swarm testing, a random subset of the moves is left out, because one kind of fault often
  * masks a bug that another kind would expose.
  */
-export function drawMoves(dice: SeededRandom): Move[] {
+export function pickMoves(dice: SeededRandom): Move[] {
   const moves = MOVES.flatMap(([move, weight]) =>
     dice.chance(65) ? Array.from({ length: weight }, () => move) : [],
   );

@@ -9,15 +9,15 @@ import {
   NO_PAIRS,
   sendRequestTo,
   sendRequestToLeader,
-  settleNetwork,
+  stopMessageFaults,
   presumedLeaderOf,
   isolateLeader,
   allReplicaIds,
   longestTimerDuration,
-  drawMinorityContaining,
+  pickMinorityContaining,
   probeAllReplicas,
   crossesPartition,
-  drawTargetReplica,
+  pickTargetReplica,
 } from './moves.ts';
 import type { MoveContext } from './moves.ts';
 
@@ -96,7 +96,7 @@ export const reelectFormerLeader: MoveSequence = (turn) => {
   };
   startAfresh(turn);
   const former = presumedLeaderOf(turn);
-  const side = drawMinorityContaining(turn, former, 'largest');
+  const side = pickMinorityContaining(turn, former, 'largest');
   faults.setPairs('block', crossesPartition(side));
   if (dice.chance(50)) faults.setPairs('hold', (from, to) => side.has(from) && to === former);
   askTwice(former);
@@ -112,7 +112,7 @@ export const reelectFormerLeader: MoveSequence = (turn) => {
     (from, to) => (from !== former && to !== former) || from === successor || to === successor,
   );
   if (!awaitTakeover(turn) && !awaitTakeover(turn)) return;
-  const reached = drawMinorityContaining(turn, former, 'largest');
+  const reached = pickMinorityContaining(turn, former, 'largest');
   faults.setPairs('block', (from, to) => from === former && !reached.has(to));
   faults.setPairs('hold', NO_PAIRS);
   askTwice(former);
@@ -146,14 +146,14 @@ export const interruptRequests: MoveSequence = (turn) => {
   const { execution, dice, runFor } = turn;
   endMessageFaults(turn);
   for (let left = dice.between(1, 3); left > 0 && !turn.isOver(); left--) {
-    const replica = drawTargetReplica(turn);
+    const replica = pickTargetReplica(turn);
     const { broadcasts } = execution;
     execution.faults.setPairs('block', NO_PAIRS);
     sendRequestTo(turn, replica, 50);
     runFor(ms(300), () => execution.broadcasts > broadcasts);
     execution.faults.setPairs(
       'block',
-      crossesPartition(drawMinorityContaining(turn, execution.actor)),
+      crossesPartition(pickMinorityContaining(turn, execution.actor)),
     );
     runFor(ms(300));
   }
@@ -166,7 +166,7 @@ export const interruptRequests: MoveSequence = (turn) => {
 export const recoverAndProbe: MoveSequence = (turn) => {
   const { execution, dice, runFor } = turn;
   for (let left = dice.between(1, 2); left > 0 && !turn.isOver(); left--) {
-    settleNetwork(turn);
+    stopMessageFaults(turn);
     if (dice.chance(60)) runFor(longestTimerDuration(execution) + ms(250));
     probeAllReplicas(turn);
     runFor(ms(600));

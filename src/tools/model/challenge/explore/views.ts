@@ -11,11 +11,11 @@
 import { toDeclaredEntry } from '../../../../engine/protocol/custom/declaration.ts';
 import type { DeclaredLogEntry } from '../../../../engine/protocol/custom/declaration.ts';
 import type { CustomState } from '../../../../engine/protocol/custom/types.ts';
-import type { RaftView } from '../../../../engine/measure/raft-safety.ts';
+import type { RaftSafetyState } from '../../../../engine/measure/raft-safety.ts';
 import { memoizeByString } from './memoized.ts';
 import { isLabel } from './message-kind.ts';
 
-export interface ReplicaSummary extends RaftView {
+export interface ReplicaSummary extends RaftSafetyState {
   /** A digest of the rest of the state: its booleans, and the lengths of its arrays. */
   readonly detail: string;
   readonly isDeclared: boolean;
@@ -112,7 +112,7 @@ export class ReplicaSummarizer {
     return { isDeclared, role, term, votedFor, log, commitIndex, detail, stamp, numbers };
   }
 
-  private guess(state: CustomState, numbers: ReplicaSummary['numbers']): RaftView {
+  private guess(state: CustomState, numbers: ReplicaSummary['numbers']): RaftSafetyState {
     const memory = this.fields(state.memory);
     const disk = this.fields(state.disk);
     const inState = disk.log.length > 0 ? disk.log : memory.log;

@@ -3,7 +3,7 @@ import { maxByzantineReplicas } from '../../../../engine/protocol/tendermint/sta
 import type { SeededRandom } from '../../../../engine/dice.ts';
 
 /** Draws Tendermint settings. Most runs get as many Byzantine replicas as the protocol tolerates. */
-export function drawTendermintSettings(
+export function generateTendermintSettings(
   dice: SeededRandom,
   hosts: readonly string[],
 ): TendermintSettings {

@@ -20,7 +20,7 @@ export interface LatencyNotation {
   readonly statistics?: readonly string[];
 }
 
-export interface CellTime {
+export interface ParsedLatencyCell {
   readonly ms: number;
   readonly isOneWay: boolean;
   /** The form of the cell, if it is not a single number. */
@@ -100,7 +100,7 @@ function withoutRemark(text: string): { readonly time: string; readonly remark?:
 }
 
 /** Returns true if the cell looks like a latency, even one that cannot be parsed. */
-export function isTimeCell(cell: string): boolean {
+export function isLatencyCell(cell: string): boolean {
   if (cell === '' || cell.length > LONGEST_CELL) return false;
   if (SINGLE.test(cell)) return true;
   const text = bare(withoutRemark(plain(cell)).time);
@@ -114,7 +114,7 @@ export function isTimeCell(cell: string): boolean {
  * Returns true if the cell is a single number. Cells such as `1-3` and `24/7` do not count, because
  * they could be remarks instead of times.
  */
-export const isPlainTime = (cell: string): boolean => SINGLE.test(plain(cell));
+export const isSingleLatency = (cell: string): boolean => SINGLE.test(plain(cell));
 
 /**
  * Returns true for the word "self". In place of a time it marks the diagonal, but anywhere else it
@@ -126,7 +126,8 @@ export const isSelfMarker = (cell: string): boolean => /^self$/i.test(cell);
  * Returns true if the cell could be a name, because it is neither a time nor a marker for "not
  * measured".
  */
-export const isNameCell = (cell: string): boolean => !isTimeCell(cell) && !NOT_MEASURED.test(cell);
+export const isNameCell = (cell: string): boolean =>
+  !isLatencyCell(cell) && !NOT_MEASURED.test(cell);
 
 /** Splits a heading into lower-case words, so that `avgRtt_ms` becomes `avg rtt ms`. */
 export const normalizeHeading = (heading: string): string =>
@@ -244,7 +245,7 @@ export const sentencesAboutLatency = (footnote: string): string[] =>
 const msPer = (unit: string): number =>
   /^s/i.test(unit) ? 1000 : /^(?:[uμ]|micro)/i.test(unit) ? 0.001 : 1;
 
-function numberIn(text: string, scale: LatencyNotation): Omit<CellTime, 'isOneWay'> {
+function numberIn(text: string, scale: LatencyNotation): Omit<ParsedLatencyCell, 'isOneWay'> {
   const msOf = (number?: string, unit = scale.unit ?? 'ms'): number =>
     Number(number?.replace(',', '.')) * msPer(unit);
   const single = SINGLE.exec(text);
@@ -272,10 +273,10 @@ type Unreadable = 'bad-cell' | 'ambiguous-cell' | 'several-times';
  * Parses a cell as a round-trip time. Returns null if nothing was measured, or the kind of error if
  * the cell is unreadable. For example, `1,200` is ambiguous, because it could mean 1.2 or 1200.
  */
-export function parseTimeCell(
+export function parseLatencyCell(
   written: string,
   scale: LatencyNotation,
-): CellTime | null | Unreadable {
+): ParsedLatencyCell | null | Unreadable {
   const cell = plain(written);
   if (NOT_MEASURED.test(cell) || isSelfMarker(cell)) return null;
   if (cell.length > LONGEST_CELL) return 'bad-cell';
@@ -295,6 +296,6 @@ export function parseRoundTripMs(
   written: string,
   scale: LatencyNotation = {},
 ): number | null | Unreadable {
-  const time = parseTimeCell(written, scale);
+  const time = parseLatencyCell(written, scale);
   return time === null || typeof time === 'string' ? time : time.ms;
 }

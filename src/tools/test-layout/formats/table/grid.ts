@@ -15,9 +15,9 @@ import type { ResultWithNotes } from '../decision-notes.ts';
 import {
   sentencesAboutLatency,
   isNameCell,
-  isPlainTime,
+  isSingleLatency,
   isSelfMarker,
-  isTimeCell,
+  isLatencyCell,
   parseRoundTripMs,
   notationFromCaptions,
 } from './cell.ts';
@@ -65,7 +65,7 @@ function blocksOf(rows: readonly LatencyTableRow[], labels: ReadonlySet<string>)
     const { cells } = row;
     const block = blocks.at(-1);
     const [first, ...others] = cells.filter(isNameCell);
-    const hasTime = cells.some(isTimeCell);
+    const hasTime = cells.some(isLatencyCell);
     // A row is recognised as a header if one of its names is also the name of a row of times. That
     // test normally skips the row's first name. Include the first name if the current header was
     // only guessed, since this row may then be the real header. In a small triangular matrix, the
@@ -89,7 +89,7 @@ function blocksOf(rows: readonly LatencyTableRow[], labels: ReadonlySet<string>)
     // below it.
     const next = below.find((later) => later.cells.some(isNameCell))?.cells ?? [];
     const isOnTop =
-      !block && others.length > 0 && next.filter(isTimeCell).length > (cells[0] === '' ? 0 : 1);
+      !block && others.length > 0 && next.filter(isLatencyCell).length > (cells[0] === '' ? 0 : 1);
     const isOfOneRow = labels.size === 1 && (others.length > 0 || cells[0] === '');
     if (hasTime || !(namesRows || isOnTop || isOfOneRow)) continue;
     // If the header row is shorter than the rows below it, it was probably pasted without its empty top-left cell.
@@ -126,7 +126,7 @@ function withoutSelfMarks(rows: readonly LatencyTableRow[]): LatencyTableRow[] {
     rows.filter(
       ({ cells }) =>
         cells.some(isSelfMarker) &&
-        cells.some(isTimeCell) &&
+        cells.some(isLatencyCell) &&
         !cells.filter(isNameCell).every(isSelfMarker),
     ),
   );
@@ -145,9 +145,9 @@ function withoutSelfMarks(rows: readonly LatencyTableRow[]): LatencyTableRow[] {
  * name matches a site.
  */
 function remarksAmong(entries: readonly LatencyEntry[], headings: ReadonlySet<string>): string[] {
-  const times = entries.filter(({ text }) => isTimeCell(text));
+  const times = entries.filter(({ text }) => isLatencyCell(text));
   const numbers = times.filter(
-    ({ from, to, text }) => isPlainTime(text) && normalizeName(from) !== normalizeName(to),
+    ({ from, to, text }) => isSingleLatency(text) && normalizeName(from) !== normalizeName(to),
   );
   if (numbers.length === 0 || headings.size > 2 * MAX_TABLE_SITES) return [];
   const measured = new Set(numbers.flatMap(({ from, to }) => [from, to]));
@@ -178,7 +178,7 @@ const filled = ({ cells }: LatencyTableRow): readonly string[] =>
  */
 function restoreCorners(rows: LatencyTableRow[]): ResultWithNotes<string[]> {
   const corners: string[] = [];
-  const timed = rows.filter(({ cells }) => cells.some(isTimeCell));
+  const timed = rows.filter(({ cells }) => cells.some(isLatencyCell));
   let next = 0;
   for (const [i, row] of rows.entries()) {
     if (row === timed[next]) {
@@ -235,7 +235,7 @@ export function readLatencyMatrix(
       ...notationFromCaptions(block === blocks.at(-1) ? [...footnotes, ...captions] : captions),
     };
     const isPlain = block.rows.every(({ cells }) =>
-      cells.every((cell, at) => !header[at] || !isTimeCell(cell) || isPlainTime(cell)),
+      cells.every((cell, at) => !header[at] || !isLatencyCell(cell) || isSingleLatency(cell)),
     );
     for (const row of block.rows) {
       const { cells } = row;
@@ -243,7 +243,7 @@ export function readLatencyMatrix(
       if (at < 0)
         return decisionErrorResult('nameless-row', {
           line: row.line,
-          text: cells.find(isTimeCell)!,
+          text: cells.find(isLatencyCell)!,
         });
       const from = cells[at]!;
       if (!isSite(from)) continue;
@@ -254,13 +254,13 @@ export function readLatencyMatrix(
         // Skip the row's name, empty cells, and extra cells to the left of the name, such as a row number.
         const isExtra = column < at && (!isNameLast || ROW_NUMBER.test(to)) && !isPlace(to);
         if (column === at || text === '' || isExtra) continue;
-        if (to === '' && isTimeCell(text)) {
-          if (!isPlain || isPlainTime(text))
+        if (to === '' && isLatencyCell(text)) {
+          if (!isPlain || isSingleLatency(text))
             return decisionErrorResult('long-row', { line: row.line, from, text });
           skipped.add(text);
         }
         if (to === '' || !isSite(to)) continue;
-        if (isTimeCell(text)) timed.add(to);
+        if (isLatencyCell(text)) timed.add(to);
         entries.push({ from, to, text, position: row.positions?.[column] ?? row, scale });
       }
     }
@@ -297,6 +297,6 @@ export function readLatencyMatrix(
 }
 
 function namesOfRowsWithTimes(rows: readonly LatencyTableRow[]): Set<string> {
-  const rowsWithTimes = rows.filter(({ cells }) => cells.some(isTimeCell));
+  const rowsWithTimes = rows.filter(({ cells }) => cells.some(isLatencyCell));
   return new Set(rowsWithTimes.map(({ cells }) => cells.find(isNameCell) ?? ''));
 }

@@ -7,7 +7,7 @@ import { LIMITS } from '../../../../engine/internal.ts';
 import { decisionErrorResult } from '../decision-notes.ts';
 import type { DecisionNote, ResultWithNotes } from '../decision-notes.ts';
 import { readJson } from '../../../../formats/scenario/json.ts';
-import { isTimeCell, findTypicalLatencyHeading } from './cell.ts';
+import { isLatencyCell, findTypicalLatencyHeading } from './cell.ts';
 import type { LatencyTableRow } from './entries.ts';
 import { splitSitePair } from './pairs.ts';
 import { parsePlaceTags } from './places.ts';
@@ -28,7 +28,7 @@ const isScalar = (value: unknown): boolean => typeof value !== 'object' || value
 const isFields = (value: unknown): value is Fields => !isScalar(value) && !isList(value);
 const textOf = (value: unknown): string =>
   typeof value === 'string' ? cleanTableCell(value) : (JSON.stringify(value ?? undefined) ?? '');
-const isTimeValue = (value: unknown): boolean => isScalar(value) && isTimeCell(textOf(value));
+const isTimeValue = (value: unknown): boolean => isScalar(value) && isLatencyCell(textOf(value));
 const isStatistics = (value: unknown): value is Fields =>
   isFields(value) &&
   isTimeValue(Object.values(value)[findTypicalLatencyHeading(Object.keys(value))]);
@@ -109,7 +109,7 @@ const captionsOf = (value: unknown): string[] =>
   Object.entries(isFields(value) ? value : {}).flatMap(([key, inner]) => {
     if (inner === true) return [key];
     if (typeof inner !== 'string') return captionsOf(inner);
-    return isTimeCell(inner) ? [] : [`${key}: ${inner}`];
+    return isLatencyCell(inner) ? [] : [`${key}: ${inner}`];
   });
 
 export function jsonToTableRows(

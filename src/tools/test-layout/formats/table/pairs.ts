@@ -13,7 +13,7 @@ import {
   sentencesAboutLatency,
   isNameCell,
   isNonLatencyHeading,
-  isTimeCell,
+  isLatencyCell,
   notationFromCaptions,
   findTypicalLatencyHeading,
   normalizeHeading,
@@ -51,7 +51,7 @@ export function splitSitePair(cell: string): readonly string[] | null {
   return null;
 }
 
-const hasTime = ({ cells }: LatencyTableRow): boolean => cells.some(isTimeCell);
+const hasTime = ({ cells }: LatencyTableRow): boolean => cells.some(isLatencyCell);
 const columnsWhere = ({ cells }: LatencyTableRow, test: (cell: string) => boolean): number[] =>
   cells.flatMap((cell, at) => (test(cell) ? [at] : []));
 
@@ -74,7 +74,7 @@ function headedEnds({ cells }: LatencyTableRow): number[] | null {
 function guessedEnds(row: LatencyTableRow): number[] | null {
   const isSite = (cell: string) => isNameCell(cell) && /\p{L}|\.\d+\./u.test(cell) && cell !== 'to';
   const names = columnsWhere(row, isSite);
-  const isAdjacent = names.length > 1 && !row.cells.slice(names[0], names[1]).some(isTimeCell);
+  const isAdjacent = names.length > 1 && !row.cells.slice(names[0], names[1]).some(isLatencyCell);
   const joined = names.find((at) => {
     const cell = row.cells[at]!;
     return splitSitePair(cell) && (!isAdjacent || ARROW_PATTERN.test(cell));
@@ -103,8 +103,8 @@ function layoutOf(rows: readonly LatencyTableRow[]) {
     pairs.flatMap((row) => [...endsIn(row, columns)!, row.cells[columns[0]!]!]).map(normalizeName),
   );
   const isSite = (cell: string): boolean => sites.has(normalizeName(cell));
-  const times = new Set(pairs.flatMap((row) => columnsWhere(row, isTimeCell)));
-  const anyTimes = new Set(timed.flatMap((row) => columnsWhere(row, isTimeCell)));
+  const times = new Set(pairs.flatMap((row) => columnsWhere(row, isLatencyCell)));
+  const anyTimes = new Set(timed.flatMap((row) => columnsWhere(row, isLatencyCell)));
   const above = rows.slice(0, rows.indexOf(pairs[0]!));
   // A matrix with two columns of labels can look like a list of pairs. Recognise such a matrix by
   // the site names above its columns of times, which a list of pairs does not have.
@@ -177,12 +177,15 @@ export function readLatencyPairs(
     else if (ends?.some(isSite)) {
       const [from = '', to = ''] = ends;
       const beyond =
-        header >= 0 && cells.find((cell, k) => k > column && !head[k] && isTimeCell(cell));
+        header >= 0 && cells.find((cell, k) => k > column && !head[k] && isLatencyCell(cell));
       if (beyond)
         return decisionErrorResult('long-row', { line: position.line, from, text: beyond });
       found.push({ from, to, text: cells[column] ?? '', position });
     } else if (hasTime(position) && i > (header < 0 ? start : header)) {
-      return decisionErrorResult('no-pair', { line: position.line, text: cells.find(isTimeCell)! });
+      return decisionErrorResult('no-pair', {
+        line: position.line,
+        text: cells.find(isLatencyCell)!,
+      });
     } else {
       const caption = cells.filter(Boolean).join(', ');
       for (const text of i > start ? sentencesAboutLatency(caption) : [caption])

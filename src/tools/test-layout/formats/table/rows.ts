@@ -7,10 +7,10 @@
  */
 import { parseCsvRows } from '../../../../formats/scenario/csv-rows.ts';
 import type { ResultWithNotes } from '../decision-notes.ts';
-import { isNameCell, isTimeCell } from './cell.ts';
+import { isNameCell, isLatencyCell } from './cell.ts';
 import type { LatencyTableRow } from './entries.ts';
 import { ARROW_PATTERN, splitSitePair } from './pairs.ts';
-import { isSingleTimeRow, rebuildStackedTable, rejoinSplitNames } from './stacked.ts';
+import { isSingleLatencyRow, rebuildStackedTable, rejoinSplitNames } from './stacked.ts';
 
 const SIDES = ['start', 'end'] as const;
 const LONGEST_SENTENCE = 200;
@@ -56,7 +56,7 @@ function linedUp(text: string): LatencyTableRow[] {
   for (const row of rows) {
     const [name, ...values] = row.spans;
     if (!name || !isNameCell(name.cell)) continue;
-    if (!row.cells.some(isTimeCell)) {
+    if (!row.cells.some(isLatencyCell)) {
       if (!values.some(({ cell }) => isNameCell(cell))) continue;
       head = row;
       edges = SIDES.map((side) => new Map(row.spans.map((span, at) => [span[side], at])));
@@ -83,9 +83,9 @@ function sentenceCells(line: string): string[] {
   for (const { 0: gap, index } of text.matchAll(isMarked ? /[:=](?!>)/g : / (?:[-–—] |is )?/g)) {
     const pair = text.slice(0, index).trim();
     const time = text.slice(index + gap.length).trim();
-    const listed = isMarked && isTimeCell(time) && !splitSitePair(pair) ? pair.split(', ') : [];
+    const listed = isMarked && isLatencyCell(time) && !splitSitePair(pair) ? pair.split(', ') : [];
     if (listed.length === 2) return [...listed, time];
-    if (!isTimeCell(time) || !splitSitePair(pair) || /,(?! ?\p{L})/u.test(pair)) continue;
+    if (!isLatencyCell(time) || !splitSitePair(pair) || /,(?! ?\p{L})/u.test(pair)) continue;
     // Without a colon or an equals sign, the line could also be a row of a grid, or of several
     // statistics. So require a separator such as "to" or an arrow between the sites, and no further
     // number before the time.
@@ -128,7 +128,7 @@ function listedPairs(line: string): string[][] | null {
         .replace(/^([^:=]*\p{L}) (?=[\d.]+(?: ?m?s)?$)/u, markPair),
     ),
   );
-  return rows.every((cells) => cells.length > 1 && isTimeCell(cells.at(-1)!))
+  return rows.every((cells) => cells.length > 1 && isLatencyCell(cells.at(-1)!))
     ? [[lead.trim()], ...rows]
     : null;
 }
@@ -141,7 +141,7 @@ function bestBy(ways: readonly LatencyTableRow[][], test: (row: LatencyTableRow)
 }
 
 const isTimed = ({ cells }: LatencyTableRow): boolean =>
-  cells.some(isNameCell) && cells.some(isTimeCell);
+  cells.some(isNameCell) && cells.some(isLatencyCell);
 
 /**
  * Splits the text into rows, using the separator that gives the most rows with a name and a time.
@@ -157,7 +157,10 @@ export function splitIntoTableRows(text: string): ResultWithNotes<LatencyTableRo
     ...(/[|│]/.test(text) ? [split(text, /(?<!\\)[|│]/)] : []),
   ];
   const best = bestBy([sentences, ...ways], isTimed);
-  const stacked = bestBy([...ways, split(text, / {2,}/), delimited(text, '\t')], isSingleTimeRow);
+  const stacked = bestBy(
+    [...ways, split(text, / {2,}/), delimited(text, '\t')],
+    isSingleLatencyRow,
+  );
   if (stacked.score > best.score + 1) return rebuildStackedTable(stacked.rows);
   if (best.score > 0 && best.rows !== sentences)
     return { ok: true, value: rejoinSplitNames(best.rows) };

@@ -8,7 +8,7 @@
  */
 import { decisionErrorResult } from '../decision-notes.ts';
 import type { ResultWithNotes } from '../decision-notes.ts';
-import { isNameCell, isSelfMarker, isTimeCell } from './cell.ts';
+import { isNameCell, isSelfMarker, isLatencyCell } from './cell.ts';
 import { MAX_TABLE_SITES } from './entries.ts';
 import type { LatencyTableRow } from './entries.ts';
 import { areTagsCompatible, isRegionCode, parsePlaceTags } from './places.ts';
@@ -25,9 +25,9 @@ interface Cell {
 const NAME_LINES = 2;
 
 /** Returns true if the row holds one time and nothing else. */
-export function isSingleTimeRow({ cells }: LatencyTableRow): boolean {
+export function isSingleLatencyRow({ cells }: LatencyTableRow): boolean {
   const [first = '', second] = cells.filter(Boolean);
-  return second === undefined && isTimeCell(first);
+  return second === undefined && isLatencyCell(first);
 }
 
 const rowOf = (cells: readonly Cell[]): LatencyTableRow => ({
@@ -53,7 +53,7 @@ export function rejoinSplitNames(rows: LatencyTableRow[]): LatencyTableRow[] {
       isRegionCode(code) &&
       isNameCell(city) &&
       !/\d/.test(city) &&
-      !rows[i - 1]!.cells.some(isTimeCell)
+      !rows[i - 1]!.cells.some(isLatencyCell)
     ) {
       above[above.length - 1] = `${city} ${code}`;
       for (const cell of cells.slice(1)) above.push(cell);
@@ -63,7 +63,7 @@ export function rejoinSplitNames(rows: LatencyTableRow[]): LatencyTableRow[] {
   // per site, one in the site's row and one in the header, so the joins clearly outnumber the rows
   // of times. With fewer joins, the line breaks were ordinary ends of rows.
   const breaks = rows.length - whole.length;
-  return breaks > rows.filter(({ cells }) => cells.some(isTimeCell)).length + 1 ? whole : rows;
+  return breaks > rows.filter(({ cells }) => cells.some(isLatencyCell)).length + 1 ? whole : rows;
 }
 
 /**

@@ -5,7 +5,7 @@ import { blockchainText } from './blocks.ts';
 import { customProtocolText } from './custom.ts';
 import { inspector } from './inspector.ts';
 import { modelCard } from './model-card.ts';
-import { paxos } from './paxos.ts';
+import { paxosText } from './paxos.ts';
 
 /**
  * Returns the inspector's messages, worded for the kind of value that the run stores, such as
@@ -21,7 +21,7 @@ export const forValueKind = (subject: ValueSubject) => ({
   feedAbout: feedForValueKind,
   inspector,
   modelCard,
-  paxos,
+  paxos: paxosText,
   blocks: blockchainText,
   custom: customProtocolText,
 });

@@ -11,7 +11,7 @@ interface PaxosMessageParams {
   readonly ballot: string;
 }
 
-export const paxos = {
+export const paxosText = {
   log: {
     prepared: (p: PaxosAttemptParams) =>
       `Prepare: ${p.proposerName} starts Paxos for ${p.operationName}, and asks the replicas to promise ballot ${p.ballot}.`,
@@ -89,4 +89,4 @@ export const paxos = {
   },
 };
 
-export type PaxosWords = typeof paxos;
+export type PaxosWords = typeof paxosText;

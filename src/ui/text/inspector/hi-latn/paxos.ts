@@ -1,6 +1,6 @@
 import type { PaxosWords } from '../en/paxos.ts';
 
-export const paxos: PaxosWords = {
+export const paxosText: PaxosWords = {
   log: {
     prepared: (p) =>
       `Prepare: ${p.proposerName} Paxos shuru karta hai, aur replicas se ballot ${p.ballot} ka promise maangta hai: ${p.operationName}.`,

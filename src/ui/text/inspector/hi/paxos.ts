@@ -1,6 +1,6 @@
 import type { PaxosWords } from '../en/paxos.ts';
 
-export const paxos: PaxosWords = {
+export const paxosText: PaxosWords = {
   log: {
     prepared: (p) =>
       `Prepare: ${p.proposerName} Paxos शुरू करता है, और हर replica से ballot ${p.ballot} का promise माँगता है: ${p.operationName}।`,

@@ -14,7 +14,7 @@ import {
 } from '../../../../../src/engine/protocol/raft/outbound-calls.ts';
 import type { OutboundCalls } from '../../../../../src/engine/protocol/raft/outbound-calls.ts';
 import { resolveScenario } from '../../../../../src/engine/run/resolve.ts';
-import { reconcile } from '../../../../../src/engine/money/reconciliation.ts';
+import { reconcileAccounts } from '../../../../../src/engine/money/reconciliation.ts';
 import {
   A_OFF,
   balancesOf,
@@ -109,7 +109,7 @@ describe('payment orders by NEFT, India’s batched bank transfer', () => {
     act(7000, { kind: 'restart', host: 'a' });
     act(10_100, { kind: 'heal', fibres: A_OFF });
     for (const at of [3900, 4400, 11_900, 20_000]) look(at);
-    const conflicts = reconcile(run).conflicts.map(({ kind, rupees }) => [kind, rupees]);
+    const conflicts = reconcileAccounts(run).conflicts.map(({ kind, rupees }) => [kind, rupees]);
     return { said: answers(20_000), left, conflicts };
   }
   const RIGHT = {

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Simulation } from '../../../../../src/library.ts';
-import { reconcile, totalRupeesOf } from '../../../../../src/engine/money/reconciliation.ts';
+import {
+  reconcileAccounts,
+  totalRupeesOf,
+} from '../../../../../src/engine/money/reconciliation.ts';
 import { paytmScenario } from '../../../../../src/course/content/systems/paytm/scenario.ts';
 import { ms } from '../../../../engine/runs.ts';
 import { A_OFF, BALANCE, CALM, balancesOf, findFailingPlan, cards, neft } from './random-runs.ts';
@@ -38,7 +41,7 @@ function difference(run: Simulation): number {
 }
 
 const addsUp = (run: Simulation): boolean => {
-  const bill = reconcile(run);
+  const bill = reconcileAccounts(run);
   return (
     totalRupeesOf(bill.conflicts) === bill.confirmed - bill.covered &&
     bill.confirmed === acknowledgedRupees(run)
@@ -57,10 +60,10 @@ test.each(Object.entries(SERVICE_SETUPS))(
         for (let time = ms(300); time < CALM; time += ms(700)) {
           run.runUntil(time);
           if (!addsUp(run)) return false;
-          for (const { kind } of reconcile(run).conflicts) kindsIn.add(kind);
+          for (const { kind } of reconcileAccounts(run).conflicts) kindsIn.add(kind);
         }
         run.runUntil(SETTLED);
-        const { conflicts } = reconcile(run);
+        const { conflicts } = reconcileAccounts(run);
         for (const { kind } of conflicts) kindsIn.add(kind);
         const isOver = conflicts.every(({ kind }) => kind !== 'waiting');
         return isOver && addsUp(run) && totalRupeesOf(conflicts) === difference(run);
@@ -90,7 +93,7 @@ test('without faults, reconciliation finds no conflicts in a CP wallet', () => {
     wallet({ join: 'merge' }, 'cp'),
   );
   run.runUntil(SETTLED);
-  expect(reconcile(run)).toEqual({
+  expect(reconcileAccounts(run)).toEqual({
     conflicts: [],
     confirmed: acknowledgedRupees(run),
     covered: acknowledgedRupees(run),
@@ -100,7 +103,7 @@ test('without faults, reconciliation finds no conflicts in a CP wallet', () => {
 
 function kindsAt(run: Simulation, at: number): string[] {
   run.runUntil(ms(at));
-  return reconcile(run).conflicts.map(({ kind }) => kind);
+  return reconcileAccounts(run).conflicts.map(({ kind }) => kind);
 }
 
 test('a payment stored only on a crashed replica is not reported as lost until it is overwritten', () => {
@@ -138,7 +141,7 @@ test('reconciliation reports no conflict for a wallet that starts with a negativ
   const { pay, answers } = script(run);
   pay(100, 'wallet-a', 50);
   expect(answers(1000)).toEqual(['insufficient']);
-  expect(reconcile(run)).toEqual({ conflicts: [], confirmed: 0, covered: 0 });
+  expect(reconcileAccounts(run)).toEqual({ conflicts: [], confirmed: 0, covered: 0 });
 });
 
 test('reconciling the Paytm system lists each conflict with the client, site and time of the payments involved', () => {
@@ -146,7 +149,7 @@ test('reconciling the Paytm system lists each conflict with the client, site and
   const run = started({ ...paytmScenario, clients });
   run.runUntil(ms(55_000));
   const idAt = (at: number) => run.history.find(({ invokedAt }) => invokedAt === ms(at))!.id;
-  expect(reconcile(run).conflicts).toEqual([
+  expect(reconcileAccounts(run).conflicts).toEqual([
     {
       kind: 'below-zero',
       way: 'wallet',

@@ -9,7 +9,7 @@ import {
   createSimulation,
   freePlayRunOf,
   planDemo,
-  replayFromStart,
+  createReplayFromStart,
 } from '../../../../../src/engine/internal.ts';
 import type {
   Intervention,
@@ -25,7 +25,7 @@ import { contentsText } from '../../../../../src/playground/inspect/why/diagram/
 import { en as text } from '../../../../../src/playground/inspect/why/diagram/text/en.ts';
 import { chipsForMark } from '../../../../../src/ui/diagram/labels.ts';
 import { en as diagramText } from '../../../../../src/ui/diagram/text/en.ts';
-import { loadSystemWords } from '../../../../../src/ui/systems/system-words.ts';
+import { loadSystemRewording } from '../../../../../src/ui/systems/system-words.ts';
 import { en } from '../../../../../src/ui/text/en.ts';
 import { en as flowText } from '../../../../../src/ui/text/flows/en.ts';
 import { en as inspectorText } from '../../../../../src/ui/text/inspector/en/index.ts';
@@ -35,7 +35,7 @@ import { createHostLookup } from '../../../../../src/ui/wording/places.ts';
 import { logEventSentence } from '../../../../../src/ui/wording/sentence.ts';
 import { SECOND, resolved, runOf } from '../../../../engine/runs.ts';
 
-const reword = await loadSystemWords('en');
+const reword = await loadSystemRewording('en');
 
 /** Checks the latest payment of each phone, and returns how many calls those payments made. */
 async function checkArrows(system: SystemRecord, run: Run, until: number): Promise<number> {
@@ -60,7 +60,7 @@ async function checkArrows(system: SystemRecord, run: Run, until: number): Promi
   for (const trail of Object.values<PaymentSnapshot>(trails)) {
     const { id, service, op } = trail.operation;
     const trace = recordDiagramTrace(
-      { simulation, replay: replayFromStart(run) },
+      { simulation, replay: createReplayFromStart(run) },
       { service, key: op.key, about: [id] },
     );
     const diagram = diagramOfTrace(trace);
