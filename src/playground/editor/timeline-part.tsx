@@ -1,10 +1,5 @@
-import {
-  parseSetInterventionPath,
-  formatSetInterventionPath,
-  SWITCHABLE_MODES,
-  SECOND,
-} from '../../engine/internal.ts';
-import type { Intervention, SettableProperty } from '../../engine/internal.ts';
+import { SWITCHABLE_MODES, SECOND } from '../../engine/internal.ts';
+import type { Intervention } from '../../engine/internal.ts';
 import { withValue } from './draft/edits.ts';
 import type { Messages } from '../../ui/text/en.ts';
 import { formatSimTime } from '../../ui/text/format.ts';
@@ -13,7 +8,6 @@ import { fibreName, personName, placeName } from '../../ui/text/names.ts';
 import { useMessages } from '../../ui/kit/context.ts';
 import { editorMessagesAt } from '../../ui/wording/words-at.ts';
 import { LinkButton } from '../../ui/kit/buttons.tsx';
-import type { SelectOption } from '../../ui/kit/inputs.tsx';
 import { useEditor } from './context.ts';
 import { FibresField } from './cuts-part.tsx';
 import {
@@ -33,6 +27,7 @@ import {
 import type { EditorInterventionKind } from './new-intervention.ts';
 import { useAppendItem } from './topology-sections.tsx';
 import { ClientInterventionFields, requestKindOf } from './timeline-client.tsx';
+import { FibreSettingFields } from './timeline-setting.tsx';
 
 type Of<K extends Intervention['kind']> = Extract<Intervention, { kind: K }>;
 
@@ -273,60 +268,6 @@ function freePair(
     if (to !== undefined) return [from, to];
   }
   return null;
-}
-
-const DEFAULT_VALUES: Readonly<Record<SettableProperty, number>> = {
-  loss: 0.05,
-  extra: 20_000,
-  disk: 20_000,
-  rate: 25,
-};
-
-function FibreSettingFields({
-  path,
-  intervention,
-}: {
-  readonly path: string;
-  readonly intervention: Of<'set'>;
-}) {
-  const words = useMessages();
-  const { draft, text } = useEditor();
-  const set = useSetDraftValue();
-  const of = (what: SettableProperty, ids: readonly { readonly id: string }[]): SelectOption[] =>
-    ids.map(({ id }) => [
-      formatSetInterventionPath({ what, id }),
-      text.sets[what]({ targetName: (what === 'disk' ? placeName : fibreName)(words, id) }),
-    ]);
-  const target = parseSetInterventionPath(intervention.path);
-  const choose = (chosen: string) => {
-    const next = parseSetInterventionPath(chosen);
-    // If the user picks another kind of setting, reset the value to that kind's default. For
-    // example, a delay would make no sense as a loss rate.
-    const value =
-      next && next.what !== target?.what ? DEFAULT_VALUES[next.what] : intervention.value;
-    set(path, { ...intervention, path: chosen, value });
-  };
-  return (
-    <>
-      <ChoiceField
-        wide
-        path={`${path}.path`}
-        label={text.fields.path}
-        options={[
-          ...of('loss', draft.fibres),
-          ...of('extra', draft.fibres),
-          ...of('disk', draft.hosts),
-          ...of('rate', [{ id: '' }]),
-        ]}
-        onChoose={choose}
-      />
-      <EditorNumberField
-        path={`${path}.value`}
-        label={text.fields.value}
-        unit={target?.what === 'loss' ? 'percent' : target?.what === 'rate' ? 'none' : 'ms'}
-      />
-    </>
-  );
 }
 
 function MembershipFields({

@@ -26,7 +26,7 @@ const MAJORITY = ['worli', 'bkc', 'vashi'];
 
 const ASHAS_HOST_IS_DOWN = [`${ASHAS_HOST}.value`, 'is', null] as const;
 
-/** All cables that end at BKC, the site of the leader. */
+/** All fibres that end at BKC, the site of the leader. */
 const LEADERS_FIBRE_IDS = [
   'mahim-causeway',
   'dadar-sion-rail',

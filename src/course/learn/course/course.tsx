@@ -131,12 +131,32 @@ interface ChapterProps extends CourseProps {
   readonly titleOfItem: (item: ChapterItem) => string;
 }
 
+/** A button that reveals the link to a chapter. */
+function ShareChapter(props: Pick<ChapterProps, 'text' | 'number'> & { readonly title: string }) {
+  const { text, number, title } = props;
+  const [isShared, setShared] = useState(false);
+  const share = useLazy(isShared ? loadShareMessages : null);
+  return (
+    <>
+      <LinkButton aria-expanded={isShared} onClick={() => setShared(!isShared)}>
+        {text.link}
+      </LinkButton>
+      {isShared && share && (
+        <ShareLinkControls
+          text={share}
+          query={`?learn=chapter-${number}`}
+          fragment=""
+          title={title}
+        />
+      )}
+    </>
+  );
+}
+
 function Chapter(props: ChapterProps) {
   const { text, textContext, part, number, isWeek } = props;
   const { app } = useShell();
   const { finished } = useLessonController();
-  const [isShared, setShared] = useState(false);
-  const share = useLazy(isShared ? loadShareMessages : null);
   const title = part.id === 'rehearsal' ? text.rehearsal : text.chapters[part.id][0]!;
   const isDone = (item: ChapterItem) => isFinished(app.storage, item);
   const done = part.items.filter(isDone).length;
@@ -209,19 +229,7 @@ function Chapter(props: ChapterProps) {
             isInChapter
           />
         ))}
-        {!isWeek && (
-          <LinkButton aria-expanded={isShared} onClick={() => setShared(!isShared)}>
-            {text.link}
-          </LinkButton>
-        )}
-        {!isWeek && isShared && share && (
-          <ShareLinkControls
-            text={share}
-            query={`?learn=chapter-${number}`}
-            fragment=""
-            title={title}
-          />
-        )}
+        {!isWeek && <ShareChapter text={text} number={number} title={title} />}
       </div>
     </details>
   );

@@ -115,13 +115,12 @@ function Conclusion(props: {
   );
 }
 
-function Grid({
-  text,
-  tunable,
-}: {
+interface GridProps {
   readonly text: QuorumGridText;
   readonly tunable: TunableService;
-}) {
+}
+
+function Grid({ text, tunable }: GridProps) {
   const words = useMessages();
   const { changeSettings } = useActions();
   const scenario = useApp((state) => state.scenario);

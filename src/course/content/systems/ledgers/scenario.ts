@@ -58,7 +58,7 @@ export const walletPayment = (who: string, amount: number): Action => ({
 });
 
 export const DELHI_FIBRE_IDS = ['mumbai-delhi', 'delhi-bengaluru'];
-/** The cables to cut in order to isolate a single host in Delhi. */
+/** The fibres to cut in order to isolate a single host in Delhi. */
 export const ONE_RACK_FIBRE_IDS = ['delhi-1-link'];
 export const CUT_AT = ms(10_000);
 /** The time at which the partition heals. */

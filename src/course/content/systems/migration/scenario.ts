@@ -24,7 +24,7 @@ const SITES = [
   { id: 'bengaluru', lon: 77.5946, lat: 12.9716 },
 ];
 
-/** The cable between the old site and the new ones. There is only one. */
+/** The fibre between the old site and the new ones. There is only one. */
 export const OLD_TO_NEW_FIBRE_IDS = ['mumbai-hyderabad'];
 
 const link = (a: string, b: string, millis: number) =>

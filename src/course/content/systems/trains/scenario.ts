@@ -20,9 +20,9 @@ const STATIONS: readonly Site[] = [
   { id: 'borivali', lon: 72.8574, lat: 19.2291 },
 ];
 const HOSTS = STATIONS.map(({ id }) => id);
-/** Cutting this cable separates the two northern stations from the rest. */
+/** Cutting this fibre separates the two northern stations from the rest. */
 export const NORTH_FIBRE_ID = 'dadar-andheri';
-/** Cutting this cable leaves the control room on the minority side of the partition. */
+/** Cutting this fibre leaves the control room on the minority side of the partition. */
 export const CONTROL_ROOM_FIBRE_ID = 'mumbai-central-dadar';
 
 /** Returns a client that connects to the replica at its own station. */
