@@ -8,9 +8,9 @@ import {
 import { measurementInputsOf, correctOptions } from '../../src/course/learn/practice/question.ts';
 import {
   QUESTION_GENERATORS,
-  drawNumberedSet,
-  drawQuestion,
-  drawSet,
+  generateNumberedSet,
+  generateQuestion,
+  generatePersonalSet,
   createQuestionBank,
   withNextSeed,
   setNumberFromQuery,
@@ -37,23 +37,25 @@ const extended = createQuestionBank<QuestionKind | 'added'>({
 
 test('1,000 released sets keep their questions and options, even with a kind added and the others reordered', () => {
   const changed = SETS.filter(([number, hash]) => {
-    const set = extended.drawNumberedSet(Number(number));
-    expect(drawNumberedSet(Number(number))).toEqual(set);
-    return hashOfQuestions(set.map(extended.drawQuestion)) !== hash;
+    const set = extended.generateNumberedSet(Number(number));
+    expect(generateNumberedSet(Number(number))).toEqual(set);
+    return hashOfQuestions(set.map(extended.generateQuestion)) !== hash;
   });
   expect(SETS).toHaveLength(1000);
   expect(changed.map(([number]) => number)).toEqual([]);
 });
 
 test('an added kind is asked in a learner’s own sets, and comes first once it is due', () => {
-  const asked = [1, 2, 3, 4, 5].flatMap((seed) => extended.drawSet(seed).map(({ kind }) => kind));
+  const asked = [1, 2, 3, 4, 5].flatMap((seed) =>
+    extended.generatePersonalSet(seed).map(({ kind }) => kind),
+  );
   expect(asked).toContain('added');
-  expect(extended.drawSet(1, ['added'])[0]!.kind).toBe('added');
-  expect(extended.drawQuestion({ kind: 'added', seed: 1 }).options).toHaveLength(2);
+  expect(extended.generatePersonalSet(1, ['added'])[0]!.kind).toBe('added');
+  expect(extended.generateQuestion({ kind: 'added', seed: 1 }).options).toHaveLength(2);
 });
 
 function answered(ref: QuestionRef) {
-  const question = drawQuestion(ref);
+  const question = generateQuestion(ref);
   const evaluator = new LessonEvaluator();
   const measurements = measurementInputsOf(question);
   const readings = measurements.map(({ readingNames, moment }) =>
@@ -70,9 +72,9 @@ function answered(ref: QuestionRef) {
 test.each(ANSWERED)(
   '$address keeps its right answers, its trace hashes and the questions that follow a miss',
   ({ address, retries, questions }) => {
-    const set = drawNumberedSet(setNumberFromQuery(address) as number);
+    const set = generateNumberedSet(setNumberFromQuery(address) as number);
     expect(set.map(answered)).toEqual(questions);
-    expect(hashOfQuestions(set.map(withNextSeed).map(drawQuestion))).toBe(retries);
+    expect(hashOfQuestions(set.map(withNextSeed).map(generateQuestion))).toBe(retries);
   },
 );
 
@@ -82,6 +84,6 @@ test('a released record is read whole, and the kinds that were due still come fi
   expect(readPracticeRecord(storage)).toMatchObject(JSON.parse(entries['cap-local-practice']!));
   const due = questionKindsDueForReview(storage).toSorted();
   expect(due).toEqual(['clock', 'race', 'read']);
-  const first = drawSet(1, due).slice(0, due.length);
+  const first = generatePersonalSet(1, due).slice(0, due.length);
   expect(first.map(({ kind }) => kind).toSorted()).toEqual(due);
 });

@@ -1,7 +1,7 @@
 /** Placeholder state for a run whose worker has not replied yet: its mode and settings, with no operations. */
 import { resolveScenario, playedInterventions } from '../../engine/internal.ts';
 import type { Micros, Run, Scenario } from '../../engine/internal.ts';
-import { mainServiceSettings } from '../../worker/shared/groups.ts';
+import { displayedServiceSettings } from '../../worker/shared/groups.ts';
 import { initialSummary } from '../run/initial.ts';
 import { mainServiceOf } from '../run/main-service.ts';
 import type { State } from '../state/state.ts';
@@ -33,5 +33,5 @@ export function placeholderRunState(
     ...initialSummary(scenario),
     switchedMode: switchedModeAt(run, scenario, playhead),
   };
-  return { scenario, mode: mainServiceSettings(scenario).mode, summary };
+  return { scenario, mode: displayedServiceSettings(scenario).mode, summary };
 }

@@ -10,7 +10,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import { isSameExceptInterventions, isSameRun } from '../../engine/internal.ts';
 import type { Micros, Run } from '../../engine/internal.ts';
 import type { OpenWorkerChannel } from '../../worker/client/channel.ts';
-import { mainServiceSettings } from '../../worker/shared/groups.ts';
+import { displayedServiceSettings } from '../../worker/shared/groups.ts';
 import { checkpointOf } from '../../worker/shared/messages.ts';
 import type {
   InterventionResult,
@@ -120,7 +120,7 @@ export class ComparisonRun implements App {
     this.actions = ports.actionsOf(this);
     this.view = new RunView(ports.openChannel, {
       onLoaded: (scenario) =>
-        this.view.queueUpdates({ scenario, mode: mainServiceSettings(scenario).mode }),
+        this.view.queueUpdates({ scenario, mode: displayedServiceSettings(scenario).mode }),
       onFrame: (frame, ended) => {
         this.lastFrameTime = frame.time;
         this.seekMs = 0;

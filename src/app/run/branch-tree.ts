@@ -11,7 +11,7 @@
  */
 import { builtIn, isSameRunPart, lastTimeInterventionsMatch } from '../../engine/internal.ts';
 import type { Intervention, Micros, Mode, Run } from '../../engine/internal.ts';
-import { mainServiceSettings } from '../../worker/shared/groups.ts';
+import { displayedServiceSettings } from '../../worker/shared/groups.ts';
 import type { Branch } from '../../worker/shared/summary-types.ts';
 
 export interface BranchNode {
@@ -40,7 +40,7 @@ const SETUP_FIELDS = ['scenario', 'mode', 'settings', 'seed'] as const;
 
 export function modeOfRun({ mode, scenario }: Run): Mode | undefined {
   const written = typeof scenario === 'string' ? builtIn(scenario) : scenario;
-  return mode ?? (written && mainServiceSettings(written).mode);
+  return mode ?? (written && displayedServiceSettings(written).mode);
 }
 
 const isSamePart = (part: (typeof SETUP_FIELDS)[number], a: Run, b: Run): boolean =>

@@ -8,7 +8,7 @@ import {
   WHOLE_RUN_WINDOW,
 } from '../../engine/internal.ts';
 import type { Mode, Run, Scenario, SessionStatus } from '../../engine/internal.ts';
-import { partitionSidesFor, mainServiceSettings } from '../../worker/shared/groups.ts';
+import { partitionSidesFor, displayedServiceSettings } from '../../worker/shared/groups.ts';
 import { phoneKeyOf, displayedDataOf } from '../../worker/shared/focus.ts';
 import type { RunCheckpoint } from '../../worker/shared/messages.ts';
 import type { Meters, RunSummary } from '../../worker/shared/summary-types.ts';
@@ -136,7 +136,7 @@ export function initialSummary(scenario: Scenario): RunSummary {
     reads: { sides: {}, outcomes: NONE, wholeRun: NONE },
     breaksInvariant: false,
     promisesLinearizability: false,
-    replicaCount: mainServiceSettings(scenario).hosts.length,
+    replicaCount: displayedServiceSettings(scenario).hosts.length,
     downHosts: [],
     stockSales: null,
     cutPositions: {},
@@ -144,8 +144,8 @@ export function initialSummary(scenario: Scenario): RunSummary {
     switchedMode: null,
     faults: { blocked: [], held: [], fibres: {}, hosts: {}, moved: {} },
     displayValues: null,
-    replicaHosts: mainServiceSettings(scenario).hosts,
-    groups: partitionSidesFor(scenario, [], mainServiceSettings(scenario).mode),
+    replicaHosts: displayedServiceSettings(scenario).hosts,
+    groups: partitionSidesFor(scenario, [], displayedServiceSettings(scenario).mode),
     phones: scenario.clients.flatMap((client) => {
       const key = phoneKeyOf(scenario, focus, client);
       if (key === null) return [];
@@ -189,7 +189,7 @@ export function initialState(
     replayProgress: null,
     run: blankRun(OPENING_SCENARIO, OPENING_SEED),
     scenario,
-    mode: mainServiceSettings(scenario).mode,
+    mode: displayedServiceSettings(scenario).mode,
     guided: null,
     playing: true,
     playhead: 0,

@@ -21,7 +21,7 @@ import { branchesWithCurrentRun } from '../../worker/shared/branches.ts';
 import type { EngineClient } from '../../worker/client/client.ts';
 import type { OpenWorkerChannel } from '../../worker/client/channel.ts';
 import type { Frame } from '../../worker/shared/frame.ts';
-import { mainServiceSettings } from '../../worker/shared/groups.ts';
+import { displayedServiceSettings } from '../../worker/shared/groups.ts';
 import { currentPlayground } from '../state/destinations.ts';
 import { withFocus } from './focus.ts';
 import type {
@@ -342,7 +342,7 @@ export class RunSession {
   setFocus(shown: Scenario['shown'] | null): void {
     const scenario = withFocus(this.store.getState().scenario, shown);
     this.client.setFocus(shown);
-    this.store.setState({ scenario, mode: mainServiceSettings(scenario).mode });
+    this.store.setState({ scenario, mode: displayedServiceSettings(scenario).mode });
     this.view.lastCompleteFrameAt = -1;
   }
 
@@ -439,7 +439,7 @@ export class RunSession {
   }
 
   private handleLoaded(scenario: Scenario): void {
-    this.store.setState({ mode: mainServiceSettings(scenario).mode, fatalError: null });
+    this.store.setState({ mode: displayedServiceSettings(scenario).mode, fatalError: null });
     // During a seek the screen still shows the previous run, so store the new scenario only when the seek ends.
     if (this.frame && this.view.seek) this.view.seek.deferState({ scenario });
     else this.store.setState({ scenario });

@@ -104,7 +104,8 @@ export interface RoutingChange {
    */
   readonly cause: 'network' | 'hosts';
   /**
-   * For each fibre (connection between two sites), the position of its cut, or -1 if it is intact.
+   * For each fibre (connection between two sites), how far along it the cut is, in thousandths of its
+   * length. It is -1 if the fibre is intact.
    */
   readonly cuts: readonly number[];
   readonly isUp: (slot: Slot) => boolean;

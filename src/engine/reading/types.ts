@@ -205,7 +205,7 @@ export type NamedReading = Reading & {
   readonly price?: number;
 };
 
-/** Readings by name. */
+/** The definitions of readings, by name. They say what to measure, and hold no measured values. */
 export type Readings = Readonly<Record<string, NamedReading>>;
 
 /** A reading's value, and the operations behind that value. */

@@ -2,14 +2,14 @@ import { currentMode, isTunableMode, isConsensusMode } from '../../app/run/main-
 import type { State } from '../../app/state/state.ts';
 import { raftTiming } from '../../engine/internal.ts';
 import { duration } from '../../ui/text/format.ts';
-import { mainServiceSettings } from '../../worker/shared/groups.ts';
+import { displayedServiceSettings } from '../../worker/shared/groups.ts';
 
 /**
  * Returns the settings to compare between runs, keyed by their labels. Settings that a column's
  * heading already shows are left out. The labels stay in English in every language.
  */
 function settingsOf(state: State): Readonly<Record<string, string>> {
-  const { raft, quorum = 'strict' } = mainServiceSettings(state.scenario);
+  const { raft, quorum = 'strict' } = displayedServiceSettings(state.scenario);
   const mode = currentMode(state);
   if (!isConsensusMode(mode)) return isTunableMode(mode) ? { quorum } : {};
   const { electionTimeoutMin, heartbeat } = raftTiming(raft);

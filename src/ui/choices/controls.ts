@@ -31,7 +31,7 @@ import { memoizedSelector } from '../kit/recomputed-on.ts';
 import { modeWithLevelsText } from '../wording/caption-text.ts';
 import { useComparedApps } from '../compare/compared-apps.ts';
 import { enabledBugs } from '../../app/run/fault-status.ts';
-import { mainServiceSettings } from '../../worker/shared/groups.ts';
+import { displayedServiceSettings } from '../../worker/shared/groups.ts';
 import { safeguardsSwitchedOff, modeWithoutSafeguardsText } from '../wording/safeguards.ts';
 
 type Naming = Pick<ShellContext, 'system' | 'words'>;
@@ -140,7 +140,8 @@ function layoutOf(state: ChoiceState): string {
   const layout = replicaLayoutOf(state.run);
   if (!layout.ok) return '';
   const { n, perRegion = Infinity } =
-    (hasConsistencyLevels(currentMode(state)) && mainServiceSettings(state.scenario).dynamo) || {};
+    (hasConsistencyLevels(currentMode(state)) && displayedServiceSettings(state.scenario).dynamo) ||
+    {};
   const { map, counts } = layout.value;
   return String(
     n !== undefined && n < totalReplicaCount(counts)

@@ -18,7 +18,7 @@ import type { ConsistencyMeterContent, MeterContent } from '../wording/meters.ts
 import { requestedAmountOf } from '../wording/phone-text.ts';
 import type { PhoneResultText } from '../wording/phone-text.ts';
 import { sideTitle } from '../wording/sides.ts';
-import { mainServiceSettings } from '../../worker/shared/groups.ts';
+import { displayedServiceSettings } from '../../worker/shared/groups.ts';
 import type { SummaryText } from './text/en.ts';
 
 export interface SummaryTextContext {
@@ -42,7 +42,7 @@ export function sidesText({ words, text }: SummaryTextContext, state: State): st
   const { scenario, summary } = state;
   if (summary.groups.length < 2)
     return text.together({ places: namesOf(words, summary.replicaHosts) });
-  const { hosts } = mainServiceSettings(scenario);
+  const { hosts } = displayedServiceSettings(scenario);
   const sides = summary.groups.map((group) =>
     text.side({
       name: sideTitle(words, scenario, group),

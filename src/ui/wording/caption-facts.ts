@@ -9,7 +9,7 @@ import { cutName, placeName } from '../text/names.ts';
 import { otherShardsOf } from '../../app/run/focus.ts';
 import { currentMode, isConsensusMode } from '../../app/run/main-service.ts';
 import type { PartitionSide, State } from '../../app/state/state.ts';
-import { hasVoterMajority, mainServiceSettings } from '../../worker/shared/groups.ts';
+import { hasVoterMajority, displayedServiceSettings } from '../../worker/shared/groups.ts';
 import { sideId, sideName } from './sides.ts';
 import { sumAvailability } from './figures.ts';
 
@@ -47,14 +47,14 @@ export const withoutHosts = (hosts: readonly string[], out: readonly string[]): 
   hosts.filter((host) => !out.includes(host));
 
 export const workingHosts = ({ scenario, summary }: CaptionInput): readonly string[] =>
-  withoutHosts(mainServiceSettings(scenario).hosts, summary.downHosts);
+  withoutHosts(displayedServiceSettings(scenario).hosts, summary.downHosts);
 
 /**
  * Returns the sides of the partition that have a working replica of the displayed data. A side with
  * only other services' hosts does not count.
  */
 export function workingSides({ scenario, summary }: CaptionInput): readonly PartitionSide[] {
-  const own = [mainServiceSettings(scenario), ...otherShardsOf(scenario)].flatMap(
+  const own = [displayedServiceSettings(scenario), ...otherShardsOf(scenario)].flatMap(
     ({ hosts }) => hosts,
   );
   const working = withoutHosts(own, summary.downHosts);

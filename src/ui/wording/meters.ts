@@ -14,7 +14,7 @@ import { placeName } from '../text/names.ts';
 import {
   followsQuorumRules,
   quorumSizesOf,
-  mainServiceSettings,
+  displayedServiceSettings,
 } from '../../worker/shared/groups.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
 import { agreesDespiteLostWrites } from './agreement.ts';
@@ -101,7 +101,7 @@ const present = (notes: readonly (string | false | null | undefined)[]): string[
  * which is what CAP's availability requires.
  */
 function guaranteesAvailability({ scenario, metrics, mode }: MeteredRun): boolean {
-  const { hosts, policy, dynamo } = mainServiceSettings(scenario);
+  const { hosts, policy, dynamo } = displayedServiceSettings(scenario);
   if (
     !hasConsistencyLevels(mode) ||
     !followsQuorumRules(scenario, mode) ||

@@ -10,7 +10,7 @@ import type { Metrics, ShownOutcomes } from '../../worker/shared/metrics.ts';
 import { availabilityText, sumAvailability } from './figures.ts';
 import { verdictsOf } from './outcomes.ts';
 import { sideId, sideName } from './sides.ts';
-import { mainServiceSettings } from '../../worker/shared/groups.ts';
+import { displayedServiceSettings } from '../../worker/shared/groups.ts';
 import { isConsensusMode } from '../../app/run/main-service.ts';
 import { MIN_REQUESTS_FOR_OUTAGE } from './caption-facts.ts';
 
@@ -71,7 +71,7 @@ function nameWithDifferences(
   { mode, name, metrics: { replicaCount: theirs } }: MeasuredMode,
   { replicaCount: ours }: Metrics,
 ): string {
-  const service = mainServiceSettings(scenario);
+  const service = displayedServiceSettings(scenario);
   const { bug } = protocolSettingsOf(service, modePreset(mode).protocol);
   const differences = [
     theirs !== ours && text.replicas({ theirs, ours }),

@@ -11,7 +11,7 @@ import { unansweredCountText } from '../text/scoreboard.ts';
 import { displayedDataOf } from '../../app/run/focus.ts';
 import { currentMode, isConsensusMode } from '../../app/run/main-service.ts';
 import { isPlayground } from '../../app/state/destinations.ts';
-import { quorumSizesOf, mainServiceSettings } from '../../worker/shared/groups.ts';
+import { quorumSizesOf, displayedServiceSettings } from '../../worker/shared/groups.ts';
 import { selectedOutcomes } from '../../worker/shared/metrics.ts';
 import { isRepaired, availabilitySinceLatestFault } from './caption-facts.ts';
 import { hasPlainWallets } from './plain-wallets.ts';
@@ -66,7 +66,7 @@ export function userAnomalyText(words: Messages, state: CaptionInput): string | 
 function weaknessOf(state: CaptionInput): 'lag' | 'race' | 'localSerial' | null {
   const mode = currentMode(state);
   if (isConsensusMode(mode) || runsUserCode(mode)) return null;
-  const serial = serialLevelIn(mainServiceSettings(state.scenario), mode);
+  const serial = serialLevelIn(displayedServiceSettings(state.scenario), mode);
   if (serial === 'LOCAL_SERIAL') return 'localSerial';
   const { write, read, standIns } = quorumSizesOf(state.scenario, mode);
   const overlap =

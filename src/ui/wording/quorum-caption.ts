@@ -9,7 +9,7 @@ import { currentMode, showsQuorumLevels } from '../../app/run/main-service.ts';
 import {
   followsQuorumRules,
   quorumSizesOf,
-  mainServiceSettings,
+  displayedServiceSettings,
 } from '../../worker/shared/groups.ts';
 import { MAX_HEADLINE_LENGTH, workingHosts, workingSides } from './caption-facts.ts';
 import { hasPlainWallets } from './plain-wallets.ts';
@@ -50,7 +50,7 @@ function sidesOf(words: Messages, state: CaptionInput): QuorumSide[] {
 function plainQuorums(state: CaptionInput) {
   const { scenario } = state;
   const mode = currentMode(state);
-  const service = mainServiceSettings(scenario);
+  const service = displayedServiceSettings(scenario);
   const isDecidedByLevels =
     showsQuorumLevels(scenario, mode) &&
     hasPlainWallets(scenario) &&

@@ -5,7 +5,11 @@ import { majorityThreshold } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
 import { otherShardsOf } from '../../app/run/focus.ts';
 import { currentMode, hasConsistencyLevels, isConsensusMode } from '../../app/run/main-service.ts';
-import { quorumSizesOf, mainServiceSettings, countVoters } from '../../worker/shared/groups.ts';
+import {
+  quorumSizesOf,
+  displayedServiceSettings,
+  countVoters,
+} from '../../worker/shared/groups.ts';
 import { refusalsOf, hostsAsSubject, withoutHosts, workingHosts } from './caption-facts.ts';
 import type { CaptionInput } from './caption-facts.ts';
 import { hasSlowOrLossyFault } from '../../worker/shared/situation.ts';
@@ -25,7 +29,7 @@ export function lostQuorum(state: CaptionInput) {
   const mode = currentMode(state);
   const refusals = refusalsOf(state);
   const hasOneSize =
-    !mainServiceSettings(state.scenario).policy && otherShardsOf(state.scenario).length === 0;
+    !displayedServiceSettings(state.scenario).policy && otherShardsOf(state.scenario).length === 0;
   if (refusals.length === 0 || !refusals.every(Boolean) || !hasOneSize) return null;
   if (isConsensusMode(mode)) return majorityQuorumOf(state);
   if (!hasConsistencyLevels(mode)) return null;
@@ -100,7 +104,7 @@ export function hostsWithoutReplicaText(words: Messages, state: CaptionInput): s
   const { replicaHosts } = state.summary;
   if (
     !hasConsistencyLevels(mode) ||
-    replicaHosts.length >= mainServiceSettings(state.scenario).hosts.length
+    replicaHosts.length >= displayedServiceSettings(state.scenario).hosts.length
   )
     return null;
   const { standIns, fewReplicas } = words.shortage;

@@ -29,7 +29,7 @@ import { isPlayground } from '../../app/state/destinations.ts';
 import {
   enabledBugs,
   followsQuorumRules,
-  mainServiceSettings,
+  displayedServiceSettings,
   countVoters,
 } from '../../worker/shared/groups.ts';
 import {
@@ -131,7 +131,9 @@ function situationCaption(words: Messages, state: CaptionInput): HeadlineAndLine
   if (election && time - faultsChangedAt < ELECTION_TIME) return election;
   const urgent = election ?? load;
   if (urgent) return [urgent[0], sentencesOf(faults)];
-  const { heartbeat, electionTimeoutMin } = raftTiming(mainServiceSettings(state.scenario).raft);
+  const { heartbeat, electionTimeoutMin } = raftTiming(
+    displayedServiceSettings(state.scenario).raft,
+  );
   if (isConsensusMode(currentMode(state)) && heartbeat >= electionTimeoutMin && !lostQuorum(state))
     return [words.headline.rareHeartbeats, sentencesOf(faults)];
   // Handle faults on hosts without a replica separately. Such a host only forwards requests or
@@ -269,7 +271,7 @@ function electionCaption(words: Messages, state: CaptionInput): HeadlineAndLine 
     return [typeof head === 'string' ? head : head(facts), outage ? `${line} ${outage}` : line];
   }
   const { electionTimeoutMin: minTimeout, electionTimeoutMax: maxTimeout } = raftTiming(
-    mainServiceSettings(state.scenario).raft,
+    displayedServiceSettings(state.scenario).raft,
   );
   const line = caption.waiting({ minTimeout, maxTimeout });
   if (election.host !== null && state.summary.downHosts.includes(election.host))
@@ -287,7 +289,7 @@ function loadCaption(
   if (!summary.isContended) return null;
   return [
     headline.contended,
-    isSerialLevel(mainServiceSettings(scenario).read)
+    isSerialLevel(displayedServiceSettings(scenario).read)
       ? caption.contendedReads
       : caption.contendedWrites,
   ];
@@ -335,7 +337,7 @@ function leaderlessCaption(
 ): HeadlineAndLine {
   const { free, headline, caption } = words;
   const { distinctValueCount = 1 } = state.summary;
-  const { dynamo, mode } = mainServiceSettings(state.scenario);
+  const { dynamo, mode } = displayedServiceSettings(state.scenario);
   const refusals = refusalsOf(state);
   if (sides.every(({ ability }) => ability === 'answers-alone') && !refusals.some(Boolean)) {
     const { crowd } = state.scenario;
@@ -373,7 +375,7 @@ function leaderlessCaption(
 
 function crashCaption(words: Messages, state: CaptionInput): HeadlineAndLine | null {
   const { headline, free, shortage } = words;
-  const { hosts } = mainServiceSettings(state.scenario);
+  const { hosts } = displayedServiceSettings(state.scenario);
   const working = workingHosts(state);
   const down = withoutHosts(hosts, working);
   const votes = isConsensusMode(currentMode(state));

@@ -28,7 +28,7 @@ import type {
   Value,
   OutcomeScope,
 } from '../../engine/internal.ts';
-import { currentPartitionSides, mainServiceSettings } from '../shared/groups.ts';
+import { currentPartitionSides, displayedServiceSettings } from '../shared/groups.ts';
 import { findActiveSafeguard } from './safeguard-at-work.ts';
 import { congestionOf } from './congestion.ts';
 import { faultEffectsOf } from './situation.ts';
@@ -312,7 +312,7 @@ export function summarizeRun(
       policyChanges: simulation.policyChanges.slice(-MAX_POLICY_CHANGES),
     }),
     ...congestionOf(simulation),
-    switchedMode: mode === mainServiceSettings(scenario).mode ? null : mode,
+    switchedMode: mode === displayedServiceSettings(scenario).mode ? null : mode,
     phones: scenario.clients.flatMap((client, index) => {
       const key = phoneKeyOf(scenario, focus, client);
       return key === null ? [] : [phoneOf(simulation, client, index, { ...focus, key }, part)];

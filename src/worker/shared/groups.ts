@@ -26,7 +26,7 @@ import type { DisplayedData } from './focus.ts';
 import type { PartitionSide } from './summary-types.ts';
 
 /** Returns the settings of the service on display. */
-export const mainServiceSettings = (scenario: Scenario): ServiceSettings =>
+export const displayedServiceSettings = (scenario: Scenario): ServiceSettings =>
   displayedDataOf(scenario).settings;
 
 /** Returns the names of the injected bugs in effect. Bugs of protocols that are not in use are ignored. */
@@ -98,7 +98,7 @@ function storingHosts(scenario: Scenario): readonly string[] {
 
 /** Returns the read and write quorum sizes under `mode`, and whether the quorums are sloppy (`standIns`). */
 export function quorumSizesOf(scenario: Scenario, mode: Mode) {
-  const service = mainServiceSettings(scenario);
+  const service = displayedServiceSettings(scenario);
   const { write, read, quorum } = resolveServiceInMode('', service, mode);
   const { n = Infinity, perRegion } = service.dynamo ?? {};
   const hosts = storingHosts(scenario);
@@ -259,7 +259,7 @@ export function assignSideColours<S extends HostSide>(
   scenario: Scenario,
   sides: readonly S[],
 ): ReadonlyMap<S, PartitionSide['sideColour']> {
-  const service = mainServiceSettings(scenario);
+  const service = displayedServiceSettings(scenario);
   const replicasIn = ({ hosts }: HostSide): number =>
     hosts.filter((host) => service.hosts.includes(host)).length;
   const latitudeOf = (site: string): number => scenario.sites.find(({ id }) => id === site)!.lat;
@@ -297,7 +297,7 @@ export function partitionSidesFor(
   mode: Mode,
   known?: PartitionFacts,
 ): PartitionSide[] {
-  const service = mainServiceSettings(scenario);
+  const service = displayedServiceSettings(scenario);
   const sides = partitionSidesOf(scenario, cut);
   // `votes` is true if the sides have voter sets: either the mode has a replicated log, or `known`
   // supplies the voters from the replicas' state.

@@ -43,7 +43,7 @@ import {
 import {
   QUESTION_KINDS,
   generateChapterSet,
-  drawQuestion,
+  generateQuestion,
   findQuestionOnTopic,
   followUpQuestion,
 } from '../../../src/course/learn/practice/set.ts';
@@ -131,7 +131,7 @@ describe.each(GUIDED_SCENES)('the scene $id', (scene) => {
   });
 });
 
-function rightIn(question: ReturnType<typeof drawQuestion>) {
+function rightIn(question: ReturnType<typeof generateQuestion>) {
   const evaluator = new LessonEvaluator();
   const readings = measurementInputsOf(question).map(({ readingNames, moment }) =>
     evaluator.read(readingNames, moment, null),
@@ -143,7 +143,7 @@ test.each(CHAPTERS)(
   'the questions of the chapter $id are on what was taught, and have one right answer on five seeds',
   (chapter) => {
     for (const question of SEEDS.flatMap((seed) => generateChapterSet(chapter, seed)).map(
-      drawQuestion,
+      generateQuestion,
     )) {
       expect(chapterNumberOf({ kind: 'lesson', id: question.lesson })).toBeLessThanOrEqual(
         CHAPTERS.indexOf(chapter) + 1,
@@ -153,13 +153,13 @@ test.each(CHAPTERS)(
   },
 );
 
-const answerTo = (ref: QuestionRef): string => rightIn(drawQuestion(ref))[0]!.id;
+const answerTo = (ref: QuestionRef): string => rightIn(generateQuestion(ref))[0]!.id;
 
 test.each(QUESTION_KINDS)(
   'a missed question on %s comes back in its mode and on its lesson, at once and in the next set',
   (kind) => {
     const about = (ref: QuestionRef) => {
-      const question = drawQuestion(ref);
+      const question = generateQuestion(ref);
       return [question.lesson, question.chooses ?? sceneBeforeAnswer(question).setting.mode];
     };
     for (let seed = 1; seed <= 12; seed++) {

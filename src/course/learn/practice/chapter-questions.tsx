@@ -20,7 +20,7 @@ import { startChapterQuiz, restoreChapterQuiz } from './chapter-sitting.ts';
 import { QuizScore, QuizView } from './sitting-view.tsx';
 import type { PracticeMessages } from './text/en.ts';
 import { LessonLink } from './lesson-link.tsx';
-import { drawQuestion } from './set.ts';
+import { generateQuestion } from './set.ts';
 
 export function ChapterQuestions({
   text,
@@ -46,7 +46,7 @@ export function ChapterQuestions({
   const missedTwice = sitting.questions.filter(
     (_, index) => index >= sitting.size && !sitting.answers[index]!.isRight,
   );
-  const lessons = [...new Set(missedTwice.map((question) => drawQuestion(question).lesson))];
+  const lessons = [...new Set(missedTwice.map((question) => generateQuestion(question).lesson))];
   const isChapterFinished = chapter.items.every((chapterItem) =>
     isFinished(app.storage, chapterItem),
   );

@@ -23,10 +23,10 @@ import { QuestionSceneView, useQuestionPlayback } from './scene-view.tsx';
 import {
   QUESTION_KINDS,
   QUESTIONS_PER_SET,
-  drawNumberedSet,
-  drawQuestion,
+  generateNumberedSet,
+  generateQuestion,
   generateSetForLessons,
-  drawSet,
+  generatePersonalSet,
   newSetNumber,
   findQuestionOnTopic,
   setNumberFromQuery,
@@ -101,7 +101,7 @@ function Practice({ text }: { readonly text: PracticeMessages }) {
   const record = readPracticeRecord(app.storage);
   const asMissed = (ref: QuestionRef) =>
     due.includes(ref.kind) ? findQuestionOnTopic(ref, record[ref.kind]?.topic) : ref;
-  const startWhole = () => start(drawSet(newSetNumber(), due).map(asMissed), null);
+  const startWhole = () => start(generatePersonalSet(newSetNumber(), due).map(asMissed), null);
   const startOwn = (): void => {
     const seed = newSetNumber();
     const missed = QUESTION_KINDS.filter((kind) => due.includes(kind)).map((kind) =>
@@ -110,7 +110,7 @@ function Practice({ text }: { readonly text: PracticeMessages }) {
     start(generateSetForLessons(seed, missed, lessonsHad), null);
   };
   const isLimited = typeof linked !== 'number' && lessonsHad.length < SELF_STUDY_LESSONS.length;
-  const startSet = (number: number) => start(drawNumberedSet(number), number);
+  const startSet = (number: number) => start(generateNumberedSet(number), number);
   if (sitting?.isOnScreen)
     return (
       <LearnPageLayout title={text.page.title}>
@@ -183,7 +183,7 @@ function Example({
   readonly text: PracticeMessages;
   readonly kind: QuestionKind | undefined;
 }) {
-  const [question] = useState(() => kind && drawQuestion({ kind, seed: 1 }));
+  const [question] = useState(() => kind && generateQuestion({ kind, seed: 1 }));
   const scene = question ? sceneBeforeAnswer(question) : EXAMPLE;
   const playback = useQuestionPlayback((created) => created.ask(scene));
   return (

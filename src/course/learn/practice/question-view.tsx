@@ -16,7 +16,7 @@ import { isSceneAtEnd } from './playback.ts';
 import { sceneBeforeAnswer, measurementInputsOf, correctOptions } from './question.ts';
 import type { QuestionOption, PracticeQuestion, QuestionTextContext } from './question.ts';
 import { QuestionSceneView, useQuestionPlayback } from './scene-view.tsx';
-import { drawQuestion } from './set.ts';
+import { generateQuestion } from './set.ts';
 import type { QuestionRef } from './set.ts';
 import type { QuizController } from './sitting.ts';
 import type { PracticeMessages } from './text/en.ts';
@@ -48,7 +48,7 @@ export function PracticeQuestionView(props: {
 }) {
   const { text, asked, chosenId, control: sitting } = props;
   const { words } = useShell();
-  const question = useMemo(() => drawQuestion(asked), [asked]);
+  const question = useMemo(() => generateQuestion(asked), [asked]);
   const wording: QuestionTextContext = {
     text,
     nameOf: (person) => personName(words, person),

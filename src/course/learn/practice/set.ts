@@ -108,40 +108,43 @@ function chooseKinds<Name extends string>(
 }
 
 /**
- * Returns the functions that generate questions and sets from the generators in `draws`. A kind
+ * Returns the functions that generate questions and sets from the generators in `generators`. A kind
  * that is not in `NUMBERED_KINDS` never appears in a shared set (`?practice=NUMBER`), only in a
  * learner's personal sets.
  */
 export function createQuestionBank<Name extends string>(
-  draws: Record<Name | NumberedKind, QuestionGenerator>,
+  generators: Record<Name | NumberedKind, QuestionGenerator>,
 ) {
-  const kinds = Object.keys(draws) as (keyof typeof draws)[];
+  const kinds = Object.keys(generators) as (keyof typeof generators)[];
   // Give each kind its own stream of random numbers. Newer kinds come last, so that adding a kind
   // does not change the streams of the others.
   const streams = [...new Set([...NUMBERED_KINDS, ...kinds])];
 
-  const drawQuestion = ({ kind, seed }: QuestionRef<keyof typeof draws>): PracticeQuestion => {
+  const generateQuestion = ({
+    kind,
+    seed,
+  }: QuestionRef<keyof typeof generators>): PracticeQuestion => {
     const random = new SeededRandom(seed, streams.indexOf(kind) + 1);
-    const question = draws[kind](random);
+    const question = generators[kind](random);
     return { ...question, options: shuffledCopy(random, question.options) };
   };
 
   /** Returns the set for `?practice=NUMBER`, which is the same for every learner. */
-  const drawNumberedSet = (number: number) => chooseKinds<Name>(number, NUMBERED_KINDS);
+  const generateNumberedSet = (number: number) => chooseKinds<Name>(number, NUMBERED_KINDS);
 
   /**
    * Returns a personal set that covers the whole course. It begins with the kinds in `due`, which
    * the learner has missed before.
    */
-  const drawSet = (seed: number, due: readonly string[] = []) => {
+  const generatePersonalSet = (seed: number, due: readonly string[] = []) => {
     const missed = kinds.filter((kind) => due.includes(kind));
     return chooseKinds<Name>(seed, kinds, missed);
   };
 
-  return { drawQuestion, drawNumberedSet, drawSet };
+  return { generateQuestion, generateNumberedSet, generatePersonalSet };
 }
 
-export const { drawQuestion, drawNumberedSet, drawSet } =
+export const { generateQuestion, generateNumberedSet, generatePersonalSet } =
   createQuestionBank<QuestionKind>(QUESTION_GENERATORS);
 
 const MAX_SET_NUMBER = 999_999;
@@ -174,7 +177,7 @@ export const withNextSeed = ({ kind, seed }: QuestionRef): QuestionRef => ({
  * either the question's consistency mode or the setting that the learner has to choose.
  */
 export function questionTopic(ref: QuestionRef): string {
-  const question = drawQuestion(ref);
+  const question = generateQuestion(ref);
   return `${question.lesson} ${question.chooses ?? sceneBeforeAnswer(question).setting.mode}`;
 }
 
@@ -186,7 +189,11 @@ export function questionTopic(ref: QuestionRef): string {
 const MOST_DRAWS = 200;
 
 function firstFrom(ref: QuestionRef, fits: (tried: QuestionRef) => boolean): QuestionRef | null {
-  for (let tried = ref, draws = 0; draws < MOST_DRAWS; tried = withNextSeed(tried), draws++)
+  for (
+    let tried = ref, generators = 0;
+    generators < MOST_DRAWS;
+    tried = withNextSeed(tried), generators++
+  )
     if (fits(tried)) return tried;
   return null;
 }
@@ -204,7 +211,7 @@ export const findQuestionOnTopic = (ref: QuestionRef, topic = ''): QuestionRef =
  */
 function premisesOf(ref: QuestionRef): string {
   const { setting, data, layout, leader, fastClock, crashed, cutAfter, retryId } =
-    sceneBeforeAnswer(drawQuestion(ref));
+    sceneBeforeAnswer(generateQuestion(ref));
   if (cutAfter) return JSON.stringify([cutAfter, retryId]);
   const people = PRACTICE_CLIENTS.map((person) => [
     sideSizeOf(layout, person),
@@ -220,7 +227,7 @@ function premisesOf(ref: QuestionRef): string {
  * question in `asked`.
  */
 export function followUpQuestion(missed: QuestionRef, asked: readonly QuestionRef[]): QuestionRef {
-  const { lesson, secondTry } = drawQuestion(missed);
+  const { lesson, secondTry } = generateQuestion(missed);
   const topic = secondTry ? `${lesson} ${secondTry[1]}` : questionTopic(missed);
   const first = withNextSeed({ ...missed, kind: secondTry?.[0] ?? missed.kind });
   const known = new Set(asked.map(premisesOf));
@@ -254,7 +261,7 @@ export const generateChapterSet = (
  * as the key.
  */
 const situationOf = (ref: QuestionRef): string =>
-  drawQuestion(ref).secondTry?.join() ?? premisesOf(ref);
+  generateQuestion(ref).secondTry?.join() ?? premisesOf(ref);
 
 /**
  * Returns a set that begins with the `missed` questions, and is filled up with questions on the
@@ -276,7 +283,7 @@ export function generateSetForLessons(
     const ref = { kind: kinds[turn % kinds.length]!, seed: seed + turn };
     const earlier = set.filter(({ kind }) => kind === ref.kind);
     const isKindsTurn = earlier.length <= Math.floor(turn / kinds.length);
-    const isReached = isKindsTurn && lessons.includes(drawQuestion(ref).lesson);
+    const isReached = isKindsTurn && lessons.includes(generateQuestion(ref).lesson);
     if (isReached && !earlier.map(situationOf).includes(situationOf(ref))) set.push(ref);
   }
   return set;

@@ -10,7 +10,7 @@ import { createTaskRunner } from '../../../worker/tasks/client.ts';
 import { GoalStatusIcon } from '../../lesson/views/tick.tsx';
 import { LessonLink } from './lesson-link.tsx';
 import { PracticeQuestionView } from './question-view.tsx';
-import { drawQuestion } from './set.ts';
+import { generateQuestion } from './set.ts';
 import type { QuizAnswer, QuizAttempt, QuizController } from './sitting.ts';
 import type { PracticeMessages } from './text/en.ts';
 
@@ -99,7 +99,7 @@ export function QuizSummary({
   const { actions } = useShell().app;
   const { questions, answers, setNumber } = sitting;
   const missed = questions.filter((_, index) => !answers[index]!.isRight);
-  const lessons = [...new Set(missed.map((question) => drawQuestion(question).lesson))];
+  const lessons = [...new Set(missed.map((question) => generateQuestion(question).lesson))];
   return (
     <div className="practice-summary">
       {setNumber !== null && <p className="second">{text.end.set({ number: setNumber })}</p>}

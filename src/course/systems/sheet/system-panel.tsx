@@ -1,6 +1,6 @@
 import type { SystemRecord } from '../../../engine/internal.ts';
 import { choiceControlForView, selectedOption } from '../../../app/run/choices.ts';
-import { mainServiceSettings } from '../../../worker/shared/groups.ts';
+import { displayedServiceSettings } from '../../../worker/shared/groups.ts';
 import { loadGalleryMessages } from '../../../ui/systems/text/load.ts';
 import type { GalleryMessages } from '../../../ui/systems/text/en.ts';
 import { useActions, useScreen, useShell, useMessages } from '../../../ui/kit/context.ts';
@@ -25,7 +25,7 @@ interface Props {
  */
 function firstChoice(shell: ShellContext, record: SystemRecord): string {
   const { scenario } = record;
-  const { mode } = mainServiceSettings(scenario);
+  const { mode } = displayedServiceSettings(scenario);
   const now = shell.app.store.getState();
   const choices = choiceControlForView(record, scenario);
   const run = { ...now.run, settings: [] };

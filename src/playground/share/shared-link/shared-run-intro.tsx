@@ -1,6 +1,6 @@
 import { playedInterventions, applyResolutionToRun } from '../../../engine/internal.ts';
 import type { Run } from '../../../engine/internal.ts';
-import { mainServiceSettings } from '../../../worker/shared/groups.ts';
+import { displayedServiceSettings } from '../../../worker/shared/groups.ts';
 import type { ShareMessages } from '../../../ui/share/text/en.ts';
 import { ToolIcon } from '../../../ui/kit/icons/icons.tsx';
 import { useActions, useApp, useMessages } from '../../../ui/kit/context.ts';
@@ -30,7 +30,7 @@ function PlainIntro({ run, text, warning }: Props & { readonly warning: string }
     (intervention) => intervention.kind === 'invoke' && intervention.request.kind === 'change',
   ).length;
   const hasPartition = interventions.some(({ kind }) => kind === 'cut');
-  const replicaCount = mainServiceSettings(scenario).hosts.length;
+  const replicaCount = displayedServiceSettings(scenario).hosts.length;
   const serviceCount = Object.keys(scenario.services).length;
   return (
     <>

@@ -2,7 +2,7 @@ import { useId } from 'react';
 import type { ReactNode } from 'react';
 import { isSerialLevel } from '../../../engine/internal.ts';
 import type { QuorumField } from './tunable-text.ts';
-import { mainServiceSettings } from '../../../worker/shared/groups.ts';
+import { displayedServiceSettings } from '../../../worker/shared/groups.ts';
 import { useApp } from '../../../ui/kit/context.ts';
 import { Radio } from '../../../ui/kit/inputs.tsx';
 import { SettingOverrideNote } from './origin-note.tsx';
@@ -49,7 +49,7 @@ export function AdvancedQuorumSettings({ tuner }: { readonly tuner: ModeSettings
   const { values, quorumAnalysis } = tuner.tunable;
   const idle = values.quorum === 'sloppy' && !quorumAnalysis.standIns;
   const isBare = useApp(
-    ({ scenario }) => mainServiceSettings(scenario).dynamo?.rawTimestamps === true,
+    ({ scenario }) => displayedServiceSettings(scenario).dynamo?.rawTimestamps === true,
   );
   const serial = isSerialLevel(values.write);
   return (

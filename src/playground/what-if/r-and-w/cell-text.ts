@@ -11,7 +11,7 @@ import type { MetricGrade } from '../../../ui/wording/figures.ts';
 import { slowedCablesText } from '../../../ui/wording/latency.ts';
 import { sideId, sideName } from '../../../ui/wording/sides.ts';
 import type { QuorumCell } from '../../../worker/run/quorum-cells.ts';
-import { mainServiceSettings } from '../../../worker/shared/groups.ts';
+import { displayedServiceSettings } from '../../../worker/shared/groups.ts';
 import type { QuorumGridText } from './text/en.ts';
 
 const answeredIn = ({ reads, payments }: QuorumCell): number => reads.answered + payments.answered;
@@ -97,7 +97,7 @@ function whoText(
   hosts: readonly string[],
 ): string {
   if (hosts.length === 0) return text.nobody;
-  if (hosts.length === mainServiceSettings(scenario).hosts.length) return text.everybody;
+  if (hosts.length === displayedServiceSettings(scenario).hosts.length) return text.everybody;
   const served = sides.filter((side) => side.hosts.some((host) => hosts.includes(host)));
   if (served.flatMap((side) => side.hosts).length > hosts.length)
     return hostsAsSubject(words, hosts).names;

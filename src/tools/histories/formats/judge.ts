@@ -64,7 +64,8 @@ export function withBestInitialState(
 }
 
 /**
- * Returns the initial value, among `values`, with which the first violation comes latest, or never.
+ * Tries each of `values` as the initial value, and returns the one that keeps the history valid for
+ * longest.
  * On a tie the earlier value wins, since `values` is ordered most likely first.
  */
 function bestOf(history: RecordedHistory, values: readonly unknown[], options: JudgeOptions) {

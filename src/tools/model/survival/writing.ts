@@ -120,9 +120,9 @@ export function judgeWriteAvailability(
   };
   const missed = stopped.filter((probe) => !isMinority(probe));
   const late = missed.filter((probe) => quorumViewOf(driver, probe).hasQuorum);
-  // Find the probes that stopped for lack of a quorum. Leave out the `late` probes, which had a
-  // quorum and only missed their deadline. Also leave out any probe that would count as an isolated
-  // minority if the late probes had kept writing, because then the real problem is the deadline.
+  // Find the probes that stopped for lack of a quorum. Leave out two groups for which the deadline
+  // is to blame. The first is the `late` probes, which had a quorum. The second is the probes that
+  // fail the `isMinority` test only because the late probes stopped too.
   const withoutQuorum = missed.filter(
     (probe) => !late.includes(probe) && !isMinority(probe, [...steady, ...late]),
   );

@@ -10,7 +10,7 @@ import { isBlockchainMode } from '../../../engine/internal.ts';
 import type { Scenario } from '../../../engine/internal.ts';
 import type { ReplicaFrame } from '../../../app/state/app.ts';
 import { displayedDataOf } from '../../../app/run/focus.ts';
-import { partitionSidesFor, mainServiceSettings } from '../../../worker/shared/groups.ts';
+import { partitionSidesFor, displayedServiceSettings } from '../../../worker/shared/groups.ts';
 import { OPENING_LEADER } from '../../../app/run/first-run.ts';
 import type { State } from '../../../app/state/state.ts';
 import type { PreviewGroup } from '../render/groups.ts';
@@ -429,7 +429,7 @@ const ballots = (words: Messages, { summary }: MapModelInput): VoteCounterModel[
 
 /** Returns the sides of the partition that would result from cutting the fibres in `cut`. */
 export function previewSidesOfCut(scenario: Scenario, cut: readonly string[]): PreviewGroup[] {
-  return partitionSidesFor(scenario, cut, mainServiceSettings(scenario).mode).map(
+  return partitionSidesFor(scenario, cut, displayedServiceSettings(scenario).mode).map(
     ({ name, hosts, sideColour }) => ({
       name,
       hosts,

@@ -13,9 +13,9 @@ import type {
 import { runOfScene } from '../../../../src/course/learn/practice/scene.ts';
 import {
   QUESTION_KINDS,
-  drawQuestion,
+  generateQuestion,
   generateSetForLessons,
-  drawSet,
+  generatePersonalSet,
 } from '../../../../src/course/learn/practice/set.ts';
 import type { QuestionKind } from '../../../../src/course/learn/practice/set.ts';
 import { loadPracticeText } from '../../../../src/course/learn/practice/text/load.ts';
@@ -131,7 +131,7 @@ function expectedOf(kind: QuestionKind, options: readonly QuestionOption[]): Que
 describe.each(QUESTION_KINDS)('practice questions of the kind %s', (kind) => {
   test(`have one right option, which arithmetic confirms, and whole sentences (${SIMULATED} simulated)`, () => {
     for (const seed of seeds(SIMULATED)) {
-      const question = drawQuestion({ kind, seed });
+      const question = generateQuestion({ kind, seed });
       const evaluator = new LessonEvaluator();
       const readings = measurementInputsOf(question).map(({ readingNames, moment }) =>
         evaluator.read(readingNames, moment, null),
@@ -157,7 +157,7 @@ describe.each(QUESTION_KINDS)('practice questions of the kind %s', (kind) => {
 
   test('give nothing away by position or length, in any language @prove', () => {
     const drawn = seeds(DRAWN).map((seed) => {
-      const { options } = drawQuestion({ kind, seed });
+      const { options } = generateQuestion({ kind, seed });
       return { options, right: expectedOf(kind, options)[0]! };
     });
     const count = drawn[0]!.options.length;
@@ -182,11 +182,11 @@ describe.each(QUESTION_KINDS)('practice questions of the kind %s', (kind) => {
 describe('a set', () => {
   test('has ten different kinds, and begins with those that are due', () => {
     for (const seed of seeds(50)) {
-      const kinds = drawSet(seed, ['race', 'clock', 'retired']).map(({ kind }) => kind);
+      const kinds = generatePersonalSet(seed, ['race', 'clock', 'retired']).map(({ kind }) => kind);
       expect(new Set(kinds).size).toBe(10);
       expect(kinds.slice(0, 2)).toEqual(['clock', 'race']);
     }
-    expect(drawSet(1, QUESTION_KINDS)).toHaveLength(10);
+    expect(generatePersonalSet(1, QUESTION_KINDS)).toHaveLength(10);
   });
 
   test.each([2, 3, SELF_STUDY_LESSONS.length])(
@@ -194,7 +194,9 @@ describe('a set', () => {
     (count) => {
       const had = SELF_STUDY_LESSONS.slice(0, count).map(({ id }) => id);
       for (const seed of seeds(20)) {
-        const lessons = generateSetForLessons(seed, [], had).map((one) => drawQuestion(one).lesson);
+        const lessons = generateSetForLessons(seed, [], had).map(
+          (one) => generateQuestion(one).lesson,
+        );
         expect(lessons).toHaveLength(10);
         expect(had).toEqual(expect.arrayContaining(lessons));
       }
@@ -204,7 +206,7 @@ describe('a set', () => {
 
 test('the lost payment is the first, the second or neither about equally often', () => {
   const answers = seeds(90).map((seed) => {
-    const { options } = drawQuestion({ kind: 'lost', seed });
+    const { options } = generateQuestion({ kind: 'lost', seed });
     const { id, scene } = expectedOf('lost', options)[0]!;
     return id === 'neither' ? id : id === scene.acts[0]!.by;
   });

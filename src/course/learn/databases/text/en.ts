@@ -82,8 +82,8 @@ export const en = {
     other: 'older than an earlier read',
   },
   /**
-   * Warnings for the database settings that allow a worse anomaly than the recorded workload can
-   * reveal. A warning replaces the usual note under the setting's result.
+   * Some database settings allow an anomaly that the recorded workload cannot detect. For those
+   * settings, a warning replaces the usual note under the result.
    */
   caveats: { 'cassandra-one': 'and overwrites can be lost' },
   elsewhere: (p: Elsewhere) => `leader in ${p.side}: ${p.finding}`,
