@@ -14,7 +14,6 @@ import type { ShellContext } from './ui/kit/context.ts';
 import { LiveMap } from './ui/map/run/map-wiring.tsx';
 import { AppShell } from './ui/shell/app-shell.tsx';
 import { watchFirstScreen } from './ui/shell/first-screen.ts';
-import { preloadCommonPanels } from './ui/shell/preload.ts';
 import { createScreen } from './ui/kit/screen.ts';
 import { attachSounds } from './ui/shell/sound/attach-sounds.ts';
 import { waitForFonts } from './ui/kit/fonts.ts';
@@ -121,7 +120,9 @@ function fetchTheRestLater({ store, preloadQueries }: App, gate: OneWayGate): vo
   // Ignore a failed preload. A panel that fails to load is fetched again when it is opened.
   const preload = async (): Promise<void> => {
     await new Promise<void>((resolve) => gate.whenOpen(resolve));
-    await preloadCommonPanels(store.getState().language).catch(() => undefined);
+    await import('./ui/shell/preload.ts')
+      .then(({ preloadCommonPanels }) => preloadCommonPanels(store.getState().language))
+      .catch(() => undefined);
     if (!isMeteredConnection()) preloadQueries();
   };
   const acted = new Promise<void>((resolve) => {

@@ -211,6 +211,7 @@ const CORE: Group[] = [
   code(
     'caption',
     'ui/(wording/(run-caption|sentence)|phones/live-phones|toast/notices|map/render/crowd)',
+    'ui/shell/preload',
   ),
   code('signs', 'ui/map/(render|components/plates)'),
   code('opening', 'playground/opening', 'ui/(verdict|toast|kit/popup)'),
