@@ -7,7 +7,7 @@ const ids = openingScript(1)
   .steps.map(({ id }) => id)
   .join('|');
 const NAMES_A_STEP = new RegExp(
-  String.raw`(?:data-step=|(?:step\??\.id|[sS]tepId|[lL]ayoutStep(?:Of\(\w+\))?|caption) [!=]== )['"](?:${ids})['"]`,
+  String.raw`(?:data-step=|(?:step\??\.id|[sS]tepId|[lL]ayoutStep(?:Id\(\w+\))?|caption) [!=]== )['"](?:${ids})['"]`,
 );
 
 test.each([

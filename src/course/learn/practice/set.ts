@@ -108,7 +108,7 @@ function chooseKinds<Name extends string>(
 }
 
 /**
- * Returns the functions that generate questions and sets from the generators in `generators`. A kind
+ * Returns the functions that generate questions and sets with the given `generators`. A kind
  * that is not in `NUMBERED_KINDS` never appears in a shared set (`?practice=NUMBER`), only in a
  * learner's personal sets.
  */
@@ -189,11 +189,7 @@ export function questionTopic(ref: QuestionRef): string {
 const MOST_DRAWS = 200;
 
 function firstFrom(ref: QuestionRef, fits: (tried: QuestionRef) => boolean): QuestionRef | null {
-  for (
-    let tried = ref, generators = 0;
-    generators < MOST_DRAWS;
-    tried = withNextSeed(tried), generators++
-  )
+  for (let tried = ref, draws = 0; draws < MOST_DRAWS; tried = withNextSeed(tried), draws++)
     if (fits(tried)) return tried;
   return null;
 }

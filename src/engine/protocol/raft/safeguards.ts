@@ -46,7 +46,7 @@ export const RAFT_SAFEGUARDS = [
     // Switch randomization off by lowering the election timeout's maximum to its minimum.
     //
     // Also write out the current `heartbeat` and `electionTimeoutMin`. They may come from etcd's
-    // defaults, which stop applying as soon as any of these three settings is changed.
+    // defaults, which stop applying once any of these three settings is changed.
     off: (own) => ({
       ...(own.heartbeat !== undefined && { 'raft.heartbeat': own.heartbeat }),
       ...(own.electionTimeoutMin !== undefined && {
