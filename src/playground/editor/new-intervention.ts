@@ -2,6 +2,7 @@ import {
   needsReplicatedLog,
   formatSetInterventionPath,
   modePreset,
+  SECOND,
 } from '../../engine/internal.ts';
 import type { Intervention, Scenario } from '../../engine/internal.ts';
 import { datatypeActions } from './state/services.ts';
@@ -66,9 +67,10 @@ function hostsInEveryStrategy(draft: Scenario, service: string): string[] {
 
 /**
  * Suggests the next intervention: a heal if any fibres are cut, and otherwise a cut. If the draft
- * has no fibres at all, suggests a crash.
+ * has no fibres at all, suggests a crash. Its time is the first whole second at or after `earliest`.
  */
-export function suggestIntervention(draft: Scenario, at: number): Intervention | null {
+export function suggestIntervention(draft: Scenario, earliest: number): Intervention | null {
+  const at = Math.ceil(earliest / SECOND) * SECOND;
   if (draft.fibres.length === 0) return defaultIntervention(draft, 'crash', at);
   return defaultIntervention(draft, linksCutAtEnd(draft).length > 0 ? 'heal' : 'cut', at);
 }

@@ -58,6 +58,10 @@ it('the scenario editor suggests a partition as the next timeline event, or a re
   }
 });
 
+it('the scenario editor suggests a whole second for the next timeline event', () => {
+  expect(suggestIntervention(BUILT_IN[0]!, 11_192_898)!.at).toBe(12_000_000);
+});
+
 it('an event in the scenario editor’s timeline can be changed to any kind', async () => {
   const { panel, draft } = await renderEditor();
   unfold(panel, en.sections.timeline);
