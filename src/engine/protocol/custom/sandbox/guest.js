@@ -19,8 +19,7 @@
    * The value that `toJson` is converting, and its name: `state`, `disk`, or the method whose
    * arguments it holds.
    */
-  let owned;
-  let ownerName;
+  let owned, ownerName;
 
   /** Returns the path from `owned` to a value inside it, such as `.votes[0]`. */
   function pathTo(wanted) {
@@ -85,11 +84,7 @@
    * `queued` holds the `node` calls that have not been sent to sandbox.ts yet. Leaving the
    * interpreter is slow, so calls that have no result are sent in batches.
    */
-  let queued;
-  let queuedCount;
-  let queuedMax;
-  let sendsStacks;
-  let isDeclaring;
+  let queued, queuedCount, queuedMax, sendsStacks, isDeclaring;
 
   function flush(name) {
     const calls = queued;
@@ -122,24 +117,14 @@
     if (part instanceof Map || part instanceof Set) return stringify([...part]);
     return typeof part === 'object' && !(part instanceof Error) ? stringify(part) : String(part);
   };
-  const print = effect('log');
-  const push = effect('list.push');
-  const truncate = effect('list.truncate');
+  const [print, push, truncate] = [effect('log'), effect('list.push'), effect('list.truncate')];
   const readClock = method('now');
 
   /**
    * The variables of the current event. `state` and `disk` are parsed only if the handler uses
    * them.
    */
-  let header;
-  let listLength;
-  let now;
-  let stateJson;
-  let diskJson;
-  let state;
-  let disk;
-  let hasCollections;
-  let isListChanged;
+  let header, listLength, now, stateJson, diskJson, state, disk, hasCollections, isListChanged;
 
   const node = {
     get id() {
