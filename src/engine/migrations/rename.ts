@@ -1,7 +1,7 @@
 /** Renames fields in unvalidated data, guided by a table that has the same shape as the data. */
 import { normalizeForMatching, hasTooManyItems } from '../validation/spelling.ts';
 
-/** Describes what to rename in one value of a file, and in everything nested inside that value. */
+/** The renames for one field of a stored file, including those for the fields nested inside it. */
 export interface RenameTable {
   /** The field's current name. */
   readonly to?: string;

@@ -19,7 +19,7 @@ export function DisplayedKeyNote() {
   return key === null ? null : <p className="second">{keyCaption(keyNames[key] ?? key)}</p>;
 }
 
-/** Notes that a panel's metrics cover the whole system, and not just the displayed key. */
+/** Tells the user that a panel's metrics cover the whole system, and not just the displayed key. */
 export function AllServicesNote() {
   const { language } = useShell();
   const isOne = useApp(({ scenario }) => focusOptions(scenario).length < 2);

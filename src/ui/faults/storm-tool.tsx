@@ -32,7 +32,7 @@ export interface StormToolProps {
    * simulated time while the tool is open.
    */
   readonly onHold: (held: boolean) => void;
-  /** Called with the ids of the fibres under the storm when the user drops it. */
+  /** Called when the user drops the storm on the map. `fibres` lists the connections that it covers. */
   readonly onBreak: (fibres: readonly string[]) => void;
   /** Called when the user cancels. */
   readonly onLeave: () => void;

@@ -8,7 +8,7 @@ import type { Run, Setting } from '../types.ts';
 import { LAYOUT_LIMITS, LAYOUT_MAPS, REPLICAS_SETTING_PATH, replicasSettingOf } from './maps.ts';
 import type { LayoutMap, ReplicasPerPlace } from './maps.ts';
 
-/** A built-in map, and the number of replicas in each of its places. */
+/** A built-in map, and the number of replicas in each of its sites or cities. */
 export interface ReplicaLayout {
   readonly map: LayoutMap;
   readonly counts: ReplicasPerPlace;

@@ -239,7 +239,10 @@ const COUNTER_REACH = 6;
  */
 const RING_REACH = { node: 0.9, city: 1.6 };
 
-/** Builds the request to place a vote or quorum counter near its host. */
+/**
+ * A counter shows how many votes or replies a replica has collected. Returns the input from which
+ * the label layout finds a position for the counter, near that replica.
+ */
 export function counterPlacementRequest(
   layout: MapLayout,
   counter: CounterModel,

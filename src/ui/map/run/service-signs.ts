@@ -14,7 +14,10 @@ import { placeName, shortPlaceName } from '../../text/names.ts';
 import { keyOwnerName } from '../../wording/flow-text.ts';
 import type { FlowTextContext } from '../../wording/flow-text.ts';
 
-/** Placeholder text that gives a compact sign a constant width. */
+/**
+ * A sign is a label on the map. A compact sign is sized to fit this text, so that its width stays
+ * the same when its value changes.
+ */
 const WIDEST_VALUE = '0'.repeat(7);
 
 /**
