@@ -107,6 +107,15 @@ export function initialSummary(scenario: Scenario): RunSummary {
   const focus = displayedDataOf(scenario);
   return {
     time: 0,
+    snapshot: {
+      people: [],
+      countsPeople: false,
+      past: { unansweredAt: null, wrongAnswers: null },
+      replicas: [],
+      sides: [],
+      faults: [],
+      wallet: null,
+    },
     prefixHash: 0,
     traceHash: '',
     operations: [],

@@ -51,15 +51,18 @@ export interface SideSnapshot {
   readonly hosts: readonly string[];
   /** The number of this side's replicas that are neither crashed nor paused. */
   readonly working: number;
+  /** The number of replicas on all sides. Under a replicated log, both numbers count only voters. */
+  readonly total: number;
   /** The numbers of replicas that a read and a write wait for. */
   readonly readQuorum: number;
   readonly writeQuorum: number;
 }
 
-/** A kind of fault that is active now, and the hosts that it affects directly. */
+/** A kind of fault that is active now. A cut has the kind `cut`, even if it makes a partition. */
 export interface ActiveFault {
   readonly kind: WindowFaultKind;
-  readonly hosts: readonly string[];
+  /** The ids of the affected fibres or hosts. A pair of hosts is two ids, separated by a space. */
+  readonly targets: readonly string[];
 }
 
 /**
@@ -125,10 +128,19 @@ export interface WalletSnapshot {
   readonly receipts: readonly Receipt[];
 }
 
-/** Some requests that went wrong, and the time at which the latest of them finished. */
+/** What has gone wrong so far, including requests that are no longer anybody's latest. */
 export interface PastTrouble {
-  readonly count: number;
-  readonly latestAt: Micros;
+  /**
+   * The latest time at which a request to a working replica ended without an answer. It is null if
+   * none has since the latest fault began, or in the whole run if there has been no fault.
+   */
+  readonly unansweredAt: Micros | null;
+  /** The wrong answers of the whole run, or null if there are none. */
+  readonly wrongAnswers: {
+    readonly count: number;
+    readonly latestAt: Micros;
+    readonly areAllStale: boolean;
+  } | null;
 }
 
 export interface Snapshot {
@@ -139,6 +151,7 @@ export interface Snapshot {
    * not requests.
    */
   readonly countsPeople: boolean;
+  readonly past: PastTrouble;
   readonly replicas: readonly ReplicaSnapshot[];
   readonly sides: readonly SideSnapshot[];
   readonly faults: readonly ActiveFault[];

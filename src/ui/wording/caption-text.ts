@@ -2,9 +2,8 @@
  * Basic helpers for captions. They are in their own module because the opening (the guided
  * introduction) needs them too.
  */
-import type { Mode, Scenario } from '../../engine/internal.ts';
+import type { Mode, QuorumNeed, Scenario } from '../../engine/internal.ts';
 import { quorumSizesOf } from '../../worker/shared/groups.ts';
-import type { QuorumNeed } from '../../worker/shared/groups.ts';
 import { isTunableMode } from '../../app/run/main-service.ts';
 import type { Messages } from '../text/en.ts';
 import type { CaptionText } from '../../app/player/script.ts';

@@ -4,6 +4,7 @@ import {
   countLiveOutcomes,
   countOutcomes,
   promisesLinearizability,
+  snapshotOf,
 } from '../../engine/internal.ts';
 import type { Measures, Scenario, Simulation, OutcomeScope } from '../../engine/internal.ts';
 import { displayedDataOf, measuredKeyFilter } from '../shared/focus.ts';
@@ -75,6 +76,7 @@ export function measureDashboardFigures(
   );
   return {
     time: simulation.now,
+    snapshot: snapshotOf(simulation, { service, key }, scope.keySubset),
     periods,
     outcomes: { ...outcomes, sides },
     wholeRun: { ...wholeRun, sides: [] },

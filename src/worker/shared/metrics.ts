@@ -10,6 +10,7 @@ import type {
   Outcomes,
   OutcomesInSecond,
   RunOutcomes,
+  Snapshot,
 } from '../../engine/internal.ts';
 import { assignSideColours } from './groups.ts';
 import type { PartitionSide, RunSummary } from './summary-types.ts';
@@ -33,6 +34,7 @@ export type ShownOutcomes = Outcomes<ShownSide>;
 /** The counts and time series that the dashboard shows for a run. */
 export interface DashboardFigures extends RunOutcomes<ShownSide> {
   readonly time: Micros;
+  readonly snapshot: Snapshot;
   readonly series: readonly OutcomesInSecond[];
   readonly live: LiveOutcomes;
   /** The run so far, divided into periods of unchanged network connectivity. The last period is the current one. */
@@ -90,6 +92,7 @@ type Meters = Pick<Measures, 'samples' | 'belowZero'>;
 
 export const assembleMetrics = (source: Source, meters: Meters): Metrics => ({
   time: source.time,
+  snapshot: source.snapshot,
   periods: source.periods,
   outcomes: source.outcomes,
   wholeRun: source.wholeRun,

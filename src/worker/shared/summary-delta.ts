@@ -11,6 +11,7 @@ import type {
 } from '../../engine/internal.ts';
 import { RecordPacker, RecordUnpacker } from './packed.ts';
 import type { PackedRecords } from './packed.ts';
+import { reuseUnchanged } from './reuse-unchanged.ts';
 import type { RunSummary } from './summary-types.ts';
 
 export interface ListDelta<T> {
@@ -96,6 +97,7 @@ export class SummarySender {
 
 export class SummaryReceiver {
   private lists = EMPTY;
+  private snapshot: RunSummary['snapshot'] | undefined;
   private readonly unpacker = new RecordUnpacker();
 
   unpack({ findings, ...delta }: SummaryDelta): RunSummary {
@@ -111,6 +113,7 @@ export class SummaryReceiver {
       lostWrites: applyListDelta(lists.lostWrites, lostWrites),
       series: applyListDelta(lists.series, delta.series),
     };
-    return { ...delta, ...this.lists };
+    this.snapshot = reuseUnchanged(this.snapshot, delta.snapshot);
+    return { ...delta, ...this.lists, snapshot: this.snapshot };
   }
 }

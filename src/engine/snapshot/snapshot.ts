@@ -1,0 +1,53 @@
+/** Takes the snapshot of a simulation's present moment. See types.ts for what a snapshot is. */
+import { faultSpansOf } from '../analysis/fault-timeline.ts';
+import { outcomeCounterFor } from '../analysis/outcomes.ts';
+import type { KeySubset } from '../measure/subset.ts';
+import { playedInterventions } from '../scenario/layout/absent.ts';
+import type { Scenario, ScenarioFocus } from '../scenario/types.ts';
+import type { Simulation } from '../simulation/simulation.ts';
+import { peopleOf } from './people.ts';
+import { replicasOf, sidesOf } from './replicas.ts';
+import { pastTroubleOf } from './trouble.ts';
+import type { ActiveFault, Snapshot } from './types.ts';
+
+/** Returns true if the run has background clients, and all that they do is read the given key. */
+function hasOnlyReaders({ clients, crowd }: Scenario, { key }: ScenarioFocus): boolean {
+  return (
+    crowd?.key === key &&
+    crowd.size > 0 &&
+    clients.every(({ workload }) => workload === undefined || workload.readShare === 1)
+  );
+}
+
+function activeFaultsOf({ scenario, played, now }: Simulation): ActiveFault[] {
+  const spans = faultSpansOf(scenario, playedInterventions(scenario, played));
+  const active = spans.filter(({ since, until }) => since <= now && now < until);
+  const kinds = new Set(active.map(({ kind }) => kind));
+  return [...kinds].map((kind) => ({
+    kind,
+    targets: active.filter((span) => span.kind === kind).map(({ target }) => target),
+  }));
+}
+
+/**
+ * Returns the snapshot for the service and key on display. `keySubset` selects the requests that
+ * count, and must be the same object on every call, as in `OutcomeScope`.
+ */
+export function snapshotOf(
+  simulation: Simulation,
+  focus: ScenarioFocus,
+  keySubset?: KeySubset,
+): Snapshot {
+  const { scenario } = simulation;
+  const counter = outcomeCounterFor(simulation, keySubset);
+  const replicas = replicasOf(simulation, focus);
+  return {
+    people: peopleOf(scenario, counter),
+    countsPeople: hasOnlyReaders(scenario, focus),
+    past: pastTroubleOf(counter),
+    replicas,
+    sides: sidesOf(simulation, focus, replicas),
+    faults: activeFaultsOf(simulation),
+    wallet: null,
+  };
+}
