@@ -9,7 +9,7 @@ import { ENGINE_REVISION } from '../../src/engine/internal.ts';
 import { readRunFile } from '../../src/formats/scenario/run-file.ts';
 import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
 import { OPENING_SEED } from '../../src/app/run/first-run.ts';
-import { withLightTraffic } from '../../src/app/run/traffic.ts';
+import { withTraffic } from '../../src/app/run/traffic.ts';
 import { command, root } from '../cli/command.ts';
 import { scratchFolder } from '../cli/scratch.ts';
 import { valueOf } from '../engine/runs.ts';
@@ -127,7 +127,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
     const row = readme.text.split('\n').find((line) => line.startsWith(`| \`${mode}\``));
     const { run, playhead } = valueOf(decodeLink(/^ +(1\.[\w-]+)$/m.exec(readme.text)![1]!));
     expect(run).toMatchObject(
-      withLightTraffic({ ...run, scenario: 'mumbai', settings: [], seed: OPENING_SEED }),
+      withTraffic({ ...run, scenario: 'mumbai', settings: [], seed: OPENING_SEED }, 'light'),
     );
     const fault = simulateRun({ ...run, mode }, playhead).report.outcomes.latestFault!;
     expect(row?.split(/ *\| */).slice(3, -1)).toEqual([

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Frame, Page } from '@playwright/test';
 import { lessonStepFragment as stepFragment } from '../../src/course/lesson/links.ts';
-import { withLightTraffic } from '../../src/app/run/traffic.ts';
+import { withTraffic } from '../../src/app/run/traffic.ts';
 import { lessonOfDemo } from '../../src/course/model.ts';
 import { decodeLink } from '../../src/formats/link/link.ts';
 import type { Point } from '../../src/ui/map/render/geometry.ts';
@@ -23,7 +23,7 @@ import { CONTROLS } from '../limits.ts';
 
 const RELEASED = readFileSync(new URL('../released/1b45c7b0a/embed.html', import.meta.url), 'utf8');
 const WHOLE = runOf('ap', { interventions: [] });
-const BUSY = fragmentOf(withLightTraffic(WHOLE), 2_000_000, { playing: true });
+const BUSY = fragmentOf(withTraffic(WHOLE, 'light'), 2_000_000, { playing: true });
 
 const DEMO = lessonOfDemo(
   {
@@ -284,7 +284,10 @@ for (const width of [680, 1000]) {
     page,
   }) => {
     await page.setViewportSize({ width, height: 720 });
-    await openFreePlay(page, `./?embed#${fragmentOf(withLightTraffic(runOf('ap')), 4_000_000)}`);
+    await openFreePlay(
+      page,
+      `./?embed#${fragmentOf(withTraffic(runOf('ap'), 'light'), 4_000_000)}`,
+    );
     for (const name of [
       'Share',
       'Settings',

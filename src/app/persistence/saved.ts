@@ -175,7 +175,7 @@ export function writeTrafficLevel(tab: Storage, level: TrafficLevel): void {
   try {
     tab.setItem(TRAFFIC_LEVEL_STORAGE_KEY, level);
   } catch {
-    // Ignore full or blocked storage: the next run then starts with the default light traffic.
+    // Ignore full or blocked storage: the next run then starts with the default traffic.
   }
 }
 

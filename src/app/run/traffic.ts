@@ -5,50 +5,65 @@ import {
   isTrafficLevel,
   trafficLevelOf,
 } from '../../engine/internal.ts';
-import type { Run, Scenario } from '../../engine/internal.ts';
+import type { Run, Scenario, Setting } from '../../engine/internal.ts';
 import { isPlayground } from '../state/destinations.ts';
 import type { SettingChange, TrafficLevel } from '../state/state.ts';
 
-export const TRAFFIC_LEVELS: readonly TrafficLevel[] = ['off', 'light', 'heavy'];
+/** The levels that every scenario with background clients has. */
+const GENERAL_LEVELS = ['off', 'light', 'heavy'] as const;
+
+/** Returns the levels that the user can choose for the run. Only the playground has the relatives. */
+export const trafficLevelsFor = (run: Run): readonly TrafficLevel[] =>
+  isPlayground(run) ? ['off', 'relatives', 'light', 'heavy'] : GENERAL_LEVELS;
 
 /** The number of background clients at each level, in a run that has no `traffic` setting. */
-const CLIENTS: Readonly<Record<TrafficLevel, number>> = { off: 0, light: 12, heavy: 200 };
+const CLIENTS: Readonly<Partial<Record<TrafficLevel, number>>> = { off: 0, light: 12, heavy: 200 };
 
 /**
  * The value of a new run's `traffic` setting at each level. Light traffic is stored as `round`,
  * meaning that clients pay round amounts. The value `light` appears only in older links, where
  * clients pay uneven amounts.
  */
-const NAMES = { light: 'round', heavy: 'heavy' } as const;
+const NAMES = { relatives: 'relatives', light: 'round', heavy: 'heavy' } as const;
 
+const WALLET = 'services.main.initial.wallet';
 const SIZE = 'crowd.size';
 const BALANCE = 'crowd.balance';
 
 /** The wallets' starting balance under heavy traffic. The default would run out within 100 s, failing all writes. */
 const HEAVY_BALANCE = 500_000;
 
-export function withLightTraffic(run: Run): Run {
-  if (!isPlayground(run)) return run;
-  return {
-    ...run,
-    settings: [...run.settings, { path: TRAFFIC_SETTING_PATH, value: NAMES.light }],
-  };
-}
+/**
+ * Returns the setting that gives a playground run a level of traffic. Each level brings its own
+ * opening balance. Without traffic, the wallet starts as it does with the relatives.
+ */
+export const playgroundTrafficSetting = (level: TrafficLevel): Setting =>
+  level === 'off'
+    ? { path: WALLET, value: TRAFFIC_CROWDS.relatives.balance }
+    : { path: TRAFFIC_SETTING_PATH, value: NAMES[level] };
+
+/** Adds a level of traffic to a playground run that has none. Any other run is returned unchanged. */
+export const withTraffic = (run: Run, level: TrafficLevel): Run =>
+  isPlayground(run)
+    ? { ...run, settings: [...run.settings, playgroundTrafficSetting(level)] }
+    : run;
 
 /**
  * Returns the setting changes for a level of background traffic. In the playground, the background
- * clients pay from the same wallet as the user's phones. Elsewhere they have their own wallets. In
- * a built-in scenario, heavy traffic also raises the starting balance of those wallets.
+ * clients use the same wallet as the user's phones. Elsewhere they have their own wallets. In a
+ * built-in scenario, heavy traffic also raises the starting balance of those wallets.
  */
 export function trafficChanges(run: Run, level: TrafficLevel): SettingChange[] {
-  const isShared = isPlayground(run) && level !== 'off';
+  if (isPlayground(run)) {
+    const cleared = [TRAFFIC_SETTING_PATH, WALLET, SIZE, BALANCE];
+    return [...cleared.map((path) => ({ path, value: null })), playgroundTrafficSetting(level)];
+  }
   const changes = [
-    { path: TRAFFIC_SETTING_PATH, value: isShared ? NAMES[level] : null },
-    { path: SIZE, value: isShared ? null : CLIENTS[level] },
+    { path: TRAFFIC_SETTING_PATH, value: null },
+    { path: SIZE, value: CLIENTS[level] ?? null },
   ];
   if (typeof run.scenario !== 'string') return changes;
-  const isRaised = level === 'heavy' && !isShared;
-  return [...changes, { path: BALANCE, value: isRaised ? HEAVY_BALANCE : null }];
+  return [...changes, { path: BALANCE, value: level === 'heavy' ? HEAVY_BALANCE : null }];
 }
 
 /**
@@ -62,11 +77,15 @@ export function backgroundClientCount(run: Run): number | undefined {
   return isTrafficLevel(level) ? TRAFFIC_CROWDS[level].size : undefined;
 }
 
-/** Returns the traffic level that has `size` background clients, if any. */
-export const trafficLevelOfSize = (size: number): TrafficLevel | undefined =>
-  size === TRAFFIC_CROWDS.light.size
-    ? 'light'
-    : TRAFFIC_LEVELS.find((level) => CLIENTS[level] === size);
+/**
+ * Returns the level of a run that has `size` background clients, or undefined if no level has that
+ * many.
+ */
+export function trafficLevelOfRun(run: Run, size: number): TrafficLevel | undefined {
+  if (size !== TRAFFIC_CROWDS.light.size)
+    return GENERAL_LEVELS.find((level) => CLIENTS[level] === size);
+  return trafficLevelOf(run) === NAMES.relatives ? 'relatives' : 'light';
+}
 
 /** True if some clients have their own workload, and so send requests even with background traffic off. */
 export const hasClientsWithOwnWorkload = ({ clients, crowd }: Scenario): boolean =>
@@ -74,9 +93,9 @@ export const hasClientsWithOwnWorkload = ({ clients, crowd }: Scenario): boolean
 
 /** Returns the settings that give a new playground run the same level of traffic as `run`. */
 export function trafficSettingsOf(run: Run): Run['settings'] {
-  const level = trafficLevelOfSize(backgroundClientCount(run) ?? 0);
-  return level && level !== 'off'
-    ? [{ path: TRAFFIC_SETTING_PATH, value: NAMES[level] }]
+  const level = trafficLevelOfRun(run, backgroundClientCount(run) ?? 0);
+  return level
+    ? [playgroundTrafficSetting(level)]
     : run.settings.filter(({ path }) => [TRAFFIC_SETTING_PATH, SIZE, BALANCE].includes(path));
 }
 

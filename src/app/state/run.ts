@@ -13,7 +13,7 @@ export interface SettingChange {
 /** The maps that are available for free play. */
 export type PlaygroundMap = 'mumbai' | 'india-five-cities' | 'india';
 
-export type TrafficLevel = 'off' | 'light' | 'heavy';
+export type TrafficLevel = 'off' | 'relatives' | 'light' | 'heavy';
 
 /** A run, together with the Tunable mode settings that are remembered for it. */
 export interface RunWithSavedSettings {

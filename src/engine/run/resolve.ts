@@ -7,6 +7,7 @@ import type { ProtocolSettings } from '../protocol/index.ts';
 import { withUpstreamDefaults, overriddenUpstreamDefaults } from '../scenario/as-shipped.ts';
 import type { OverriddenUpstreamDefault } from '../scenario/as-shipped.ts';
 import { assignAtPath, valueAtPath } from '../scenario/assign.ts';
+import { CONFLICTS_SETTING_PATH, applyConflictRule } from '../scenario/conflict-rule.ts';
 import { crowdServiceIdOf, expandCrowd } from '../scenario/crowd.ts';
 import { expandPayees } from '../scenario/payees.ts';
 import { builtIn } from './built-in.ts';
@@ -123,6 +124,7 @@ function scenarioWithSettings(run: Run, bare: boolean): Parsed<Scenario> {
       [
         STRATEGY_SETTING_PATH,
         TRAFFIC_SETTING_PATH,
+        CONFLICTS_SETTING_PATH,
         PROTOCOL_SETTING_PATH,
         REPLICAS_SETTING_PATH,
         FIRST_LEADER_SETTING_PATH,
@@ -136,7 +138,7 @@ function scenarioWithSettings(run: Run, bare: boolean): Parsed<Scenario> {
     if (problem) return problem;
   }
   dropMovesToOtherServices(base.value, draft);
-  return parseScenarioIgnoringStrategies(draft);
+  return applyConflictRule(draft, run) ?? parseScenarioIgnoringStrategies(draft);
 }
 
 function applyReplicas(draft: Scenario, run: Run): ReturnType<typeof validationFailure> | null {
@@ -157,7 +159,7 @@ function applyTraffic(draft: Scenario, run: Run): ReturnType<typeof validationFa
   if (!isTrafficLevel(level)) {
     const received = JSON.stringify(level);
     return validationFailure('wrong-type', TRAFFIC_SETTING_PATH, {
-      expected: '("light" | "round" | "heavy")',
+      expected: '("relatives" | "light" | "round" | "heavy")',
       received,
     });
   }

@@ -21,6 +21,7 @@ import {
   UPSTREAM_DEFAULTS_SETTING_PATH,
   HEDGED_REQUESTS_SETTING_PATH,
 } from '../scenario/presets.ts';
+import { CONFLICTS_SETTING_PATH, CONFLICT_RULES } from '../scenario/conflict-rule.ts';
 import { TRAFFIC_SETTING_PATH } from '../scenario/traffic.ts';
 import { runSchema, scenarioSchema } from '../scenario/schema.ts';
 import { STRATEGY_SETTING_PATH } from '../scenario/strategy-path.ts';
@@ -114,9 +115,14 @@ function respelledSetting(
     UPSTREAM_DEFAULTS_SETTING_PATH,
     HEDGED_REQUESTS_SETTING_PATH,
     TRAFFIC_SETTING_PATH,
+    CONFLICTS_SETTING_PATH,
     REPLICAS_SETTING_PATH,
   ])(setting['path']);
   if (ofRun === REPLICAS_SETTING_PATH) return { ...setting, path: ofRun };
+  if (ofRun === CONFLICTS_SETTING_PATH) {
+    const value = normalizeSpelling(v.picklist(CONFLICT_RULES), setting['value']);
+    return { ...setting, path: ofRun, value };
+  }
   if (ofRun !== undefined) {
     const choices =
       ofRun === STRATEGY_SETTING_PATH ? v.picklist(namesIn(scenario['strategies'])) : v.boolean();

@@ -5,6 +5,7 @@ export {
   type UpstreamDefaultId,
 } from './as-shipped.ts';
 export { valueAtPath } from './assign.ts';
+export { CONFLICTS_SETTING_PATH, conflictSettingOf, type ConflictRule } from './conflict-rule.ts';
 export { expandCrowd } from './crowd.ts';
 export { protocolSourceOf, protocolSourcesIn, withProtocol } from './custom-protocol.ts';
 export { DEFAULTED_FIELDS } from './defaults.ts';

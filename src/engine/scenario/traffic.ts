@@ -7,15 +7,20 @@ import type { Crowd, Run } from './types.ts';
 
 export const TRAFFIC_SETTING_PATH = 'traffic';
 
-const LIGHT = {
+/** Fifteen clients who each check one shared balance about once a second. */
+const READERS = {
   size: 15,
   keys: 1,
-  balance: 9000,
   readShare: 1,
   gapMin: 800_000,
   gapMax: 1_200_000,
   // The deadline is long enough for the four round trips of a conditional write.
   deadline: 750_000,
+};
+
+const LIGHT = {
+  ...READERS,
+  balance: 9000,
   // The payers take turns paying these amounts. They are chosen so that the two sides of a
   // predefined partition never spend the same total, whichever side pays first. The two sides'
   // balances therefore always differ.
@@ -23,10 +28,12 @@ const LIGHT = {
 };
 
 /**
- * The background clients of each traffic level. Each level's balance is large enough for the
- * longest run that the page plays.
+ * The background clients of each traffic level. Where they pay, the balance is large enough for
+ * the longest run that the page plays.
  */
 export const TRAFFIC_CROWDS = {
+  /** Relatives who only check the balance, so that money moves only when the user pays. */
+  relatives: { ...READERS, balance: 1000 },
   light: LIGHT,
   /**
    * Light traffic with round amounts, so that balances can be checked by mental arithmetic. These

@@ -16,7 +16,7 @@ import {
 } from '../../app/run/first-run.ts';
 import { blankRun } from '../../app/run/initial.ts';
 import { withoutModeSwitches } from '../../app/run/main-service.ts';
-import { withLightTraffic } from '../../app/run/traffic.ts';
+import { withTraffic } from '../../app/run/traffic.ts';
 import type { App } from '../../app/state/app.ts';
 import { perApp } from '../../app/state/per-app.ts';
 import type { Notice } from '../../app/state/state.ts';
@@ -376,7 +376,7 @@ class Workbench {
    */
   private freshRun(): Run {
     const run = blankRun(OPENING_SCENARIO, OPENING_SEED);
-    return challengeHasClients(this.state.challenge) ? withLightTraffic(run) : run;
+    return challengeHasClients(this.state.challenge) ? withTraffic(run, 'light') : run;
   }
 
   private showProgress(test: ChallengeProgress, { safetyOnly }: SearchOptions = {}): void {

@@ -1,10 +1,10 @@
 import { useRef } from 'react';
 import { useShallow } from 'zustand/shallow';
 import {
-  TRAFFIC_LEVELS,
   backgroundClientCount,
   hasClientsWithOwnWorkload,
-  trafficLevelOfSize,
+  trafficLevelOfRun,
+  trafficLevelsFor,
 } from '../../app/run/traffic.ts';
 import type { TrafficLevel } from '../../app/state/state.ts';
 import { useActions, useApp, useMessages } from '../kit/context.ts';
@@ -16,8 +16,9 @@ export function TrafficLevelSelect() {
   const text = useMessages().traffic;
   const { setTraffic } = useActions();
   const usedPointer = useRef(false);
+  const run = useApp((state) => state.run);
   const [size, scripted] = useApp(
-    useShallow(({ run, scenario }) => [
+    useShallow(({ scenario }) => [
       // Prefer the number of background clients in `run`, if any. After the user changes that
       // number, `scenario.crowd.size` is out of date until the run has been replayed.
       scenario.crowd && (backgroundClientCount(run) ?? scenario.crowd.size),
@@ -25,7 +26,7 @@ export function TrafficLevelSelect() {
     ]),
   );
   if (size === undefined) return null;
-  const currentLevel = trafficLevelOfSize(size);
+  const currentLevel = trafficLevelOfRun(run, size);
   const name = (level: TrafficLevel) => (level === 'off' && scripted ? text.scripted : text[level]);
   const bars = size === 0 ? 0 : currentLevel === 'heavy' ? 3 : 2;
   return (
@@ -36,7 +37,7 @@ export function TrafficLevelSelect() {
         ))}
       </svg>
       <span aria-hidden="true">
-        {currentLevel === 'light'
+        {currentLevel === 'relatives'
           ? text.label
           : `${text.label}: ${currentLevel ? name(currentLevel) : size}`}
       </span>
@@ -58,7 +59,7 @@ export function TrafficLevelSelect() {
             {size}
           </option>
         )}
-        {TRAFFIC_LEVELS.map((level) => (
+        {trafficLevelsFor(run).map((level) => (
           <option key={level} value={level}>
             {name(level)}
           </option>

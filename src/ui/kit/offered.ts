@@ -7,6 +7,8 @@ import type { Scenario } from '../../engine/internal.ts';
 import { WRITE_KIND_BY_VALUE_KIND, displayedDataOf } from '../../app/run/focus.ts';
 import type { StoredValueKind } from '../../app/run/focus.ts';
 import type { App } from '../../app/state/app.ts';
+import { currentPlayground, isPlayground } from '../../app/state/destinations.ts';
+import type { State } from '../../app/state/state.ts';
 import { shownPhones } from './screen.ts';
 import type { Screen } from './screen.ts';
 
@@ -37,8 +39,8 @@ const ONE = [1];
  * on opposite sides of a partition end up with different balances.
  */
 const DEFAULT_AMOUNT_INDEXES = [4, 3];
-
-type AppView = Pick<App, 'store' | 'frame'>;
+/** The default payments in the playground, which are easy to subtract from its ₹1,000. */
+const PLAYGROUND_AMOUNTS = [100, 300];
 
 function amountsOfView({ views = [] }: Screen, scenario: Scenario) {
   const { service, key } = displayedDataOf(scenario);
@@ -49,14 +51,14 @@ function amountsOfView({ views = [] }: Screen, scenario: Scenario) {
 const sharedAmounts = new WeakMap<Scenario, readonly number[]>();
 
 /**
- * Adds two large amounts to `usual` if the phones share a wallet with the background traffic
- * (`crowd`). That wallet's balance is so large that the two phones could not overdraw it with the
- * usual amounts. The traffic keeps spending from the wallet, so one extra amount suits the start of
- * a run and the other suits its end.
+ * Adds up to two large amounts to `usual`, in the playground and wherever the phones share a wallet
+ * with the background traffic (`crowd`). That wallet's balance can be so large that the two phones
+ * could not overdraw it with the usual amounts. If the traffic spends from the wallet, one extra
+ * amount suits the start of a run and the other suits its end.
  */
-function withLargeAmounts(usual: readonly number[], scenario: Scenario): readonly number[] {
+function withLargeAmounts(usual: readonly number[], { run, scenario }: State): readonly number[] {
   const { key, settings } = displayedDataOf(scenario);
-  if (scenario.crowd?.key !== key) return usual;
+  if (scenario.crowd?.key !== key && !isPlayground(run)) return usual;
   if (!sharedAmounts.has(scenario)) {
     const large = [0.33, 0.6].map((share) =>
       Number((share * (settings.initial[key] ?? 0)).toPrecision(1)),
@@ -74,7 +76,7 @@ export function selectableAmounts(
   const { scenario } = store.getState();
   const { valueKind, isSumOfWrites } = displayedDataOf(scenario);
   const usual = isSumOfWrites && valueKind === 'rupees' ? POSTINGS : (AMOUNTS[valueKind] ?? ONE);
-  return amountsOfView(screen, scenario) ?? withLargeAmounts(usual, scenario);
+  return amountsOfView(screen, scenario) ?? withLargeAmounts(usual, store.getState());
 }
 
 /**
@@ -107,33 +109,19 @@ export const isReadOnlyClient = ({ store }: Pick<App, 'store'>, client: string):
   WRITE_KIND_BY_VALUE_KIND[displayedDataOf(store.getState().scenario).valueKind] === null ||
   store.getState().scenario.clients.find(({ id }) => id === client)?.onlyReads === true;
 
-/**
- * Returns the amount on a client's pay button. In the side-by-side view, the default amount is
- * capped at the balance so that the payment is not declined.
- */
+/** Returns the amount on a client's pay button. */
 export function offeredAmount(
-  { store, frame }: AppView,
+  { store }: Pick<App, 'store'>,
   screen: Screen,
   client: string,
   index: number,
 ): number {
-  const { comparedRuns, scenario } = store.getState();
-  const { valueKind, isSumOfWrites, isFlow } = displayedDataOf(scenario);
   const all = selectableAmounts({ store }, screen);
   // The selectable amounts depend on the kind of value, such as rupees or seats, which may have
   // changed since the user chose. Ignore a chosen amount that is no longer selectable.
   const chosen = all.find((amount) => amount === screen.amountByClient[client]);
-  const wanted = chosen ?? all[(DEFAULT_AMOUNT_INDEXES[index] ?? 1) % all.length]!;
-  const isBalance = valueKind === 'rupees' && !isSumOfWrites && !isFlow;
-  if (comparedRuns.length === 0 || chosen !== undefined || !isBalance) return wanted;
-  const owner = scenario.clients.find(({ id }) => id === client);
-  const slots = Object.entries(scenario.services).flatMap(([id, { hosts }]) =>
-    hosts.map((host) => id === owner?.service && host === owner.host),
-  );
-  const held = frame()?.replicas[slots.indexOf(true)]?.value ?? 0;
-  // Cap the first client's payment at the whole balance and the second client's at half of it. Each payment then
-  // succeeds alone, but the two together can overdraw the account.
-  return held > 0 ? Math.min(wanted, Math.ceil(held / (index + 1))) : wanted;
+  const usual = currentPlayground(store.getState()) ? PLAYGROUND_AMOUNTS[index] : undefined;
+  return chosen ?? usual ?? all[(DEFAULT_AMOUNT_INDEXES[index] ?? 1) % all.length]!;
 }
 
 /**
@@ -141,7 +129,7 @@ export function offeredAmount(
  * client and the scenario.
  */
 export function pressPhoneButton(
-  app: AppView & Pick<App, 'actions'>,
+  app: Pick<App, 'store' | 'actions'>,
   screen: Screen,
   client: string,
   index: number,
@@ -156,7 +144,7 @@ export function pressPhoneButton(
 }
 
 /** Presses the pay buttons of the two phones on screen at the same instant. */
-export function payFromBothPhones(app: AppView & Pick<App, 'actions'>, screen: Screen): void {
+export function payFromBothPhones(app: Pick<App, 'store' | 'actions'>, screen: Screen): void {
   const phones = shownPhones(screen, app.store.getState().summary.phones);
   app.actions.payTogether(
     phones.map(({ client }, index) => ({

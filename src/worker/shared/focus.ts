@@ -7,6 +7,7 @@ import { keySettingsOf, valueKindOfKey } from '../../engine/internal.ts';
 import type {
   ClientSettings,
   Key,
+  KeySettings,
   OperationRecord,
   Scenario,
   ServiceSettings,
@@ -31,6 +32,11 @@ export interface DisplayedData {
   readonly isDepartureBoard: boolean;
   /** True if concurrent versions are merged (a CRDT), so that a version has no single writer. */
   readonly merges: boolean;
+  /**
+   * True if the data is an ordinary rupee wallet whose replicas merge their payments, as in the
+   * playground under "Keep both payments". It is stored as a ledger, but shown as any other wallet.
+   */
+  readonly isMergingWallet: boolean;
   /**
    * True if the service stores no value itself, and instead runs flows: requests that are handled
    * in stages that call other services.
@@ -97,9 +103,15 @@ const SUMS = /^(?:counter|shares|ledger|account|clearing)$/;
 export const isFlowKey = (settings: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
   FLOWS.test(keySettingsOf(settings, key)?.kind ?? '');
 
+const isPlainMergingLedger = (key: KeySettings | undefined): boolean =>
+  key?.kind === 'ledger' && key.join === 'merge' && (key.unit ?? key.limit) === undefined;
+
 function focusFor(services: Scenario['services'], service: string, key: Key): DisplayedData {
   const settings = services[service]!;
-  const { kind, flow, join = 'last-writer' } = keySettingsOf(settings, key) ?? {};
+  const keySettings = keySettingsOf(settings, key);
+  const isMergingWallet = Object.keys(services).length === 1 && isPlainMergingLedger(keySettings);
+  const { flow, join = 'last-writer' } = keySettings ?? {};
+  const kind = isMergingWallet ? 'wallet' : keySettings?.kind;
   const isBehindFlows =
     key.startsWith(`${service}:`) &&
     !isFlowKey(settings, key) &&
@@ -111,6 +123,7 @@ function focusFor(services: Scenario['services'], service: string, key: Key): Di
     valueKind: valueKindOfKey(settings, key),
     isDepartureBoard: kind === 'board',
     merges: join !== 'last-writer',
+    isMergingWallet,
     isFlow: isFlowKey(settings, key),
     isMoneyTransfer: flow?.request === 'pay-to' || TRANSFERS.test(kind ?? ''),
     isBehindFlows,

@@ -1,7 +1,7 @@
 // @everyday
 import { expect, it } from 'vitest';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
-import { backgroundClientCount, trafficLevelOfSize } from '../../../src/app/run/traffic.ts';
+import { backgroundClientCount, trafficLevelOfRun } from '../../../src/app/run/traffic.ts';
 import { runOf, simulated, valueOf } from '../../engine/runs.ts';
 
 /** Made by a release whose background clients had only wallets of their own. Each has a cut and a payment. */
@@ -37,7 +37,7 @@ it.each(RELEASED)(
   (scenario, level, hash, link) => {
     const { run, playhead, prefixHash } = valueOf(decodeLink(link));
     const simulation = simulated(run, playhead);
-    expect([run.scenario, trafficLevelOfSize(backgroundClientCount(run)!)]).toEqual([
+    expect([run.scenario, trafficLevelOfRun(run, backgroundClientCount(run)!)]).toEqual([
       scenario,
       level,
     ]);

@@ -21,6 +21,7 @@ export const en = {
   traffic: {
     label: 'Traffic',
     off: 'Off',
+    relatives: 'Relatives check',
     light: 'Light',
     heavy: 'Heavy',
     /** Shown instead of "Off" as the traffic level if the scenario's scripted clients still send requests. */

@@ -22,6 +22,7 @@ export const hiLatn: ControlMessages = {
   traffic: {
     label: 'Traffic',
     off: 'Band',
+    relatives: 'Rishtedaar balance dekhein',
     light: 'Halka',
     heavy: 'Bhaari',
     scripted: 'Scripted',

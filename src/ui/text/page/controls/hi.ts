@@ -22,6 +22,7 @@ export const hi: ControlMessages = {
   traffic: {
     label: 'ट्रैफ़िक',
     off: 'बंद',
+    relatives: 'रिश्तेदार बैलेंस देखें',
     light: 'हल्का',
     heavy: 'भारी',
     scripted: 'स्क्रिप्ट',
