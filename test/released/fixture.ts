@@ -8,7 +8,8 @@ type Release =
   | 'ea1cbd0e4'
   | '9bbed7905'
   | '92705343b'
-  | '00d30214f';
+  | '00d30214f'
+  | '346ab3613';
 
 /** Reads a file that a release wrote. These files stand for users' data, so they are never updated. */
 export const released = (name: string, release: Release = 'edbeb77c'): string =>

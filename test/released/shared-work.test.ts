@@ -30,6 +30,7 @@ const LINKS = (
     '9bbed7905',
     '92705343b',
     '00d30214f',
+    '346ab3613',
   ] as const
 ).flatMap((release): { name: string; link: string; traceHash: string }[] =>
   JSON.parse(released('links.json', release)),
@@ -108,10 +109,15 @@ test('a released demo keeps its captions, the answer to its question and the has
   ]);
 });
 
-test.each(['task', 'code'])(
+test.each([
+  ['task', '1b45c7b0a'],
+  ['code', '1b45c7b0a'],
+  ['violation', '346ab3613'],
+  ['lost', '346ab3613'],
+] as const)(
   '`grade --json` gives the released solutions (%s) the grades and fields that they had',
-  async (kind) => {
-    const table = fileURLToPath(new URL(`1b45c7b0a/${kind}-class.csv`, import.meta.url));
+  async (kind, release) => {
+    const table = fileURLToPath(new URL(`${release}/${kind}-class.csv`, import.meta.url));
     // A link that is written today holds the new names, so links are compared by what they open.
     const contentAt = (fragment: string) => {
       const { lesson, ...content } = contentOf(`https://example.org/${fragment}`);
@@ -121,9 +127,9 @@ test.each(['task', 'code'])(
       JSON.parse(JSON.stringify(grades), (name, value) =>
         name === 'link' && value?.startsWith('#') ? contentAt(value) : value,
       );
-    expect(opened(await commandJson('grade', file(`${kind}.link`), table))).toMatchObject(
-      opened(withNewNames(file(`${kind}-grades.json`))),
-    );
+    expect(
+      opened(await commandJson('grade', released(`${kind}.link`, release), table)),
+    ).toMatchObject(opened(withNewNames(released(`${kind}-grades.json`, release))));
   },
 );
 
