@@ -1,6 +1,7 @@
 /** The store's state before the worker first replies: an idle scenario with no faults. */
 import {
   ENGINE_REVISION,
+  NO_COUNTS,
   mumbai,
   HEDGED_REQUESTS_SETTING_PATH,
   ALL_CLIENTS_LANE_ID,
@@ -110,7 +111,8 @@ export function initialSummary(scenario: Scenario): RunSummary {
     snapshot: {
       people: [],
       countsPeople: false,
-      past: { unansweredAt: null, wrongAnswers: null },
+      counts: NO_COUNTS,
+      past: { unansweredAt: null, wrongAnswers: null, lostWrites: 0 },
       replicas: [],
       sides: [],
       faults: [],

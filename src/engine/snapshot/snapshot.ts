@@ -1,10 +1,13 @@
 /** Takes the snapshot of a simulation's present moment. See types.ts for what a snapshot is. */
 import { faultSpansOf } from '../analysis/fault-timeline.ts';
+import { countLiveOutcomes } from '../analysis/live.ts';
+import type { LiveOutcomes } from '../analysis/live.ts';
 import { outcomeCounterFor } from '../analysis/outcomes.ts';
 import type { KeySubset } from '../measure/subset.ts';
 import { playedInterventions } from '../scenario/layout/absent.ts';
 import type { Scenario, ScenarioFocus } from '../scenario/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
+import { NO_COUNTS, countPeople, countRequests } from './counts.ts';
 import { peopleOf } from './people.ts';
 import { replicasOf, sidesOf } from './replicas.ts';
 import { pastTroubleOf } from './trouble.ts';
@@ -31,20 +34,27 @@ function activeFaultsOf({ scenario, played, now }: Simulation): ActiveFault[] {
 
 /**
  * Returns the snapshot for the service and key on display. `keySubset` selects the requests that
- * count, and must be the same object on every call, as in `OutcomeScope`.
+ * count, and must be the same object on every call, as in `OutcomeScope`. A caller that has already
+ * counted the `live` outcomes passes them in.
  */
 export function snapshotOf(
   simulation: Simulation,
   focus: ScenarioFocus,
   keySubset?: KeySubset,
+  live: LiveOutcomes = countLiveOutcomes(simulation, { keySubset }).live,
 ): Snapshot {
   const { scenario } = simulation;
   const counter = outcomeCounterFor(simulation, keySubset);
   const replicas = replicasOf(simulation, focus);
+  const people = peopleOf(scenario, counter);
+  const countsPeople = hasOnlyReaders(scenario, focus);
+  const isPresent = live.now.window === null || live.now.window.kind === 'named';
+  const requestCounts = isPresent ? countRequests(live.now) : NO_COUNTS;
   return {
-    people: peopleOf(scenario, counter),
-    countsPeople: hasOnlyReaders(scenario, focus),
-    past: pastTroubleOf(counter),
+    people,
+    countsPeople,
+    counts: countsPeople ? countPeople({ people }) : requestCounts,
+    past: pastTroubleOf(counter, live.erased.count),
     replicas,
     sides: sidesOf(simulation, focus, replicas),
     faults: activeFaultsOf(simulation),

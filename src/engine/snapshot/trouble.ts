@@ -36,7 +36,7 @@ class TroubleTally {
 /** Each tally lives as long as its counter, which is replaced when the run goes back in time. */
 const tallies = new WeakMap<OutcomeCounter, TroubleTally>();
 
-export function pastTroubleOf(counter: OutcomeCounter): PastTrouble {
+export function pastTroubleOf(counter: OutcomeCounter, lostWrites: number): PastTrouble {
   const tally = tallies.get(counter) ?? new TroubleTally();
   tallies.set(counter, tally);
   tally.advance(counter);
@@ -45,5 +45,6 @@ export function pastTroubleOf(counter: OutcomeCounter): PastTrouble {
   return {
     unansweredAt: unansweredAt !== null && unansweredAt >= faultSince ? unansweredAt : null,
     wrongAnswers,
+    lostWrites,
   };
 }

@@ -141,6 +141,16 @@ export interface PastTrouble {
     readonly latestAt: Micros;
     readonly areAllStale: boolean;
   } | null;
+  /** The number of confirmed writes that are lost for good. */
+  readonly lostWrites: number;
+}
+
+/** The numbers on the two meters: `answered` of `asked`, and `right` of `right + wrong`. */
+export interface MeterCounts {
+  readonly asked: number;
+  readonly answered: number;
+  readonly right: number;
+  readonly wrong: number;
 }
 
 export interface Snapshot {
@@ -151,6 +161,11 @@ export interface Snapshot {
    * not requests.
    */
   readonly countsPeople: boolean;
+  /**
+   * The counts of the people, or else of the recent requests. They are all zero if no request has
+   * finished since the latest fault or repair, except that a person keeps their latest result.
+   */
+  readonly counts: MeterCounts;
   readonly past: PastTrouble;
   readonly replicas: readonly ReplicaSnapshot[];
   readonly sides: readonly SideSnapshot[];

@@ -74,14 +74,16 @@ export function measureDashboardFigures(
   const sides = (partition?.sides ?? []).flatMap(({ id, sideColour }) =>
     outcomes.sides.filter((side) => side.id === id).map((side) => ({ ...side, sideColour })),
   );
+  const { series, live } = countLiveOutcomes(simulation, scope);
   return {
     time: simulation.now,
-    snapshot: snapshotOf(simulation, { service, key }, scope.keySubset),
+    snapshot: snapshotOf(simulation, { service, key }, scope.keySubset, live),
     periods,
     outcomes: { ...outcomes, sides },
     wholeRun: { ...wholeRun, sides: [] },
     ...ofRun,
-    ...countLiveOutcomes(simulation, scope),
+    series,
+    live,
     promisesLinearizability: promisesLinearizability(simulation, service, key),
     replicaCount: simulation.replicaHosts(service, key).length,
     breaksInvariant: breaksInvariant(simulation, measures),
