@@ -404,6 +404,12 @@ export interface HeldVersion {
   readonly merged?: readonly number[];
 }
 
+/** The client requests that a replica has not finished with, and the versions that it has at hand for them. */
+export interface WorkInProgress {
+  readonly requests: readonly OperationId[];
+  readonly versions: readonly HeldVersion[];
+}
+
 /**
  * The groups of voters. A decision needs a majority in every group. There is normally one group,
  * and there are two during Raft's joint consensus.
@@ -580,6 +586,13 @@ export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
   hintsFor(
     state: T['State'],
   ): readonly { readonly owner: ReplicaId; readonly version: HeldVersion }[];
+  /**
+   * Returns what this replica may still act on, apart from its log, its `versions` and its hints.
+   * Without this method, a write that timed out stays in doubt until somebody reads it.
+   */
+  workInProgress?(state: T['State']): WorkInProgress;
+  /** Returns all versions in a message, including those that the receiver will only read. */
+  versionsIn?(message: T['Message']): readonly HeldVersion[];
   /**
    * Returns the voters named in the latest membership change that this replica knows of. This
    * method is absent if the protocol has no membership changes.

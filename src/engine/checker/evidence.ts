@@ -183,3 +183,26 @@ export function orderViolation(
     [[version, event.operation, 'reads-from'], [version, other, 'overwrite'], ...shown],
   );
 }
+
+/**
+ * Builds the violation for an answer about a merging wallet that misses the payment `missed`.
+ * `version` is the latest payment in the answer. `witness` ended before the request began, and is
+ * either the missed payment itself or an answer that showed it.
+ */
+export function missedPaymentViolation(
+  event: HistoryEvent,
+  version: VersionId,
+  missed: VersionId,
+  witness: OperationId,
+): Violation {
+  return violation(
+    event,
+    witness === missed ? 'stale' : 'backwards',
+    [version, missed],
+    [
+      [version, event.operation, 'reads-from'],
+      [missed, witness, 'reads-from'],
+      [witness, event.operation, 'real-time'],
+    ],
+  );
+}

@@ -42,6 +42,11 @@ export class LinearizabilityChecker {
     return found;
   }
 
+  /** Records a violation on a key that this checker does not follow, such as a merging wallet. */
+  markViolated(): void {
+    this.violated = true;
+  }
+
   verdict(): Verdict {
     return this.violated ? 'violated' : 'ok';
   }

@@ -85,3 +85,8 @@ export interface HistoryEvent {
 export function isAnswered(record: OperationRecord): boolean {
   return record.outcome === 'ok' || record.outcome === 'declined';
 }
+
+/** Returns the number that an answer showed: the result of a confirmed update, or else the value read. */
+export function balanceToldBy({ op, outcome, seen, data }: OperationRecord): number | null {
+  return (op.f === 'update' && outcome === 'ok' ? data : seen?.data) ?? null;
+}

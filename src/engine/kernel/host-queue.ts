@@ -87,8 +87,12 @@ export class HostQueue {
     return { done: first.transit, nextAt: this.startNext(now) };
   }
 
+  get messages(): readonly TransitMessage[] {
+    return this.waiting.map(({ transit }) => transit);
+  }
+
   clear(): readonly TransitMessage[] {
-    const transits = this.waiting.map(({ transit }) => transit);
+    const transits = this.messages;
     this.waiting = [];
     this.waitingRequestCount = 0;
     this.busyUntil = Infinity;

@@ -207,6 +207,16 @@ export class Kernel implements ClientActions {
     return this.transport.inFlight.list(this.core.now, recentDeaths, waiting);
   }
 
+  /** The messages that are in flight, wait for their sender's disk, or wait in their receiver's queue. */
+  get unprocessedMessages(): readonly Flight[] {
+    const { all, hostQueues } = this.replicaSet;
+    return [
+      ...this.flights(0).filter(({ death }) => !death),
+      ...all.flatMap(({ held }) => held),
+      ...hostQueues.flatMap((queue) => queue?.messages ?? []),
+    ];
+  }
+
   traceHash(): string {
     return this.core.trace.hash();
   }

@@ -227,7 +227,7 @@ export interface RunObserver {
   /** Called just before a service switches protocol. */
   switching?(service: number): void;
   /** Called just before an intervention is applied. */
-  intervening?(intervention: { readonly kind: string }): void;
+  intervening?(intervention: { readonly kind: string; readonly host?: number }): void;
 }
 
 /** A read-only view of a replica, for observers and metrics. */

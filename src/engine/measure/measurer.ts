@@ -11,7 +11,7 @@ import { LinearizabilityChecker, verdictSinceSwitch } from '../checker/lineariza
 import { SessionChecker } from '../checker/sessions.ts';
 import type { Staleness } from '../checker/staleness.ts';
 import { findValueViolation } from '../checker/values.ts';
-import type { SessionStatus } from '../checker/verdict.ts';
+import type { SessionStatus, Violation } from '../checker/verdict.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { ReadonlyChunkedList } from '../history/chunked-list.ts';
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
@@ -25,6 +25,7 @@ import type {
   Micros,
   OperationId,
   ProtocolTypes,
+  Reply,
   Request,
   VersionId,
 } from '../model.ts';
@@ -50,6 +51,8 @@ import { MeterSampler } from './sampler.ts';
 import { ReachabilityPeriodMeter } from './series.ts';
 import { BatchedSessionChecker } from './session-rounds.ts';
 import { StaleReadTracker } from './stale-reads.ts';
+import { ledgerViolationOf } from './wallet/ledger-violation.ts';
+import { WalletTracker } from './wallet/tracker.ts';
 import type { LiveRunState, IndexedScenario } from './world.ts';
 
 const LATEST_SESSIONS = 20;
@@ -61,6 +64,7 @@ const BUG: ViolationCause = { kind: 'bug' };
 
 export class Measurer implements CloneableObserver {
   readonly world: IndexedScenario;
+  wallets: WalletTracker;
   private readonly replicasByService: ReadonlyMap<string, readonly Slot[]>;
   private runState: LiveRunState | null = null;
   private checker = new LinearizabilityChecker();
@@ -90,6 +94,7 @@ export class Measurer implements CloneableObserver {
    * its last switch.
    */
   private checkersSinceSwitch = new Map<string, LinearizabilityChecker>();
+  private switchTimes: ReadonlyMap<string, Micros> = new Map();
 
   constructor(
     world: IndexedScenario,
@@ -97,6 +102,7 @@ export class Measurer implements CloneableObserver {
     crdtMeter: CrdtConsistencyMeter | null = null,
   ) {
     this.world = world;
+    this.wallets = new WalletTracker(world);
     this.replicasByService = new Map(world.services.map(({ name, slots }) => [name, slots]));
     this.missedWrites = missedWrites;
     this.activeMissedWrites = missedWrites?.isConcerned ? missedWrites : null;
@@ -113,6 +119,7 @@ export class Measurer implements CloneableObserver {
    */
   attach(watched: LiveRunState): void {
     this.runState = watched;
+    this.wallets.attach(watched);
     watched.history.listen((event, record) => this.onEvent(event, record));
   }
 
@@ -124,6 +131,8 @@ export class Measurer implements CloneableObserver {
       this.crdtMeter?.clone() ?? null,
     );
     copy.checker = this.checker.clone();
+    copy.wallets = this.wallets.clone();
+    copy.switchTimes = this.switchTimes;
     copy.sessions = copy.batched(sessions.clone((a, b) => copy.compareVersions(a, b)));
     copy.trafficMeter = this.trafficMeter.clone();
     copy.availability = this.availability.clone();
@@ -291,6 +300,7 @@ export class Measurer implements CloneableObserver {
   stepped(now: Micros, slot: Slot, input: ReplicaInput<ProtocolTypes>): void {
     this.crdtMeter?.stepped(now, slot, this.attached().replicas[slot]!);
     this.activeMissedWrites?.stepped(now, slot, input, this.attached());
+    if (this.activeMissedWrites) this.wallets.commits.onVersionsStep(slot);
     if (this.convergence.isTracking(now))
       this.trackConvergence(now, slot, input.kind === 'started');
   }
@@ -303,12 +313,20 @@ export class Measurer implements CloneableObserver {
     this.startEpoch(before);
   }
 
-  responded(now: Micros, slot: Slot, id: OperationId): void {
+  responded(now: Micros, slot: Slot, id: OperationId, reply: Reply): void {
     this.activeMissedWrites?.responded(now, slot, id);
+    if (reply.outcome === 'ok') this.wallets.commits.onDecided(id, reply.seen);
   }
 
   noted(now: Micros, slot: Slot, note: VersionNote): void {
     this.missedWrites?.noted(now, slot, note, this.attached());
+    const { commits } = this.wallets;
+    if (note.kind === 'committed') commits.onLogCommitted(slot, note.index as number);
+    else if (note.kind === 'paxos-chosen') commits.onDecided(note.version as VersionId);
+  }
+
+  intervening({ kind, host }: { readonly kind: string; readonly host?: number }): void {
+    if (kind === 'crash') this.wallets.beforeCrash(host!);
   }
 
   crashed(now: Micros, slot: Slot): void {
@@ -382,6 +400,8 @@ export class Measurer implements CloneableObserver {
     if (protocol === null) return;
     const { name } = this.world.services[service]!;
     this.checkersSinceSwitch.set(name, new LinearizabilityChecker(true));
+    this.switchTimes = new Map([...this.switchTimes, [name, now]]);
+    this.wallets.commits.onProtocolSwitch(service);
     this.activeMissedWrites = this.missedWrites;
     this.missedWrites?.switched(now, service, protocol.agreesBy, this.attached());
     this.convergence.onModeSwitch(now, this.attached().replicas);
@@ -394,14 +414,34 @@ export class Measurer implements CloneableObserver {
       const own = replicas[this.replicasByService.get(record.service)?.[record.replica] ?? -1];
       this.availability.invoked(record.id, own !== undefined && own.up && !own.paused);
       this.activeMissedWrites?.began(record);
+      this.wallets.audit.onOperationStart(record);
       this.marks.addOperation();
     } else {
       this.mark(record, this.availability.countFinished(record));
       this.trafficMeter.finished(record);
       this.series.finished(record);
       this.activeMissedWrites?.finished(record);
+      this.wallets.audit.onOperationEnd(record);
     }
     if (!this.world.merges?.(event.service, event.key)) this.checkRegister(event, record);
+    else if (event.type === 'ok') this.checkMergingWallet(event, record);
+  }
+
+  /** Reports what the wallet audit has found about an answer, if the key is a merging wallet. */
+  private checkMergingWallet(event: HistoryEvent, record: OperationRecord): void {
+    const { audit } = this.wallets;
+    const account = audit.accountOf(event.service, event.key);
+    if (!account) return;
+    const { history } = this.attached();
+    const staleness = this.staleReads.answeredByLedger(event, record, account.ledger!);
+    this.recordStaleness(record, staleness);
+    const finding = audit.findingOf(record.id);
+    if (!finding) return;
+    const switchedAt = this.switchTimes.get(event.service) ?? 0;
+    const isInherited = history.operation(finding.payment!)!.invokedAt < switchedAt;
+    this.checker.markViolated();
+    if (!isInherited) this.checkersSinceSwitch.get(event.service)?.markViolated();
+    this.recordViolation(ledgerViolationOf(event, finding, account, history), isInherited);
   }
 
   private checkRegister(event: HistoryEvent, record: OperationRecord): void {
@@ -409,7 +449,11 @@ export class Measurer implements CloneableObserver {
     if (event.type !== 'ok') return;
     const { staleReads, activeMissedWrites: missed } = this;
     const staleness = staleReads.answered(event, record, isBlamed, missed, this.attached());
-    if (staleness) this.freshness.recordRead(event.time, staleness.k === 0);
+    this.recordStaleness(record, staleness);
+  }
+
+  private recordStaleness(record: OperationRecord, staleness: Staleness | null): void {
+    if (staleness) this.freshness.recordRead(record.finishedAt, staleness.k === 0);
     if (!staleness || staleness.k === 0) return;
     this.trafficMeter.recordStaleRead({ read: record.id, ...staleness });
     this.mark(record, OPERATION_FLAG.stale);
@@ -431,15 +475,21 @@ export class Measurer implements CloneableObserver {
     // violation that the other finds. Report either, but prefer the second (`underRule`).
     const violation = underRule ?? inWholeRun;
     if (!violation) return false;
+    this.wallets.audit.onViolation(violation, record);
+    this.recordViolation(violation, !underRule);
+    return true;
+  }
+
+  /** `isInherited` is true if the violation depends on operations from before a protocol switch. */
+  private recordViolation(violation: Violation, isInherited: boolean): void {
     const cause = this.missedWrites?.causeOf(violation, this.attached()) ?? BUG;
     // Add the cause to `violation` in place. The checker no longer needs that object, and in V8
     // this is faster than copying it with a spread.
     const found = Object.assign(violation, { cause });
-    this.violations.push(underRule ? found : { ...found, inherited: true });
-    if (!underRule) return true;
+    this.violations.push(isInherited ? { ...found, inherited: true } : found);
+    if (isInherited) return;
     const { since, switched, violations } = this.epoch;
     this.epoch = { since, switched, verdict: 'violated', violations: violations + 1 };
-    return true;
   }
 
   private mark({ id }: OperationRecord, marks: number): void {

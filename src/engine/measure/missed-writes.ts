@@ -37,6 +37,7 @@ import type { LiveRunState, IndexedScenario } from './world.ts';
 export interface VersionNote {
   readonly kind: string;
   readonly id?: unknown;
+  readonly index?: unknown;
   readonly version?: unknown;
   readonly owner?: unknown;
   readonly versions?: unknown;

@@ -12,8 +12,10 @@ import { StalenessMeter } from '../checker/staleness.ts';
 import type { Staleness } from '../checker/staleness.ts';
 import { OperationMap } from '../history/by-operation.ts';
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
+import { withMissingWrite } from './lost-writes/missing-summary.ts';
 import type { MissingWritesSummary } from './measures.ts';
 import type { MissedWriteTracker } from './missed-writes.ts';
+import type { BalanceContents } from './wallet/contents.ts';
 import type { LiveRunState } from './world.ts';
 
 export class StaleReadTracker {
@@ -60,6 +62,25 @@ export class StaleReadTracker {
       ? { k: lacked.surviving, t: record.invokedAt - lacked.oldest.finishedAt }
       : byOrder;
     if (staleness.k > 0) this.staleness.set(record.id, staleness);
+    return staleness;
+  }
+
+  /** Does the same as `answered` for a merging wallet, whose value lists the payments that it includes. */
+  answeredByLedger(
+    event: HistoryEvent,
+    record: OperationRecord,
+    ledger: BalanceContents,
+  ): Staleness | null {
+    let lacked: MissingWritesSummary | null = null;
+    for (const write of this.meter.confirmedWrites(record)?.items ?? []) {
+      if (write.finishedIndex < record.invokedIndex && !ledger.includes(record.seen!, write.id))
+        lacked = withMissingWrite(lacked, write, false);
+    }
+    if (lacked) this.lacked.set(record.id, lacked);
+    if (event.f !== 'read') return this.meter.push(event, record, () => undefined);
+    if (!lacked) return { k: 0, t: 0 };
+    const staleness = { k: lacked.surviving, t: record.invokedAt - lacked.oldest.finishedAt };
+    this.staleness.set(record.id, staleness);
     return staleness;
   }
 }

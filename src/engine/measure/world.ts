@@ -2,7 +2,7 @@ import type { ValueRules } from '../checker/values.ts';
 import type { ServiceKeyMap } from '../history/by-key.ts';
 import type { History } from '../history/recorder.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
-import type { AgreementMethod, Content, HeldVersion, Key, Micros } from '../model.ts';
+import type { AgreementMethod, Content, HeldVersion, Key, Micros, OperationId } from '../model.ts';
 import type { ServiceCallTracker } from './call-paths.ts';
 
 /**
@@ -39,6 +39,13 @@ export interface IndexedScenario {
   /** Returns the displayed value of a CRDT. The field is absent if the scenario has no CRDT. */
   readonly shows?: (service: string, key: Key, content: Content) => string;
   readonly valueRules?: ServiceKeyMap<ValueRules>;
+  /**
+   * The keys that are wallets, whose answers are audited (wallet/audit.ts). A merging wallet has a
+   * function that lists the payments in a value.
+   */
+  readonly wallets?: ServiceKeyMap<{
+    readonly paymentsIn?: (content: Content) => readonly OperationId[];
+  }>;
   /** True if any client makes blind writes, which overwrite a key without reading it. */
   readonly overwrites: boolean;
   /** The simulated length of the run. */

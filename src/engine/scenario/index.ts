@@ -102,4 +102,9 @@ export { strategyOf } from './strategies.ts';
 export { STRATEGY_SETTING_PATH } from './strategy-path.ts';
 export { TRAFFIC_SETTING_PATH, TRAFFIC_CROWDS, isTrafficLevel, trafficLevelOf } from './traffic.ts';
 export * from './types.ts';
-export { keySettingsOf, valueKindOfKey, type StoredValueKind } from './value-kind.ts';
+export {
+  isMergingWalletKey,
+  keySettingsOf,
+  valueKindOfKey,
+  type StoredValueKind,
+} from './value-kind.ts';

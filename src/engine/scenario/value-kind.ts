@@ -29,3 +29,14 @@ export function valueKindOfKey(settings: Pick<ServiceSettings, 'keys'>, key: Key
   const group = keySettingsOf(settings, key);
   return group?.unit ?? DEFAULT_VALUE_KINDS[group?.kind ?? ''] ?? 'rupees';
 }
+
+/**
+ * Returns true for an ordinary rupee wallet whose replicas merge their payments, as in the playground
+ * under "Keep both payments". It is stored as a ledger, but shown and judged as any other wallet. A
+ * ledger with a limit or a unit is not such a wallet, nor is one that other services could call.
+ */
+export const isMergingWalletKey = (key: KeySettings | undefined, serviceCount: number): boolean =>
+  serviceCount === 1 &&
+  key?.kind === 'ledger' &&
+  key.join === 'merge' &&
+  (key.unit ?? key.limit) === undefined;

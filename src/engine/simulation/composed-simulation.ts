@@ -157,6 +157,9 @@ export class ComposedSimulation implements Simulation {
   get replicas(): readonly ReplicaView[] {
     return this.kernel.replicas;
   }
+  get unprocessedMessages(): readonly Flight[] {
+    return this.kernel.unprocessedMessages;
+  }
   get queues(): readonly number[] {
     return this.kernel.queues;
   }

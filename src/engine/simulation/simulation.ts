@@ -284,6 +284,8 @@ export interface Simulation {
    * most 2 s).
    */
   flights(recentDeaths: Micros): readonly Flight[];
+  /** The messages that are in flight, wait for their sender's disk, or wait in their receiver's queue. */
+  readonly unprocessedMessages: readonly Flight[];
   /** Number of inputs queued or in progress at each host; 0 for hosts with no service time. */
   readonly queues: readonly number[];
   readonly congestion: Congestion;

@@ -16,6 +16,7 @@ import { resolveServices } from '../scenario/presets.ts';
 import type { ResolvedService } from '../scenario/presets.ts';
 import type { ClientSettings, Scenario } from '../scenario/types.ts';
 import { valueRulesOf } from './value-rules.ts';
+import { walletsOf } from './wallets.ts';
 import { nearestSites } from '../network/nearest.ts';
 
 export interface Topology {
@@ -246,6 +247,7 @@ export function buildTopology(scenario: Scenario, seed: number, parts: EnginePar
     clientSlots: clients.map(({ slot }) => slot),
     ...mergingIn(resolved, parts),
     valueRules: valueRulesOf(resolved, parts),
+    wallets: walletsOf(resolved, parts),
     overwrites: clients.some(({ workload }) => workload?.blind === true),
     duration: scenario.duration,
   };

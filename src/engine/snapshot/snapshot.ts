@@ -12,6 +12,7 @@ import { peopleOf } from './people.ts';
 import { replicasOf, sidesOf } from './replicas.ts';
 import { pastTroubleOf } from './trouble.ts';
 import type { ActiveFault, Snapshot } from './types.ts';
+import { walletSnapshotOf } from './wallet.ts';
 
 /** Returns true if the run has background clients, and all that they do is read the given key. */
 function hasOnlyReaders({ clients, crowd }: Scenario, { key }: ScenarioFocus): boolean {
@@ -58,6 +59,6 @@ export function snapshotOf(
     replicas,
     sides: sidesOf(simulation, focus, replicas),
     faults: activeFaultsOf(simulation),
-    wallet: null,
+    wallet: walletSnapshotOf(simulation, focus.service, focus.key),
   };
 }

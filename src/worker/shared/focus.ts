@@ -3,11 +3,10 @@
  * of value in that service, such as its wallets. The map and the metrics cover only the keys in the
  * focus.
  */
-import { keySettingsOf, valueKindOfKey } from '../../engine/internal.ts';
+import { isMergingWalletKey, keySettingsOf, valueKindOfKey } from '../../engine/internal.ts';
 import type {
   ClientSettings,
   Key,
-  KeySettings,
   OperationRecord,
   Scenario,
   ServiceSettings,
@@ -103,13 +102,10 @@ const SUMS = /^(?:counter|shares|ledger|account|clearing)$/;
 export const isFlowKey = (settings: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
   FLOWS.test(keySettingsOf(settings, key)?.kind ?? '');
 
-const isPlainMergingLedger = (key: KeySettings | undefined): boolean =>
-  key?.kind === 'ledger' && key.join === 'merge' && (key.unit ?? key.limit) === undefined;
-
 function focusFor(services: Scenario['services'], service: string, key: Key): DisplayedData {
   const settings = services[service]!;
   const keySettings = keySettingsOf(settings, key);
-  const isMergingWallet = Object.keys(services).length === 1 && isPlainMergingLedger(keySettings);
+  const isMergingWallet = isMergingWalletKey(keySettings, Object.keys(services).length);
   const { flow, join = 'last-writer' } = keySettings ?? {};
   const kind = isMergingWallet ? 'wallet' : keySettings?.kind;
   const isBehindFlows =

@@ -168,6 +168,7 @@ export const createLedgerKind = (rights: DataKind): DataKind => ({
   change,
   limited: limitedBy(null),
   join,
+  paymentsIn: (content) => ledgerOf(content).entries.map(({ id }) => id),
   missing: (content, request) =>
     request.filter(({ id, outcome }) => outcome === 'ok' && !has(content, id)).length,
   // A key's spending `limit` applies only if the ledger is replicated as a CRDT (`join: 'merge'`).

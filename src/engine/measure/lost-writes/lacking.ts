@@ -27,6 +27,7 @@ import type { VersionId } from '../../model.ts';
 import type { MissingWritesSummary } from '../measures.ts';
 import type { ReplicaHoldings } from './holdings.ts';
 import type { LostWriteList } from './loss-list.ts';
+import { withMissingWrite } from './missing-summary.ts';
 import type { ModeSwitches } from './mode-switches.ts';
 
 /** The confirmed writes of one key, in the order of their confirmation. */
@@ -280,7 +281,7 @@ export class MissingWritesFinder {
     for (node = outdated.pop() ?? null; node; node = outdated.pop() ?? null) {
       const { id } = node.write;
       const isLost = this.losses.isListed(id) || this.rolledBack.get(id) === true;
-      summary = withWrite(summary, node.write, isLost);
+      summary = withMissingWrite(summary, node.write, isLost);
       node.summary = summary;
       node.summarizedAt = this.changesRead;
     }
@@ -308,38 +309,6 @@ function confirmedBefore(list: ListNode | null, index: number): ListNode | null 
 /** Returns the number of writes that were confirmed before the event index `index`. */
 function positionAt(confirmed: Confirmed, index: number): number {
   return binarySearchFirst(0, confirmed.length, (at) => confirmed.at(at)!.finishedIndex >= index);
-}
-
-function balanceChangeOf({ op }: OperationRecord): number | null {
-  if (op.f !== 'update' || op.change.kind === 'act') return null;
-  return op.change.kind === 'pay' ? -op.change.amount : op.change.amount;
-}
-
-/**
- * Returns the summary `earlier` extended by one more write, which was confirmed after all writes in
- * `earlier`.
- */
-function withWrite(
-  earlier: MissingWritesSummary | null,
-  write: OperationRecord,
-  isLost: boolean,
-): MissingWritesSummary {
-  const change = balanceChangeOf(write);
-  const surviving = isLost ? 0 : 1;
-  if (!earlier) return { surviving, oldest: write, example: write, balanceChange: change };
-  const total = earlier.balanceChange;
-  // Choose one missing write to show as the example. Prefer a surviving (not lost) write, because
-  // only those make the answer stale. Next prefer a write that the user made (`byHand`), and then
-  // the latest write.
-  const isFirstSurvivor = !isLost && earlier.surviving === 0;
-  const isEqual = isLost === (earlier.surviving === 0);
-  const isExample = isFirstSurvivor || (isEqual && (write.byHand || !earlier.example.byHand));
-  return {
-    surviving: earlier.surviving + surviving,
-    oldest: isFirstSurvivor ? write : earlier.oldest,
-    example: isExample ? write : earlier.example,
-    balanceChange: total === null || change === null ? null : total + change,
-  };
 }
 
 /**

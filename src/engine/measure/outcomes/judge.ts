@@ -11,6 +11,7 @@
  */
 import { binarySearchFirst } from '../../bisect.ts';
 import type { OperationMap } from '../../history/by-operation.ts';
+import { balanceToldBy } from '../../history/history.ts';
 import type { OperationRecord } from '../../history/history.ts';
 import type { History } from '../../history/recorder.ts';
 import type { RequestLog, UnsentRequest } from '../../history/request-log.ts';
@@ -40,6 +41,7 @@ export interface RequestSource {
     | 'lackedBy'
     | 'newestMissed'
     | 'writesAtRisk'
+    | 'wallets'
   >;
 }
 
@@ -87,7 +89,12 @@ export const finishOrDueTimeOf = (request: AnyRequest): Micros =>
 
 export class RequestJudge {
   source: RequestJudgeInput;
+  /**
+   * The violations, by the request that revealed each. A violation is left out if the wallet audit
+   * has found that request's answer to be right.
+   */
   readonly violations = new Map<OperationId, FoundViolation>();
+  private violationsRead = 0;
   readonly losses = new Map<OperationId, LostWrite>();
   /**
    * For each version that some operation should have seen but missed, the first violation of this
@@ -116,14 +123,12 @@ export class RequestJudge {
    */
   advance(source: RequestJudgeInput): void {
     this.source = source;
-    const { foundViolations } = source.measurer;
-    // Add only the violations that are new since the last call. `this.violations` is keyed by the
-    // operation that revealed each violation, and no operation reveals two. Its size is therefore
-    // the number of violations already added.
-    for (let at = this.violations.size; at < foundViolations.length; at++) {
-      const violation = foundViolations.at(at)!;
+    const { foundViolations, wallets } = source.measurer;
+    while (this.violationsRead < foundViolations.length) {
+      const violation = foundViolations.at(this.violationsRead++)!;
       const { kind, missed } = violation.cause;
-      this.violations.set(violation.blame, violation);
+      if (!wallets.audit.isExcused(violation.blame))
+        this.violations.set(violation.blame, violation);
       if (missed !== undefined && kind !== 'lag' && !this.firstViolationByVersion.has(missed))
         this.firstViolationByVersion.set(missed, violation);
     }
@@ -203,12 +208,17 @@ export class RequestJudge {
     // somebody had already read its value.
     if (this.violations.has(id)) return 'otherAnomaly';
     if (outcome === 'failed') return 'refused';
+    const { audit } = measurer.wallets;
+    const finding = audit.findingOf(id);
+    if (finding && finding.kind !== 'missed-erased') return 'otherAnomaly';
     const lacked = measurer.lackedBy(id);
     // `lacked` summarises the confirmed writes that the answer does not include. If all of them are
     // lost, the outcome is `agreed`, which is not an anomaly. If any survives, the answer is stale.
     // Stale reads returned above, so the request must be an update that was based on a stale value.
     if (lacked) return lacked.surviving > 0 ? 'otherAnomaly' : 'agreed';
-    return measurer.world.merges?.(service, op.key) ? 'unchecked' : 'correct';
+    if (finding) return 'agreed';
+    const { merges, wallets } = measurer.world;
+    return merges?.(service, op.key) && !wallets?.get(service, op.key) ? 'unchecked' : 'correct';
   }
 
   outcome(request: AnyRequest): RequestOutcome {
@@ -282,18 +292,22 @@ export class RequestJudge {
     if (lacked && lacked.surviving > 0) return lacked.example;
     if (measurer.staleness(record.id)) return measurer.newestMissed(record);
     const violation = this.violations.get(record.id);
-    if (!violation) return lacked?.example;
+    if (!violation) {
+      const payment = measurer.wallets.audit.findingOf(record.id)?.payment;
+      return payment === undefined ? lacked?.example : history.operation(payment);
+    }
     const version = violation.versions.find((id) => id !== record.id && id !== record.seen?.id);
     return version === undefined ? undefined : history.operation(version);
   }
 
   /**
-   * Returns the balance that an answer would show if it included the confirmed updates that it
-   * lacks.
+   * Returns the balance that an answer would show if it included the updates that it misses.
    */
-  shouldBe({ id, op, outcome, seen, data }: OperationRecord): number | undefined {
-    const change = this.source.measurer.lackedBy(id)?.balanceChange ?? null;
-    const shown = (op.f === 'update' && outcome === 'ok' ? data : seen?.data) ?? null;
+  shouldBe(record: OperationRecord): number | undefined {
+    const { measurer } = this.source;
+    const finding = measurer.wallets.audit.findingOf(record.id);
+    const change = finding?.correction ?? measurer.lackedBy(record.id)?.balanceChange ?? null;
+    const shown = balanceToldBy(record);
     return change === null || change === 0 || shown === null ? undefined : shown + change;
   }
 

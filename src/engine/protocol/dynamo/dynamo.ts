@@ -71,7 +71,9 @@ import {
   overloadReplyTo,
   operationIdOfMessage,
   processingTimeOf,
+  versionsIn,
 } from './wire.ts';
+import { workInProgressOf } from './work-in-progress.ts';
 
 const NO_KEYS: readonly Key[] = [];
 const ABSENT: Value = { id: INITIAL_VERSION_ID, data: null };
@@ -220,6 +222,8 @@ export const dynamoProtocol: Protocol<DynamoTypes> = {
   versions: (state) => [...state.store.values()],
   versionOf: (state, key) => state.store.get(key),
   hintsFor: (state) => state.hints.list,
+  workInProgress: workInProgressOf,
+  versionsIn,
 };
 
 function onOperationTimer(step: DynamoStep, timer: `operation/${string}`): void {

@@ -1,3 +1,4 @@
+import { recordBase } from '../../causality/provenance.ts';
 import type { Stamp } from '../../causality/stamp.ts';
 import {
   EMPTY_VERSION_VECTOR,
@@ -76,7 +77,9 @@ export function applyUpdateToVersion(
   const { change: changing, limited } = step.config.kindOf(key);
   const content = changing(read.value, change, changeContext(step, request));
   if (!content) return limited?.(read.value, change) ?? null;
-  return newVersion(step, request, content, read, fixedTime);
+  const version = newVersion(step, request, content, read, fixedTime);
+  recordBase(version.value, read.value);
+  return version;
 }
 
 /** Applies an update to a CRDT, after merging `read` with the local version so that no change is lost. */

@@ -142,7 +142,7 @@ export function numericFieldsOf(message: DynamoMessage): readonly number[] | nul
   return kind === 'read-reply' && message.age === undefined ? [message.operation] : null;
 }
 
-function versionsIn(message: DynamoMessage): readonly DynamoVersion[] {
+export function versionsIn(message: DynamoMessage): readonly DynamoVersion[] {
   // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- the rest are Paxos messages
   switch (message.kind) {
     case 'read-reply':

@@ -4,6 +4,7 @@
  * data may arrive later. It never overwrites a write made since the switch, so replies that were
  * already sent stay valid. For a CRDT, late data is merged in.
  */
+import { recordBase, recordedBaseOf } from '../../causality/provenance.ts';
 import { compareVersionsByStamp } from '../../causality/stamp.ts';
 import { EMPTY_VERSION_VECTOR, joinVectors } from '../../causality/version-vector.ts';
 import type { DataKindLookup } from '../../datatypes/record.ts';
@@ -96,6 +97,8 @@ export function createMergingStateMachine<S extends object>(
     if (written || (merged && !newer(version, merged))) return;
     const { id, ...content } = value;
     put(id, content);
+    const base = recordedBaseOf(value);
+    if (base) recordBase(valueOf(state, key), base);
     state.merged.set(key, version);
   };
 

@@ -123,6 +123,11 @@ export function createQueueingRaft(
       ...raft.clone(state),
       pendingRequests: new Map((state as QueueingState).pendingRequests),
     }),
+    workInProgress(state) {
+      const { requests, versions } = raft.workInProgress!(state);
+      const queued = (state as QueueingState).pendingRequests.keys();
+      return { requests: [...requests, ...queued], versions };
+    },
     step(raftState, input, config, out) {
       const state = raftState as QueueingState;
       const { now, steady = now } = input;

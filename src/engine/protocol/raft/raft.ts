@@ -250,6 +250,7 @@ export function createRaft<S extends object>(
     versions: (state) => machine.versions(state.machine),
     ...(machine.versionOf && { versionOf: (state, key) => machine.versionOf!(state.machine, key) }),
     hintsFor: () => [],
+    workInProgress: ({ held }) => ({ requests: [...held.keys()], versions: [] }),
     ...(extension && { branches: extension.branches }),
     wanted: ({ wanted, configuration }) => wanted?.members ?? configuration.groups.at(-1) ?? [],
   };

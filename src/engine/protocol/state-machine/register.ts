@@ -2,6 +2,7 @@
  * The register state machine: a key-value map with read, write, update and compare-and-set. It
  * knows nothing of logs or replicas.
  */
+import { recordBase } from '../../causality/provenance.ts';
 import type { DataKindLookup } from '../../datatypes/record.ts';
 import { walletKindForEveryKey } from '../../datatypes/wallet/record.ts';
 import { INITIAL_VERSION_ID, hasOnlyData } from '../../model.ts';
@@ -91,10 +92,9 @@ function applyOperation(
   if (result === 'mismatch')
     return { outcome: 'failed', why: result, seen, answeredBy: NO_REPLICAS };
   const { data } = result;
-  state.cells.set(op.key, {
-    value: hasOnlyData(result) ? { id, data } : { id, ...result },
-    logIndex,
-  });
+  const value = hasOnlyData(result) ? { id, data } : { id, ...result };
+  if (op.f === 'update') recordBase(value, seen);
+  state.cells.set(op.key, { value, logIndex });
   // Replies to deletes and blind writes omit `seen`, because those operations do not read the value
   // that they replace.
   if (data === null) return { outcome: 'ok', answeredBy: NO_REPLICAS };
