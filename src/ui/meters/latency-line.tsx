@@ -1,31 +1,24 @@
-import { PLAYGROUNDS, currentPlayground } from '../../app/state/destinations.ts';
-import { useActions, useApp } from '../kit/context.ts';
+import { isPlayground } from '../../app/state/destinations.ts';
+import { useApp } from '../kit/context.ts';
 import { latencyLineText } from '../wording/latency-line.ts';
-import { NavigationLink } from '../navigation/link.tsx';
-import { useOtherModeResults } from './use-other-mode.ts';
 import type { DashboardViewProps } from './view.ts';
 import './latency-line.css';
-
-/**
- * The playground that the latency line links to, so that the user can see realistic latencies. It
- * is the first map of India in the map chooser.
- */
-const INDIA = 'india-five-cities';
 
 /** Shows the current median latency, with any notes that are needed to interpret it correctly. */
 export function LatencyLine({ view, runName }: DashboardViewProps & { readonly runName?: string }) {
   const text = view.text.latency;
-  const { figures, note, isMainFigure } = latencyLineText(view, useOtherModeResults(view));
-  const { openPlayground } = useActions();
-  const offersIndia = useApp(
-    (state) => currentPlayground(state) === 'mumbai' && state.lock === 'none' && !state.embedded,
+  const line = latencyLineText(
+    view,
+    useApp(({ run }) => isPlayground(run)),
   );
-  const isAlone = runName === undefined;
+  if (!line) return null;
+  const { figures, note } = line;
+  // An empty line keeps its height, so that nothing moves when a fault begins.
+  if (figures.length === 0 && !note) return <div className="latency-line" />;
   return (
     <section
       className="latency-line"
-      data-main={(isMainFigure && isAlone) || undefined}
-      aria-label={isAlone ? text.term : `${text.term}: ${runName}`}
+      aria-label={runName === undefined ? text.term : `${text.term}: ${runName}`}
     >
       <h2 title={text.gloss}>{text.term}</h2>{' '}
       {figures.map(({ time, label }) => (
@@ -33,18 +26,7 @@ export function LatencyLine({ view, runName }: DashboardViewProps & { readonly r
           <b>{time}</b> {label}{' '}
         </p>
       ))}
-      <p className="latency-note">
-        {note}{' '}
-        {isMainFigure && isAlone && offersIndia && (
-          <NavigationLink
-            to={PLAYGROUNDS[INDIA]}
-            current={false}
-            onNavigate={() => openPlayground(INDIA)}
-          >
-            {text.india}
-          </NavigationLink>
-        )}
-      </p>
+      <p className="latency-note">{note}</p>
     </section>
   );
 }

@@ -1,7 +1,6 @@
-import type { ReactNode } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
 import { GradeMark } from './grade-mark.tsx';
-import type { MeterBar, MeterContent } from '../wording/meters.ts';
-import { EasedPercent } from './eased-percent.tsx';
+import type { MeterContent, MeterFigure } from '../wording/meters.ts';
 
 interface MeterProps {
   readonly kind: 'availability' | 'consistency';
@@ -9,49 +8,28 @@ interface MeterProps {
   /** The meter's accessible name. It must differ between the meters of compared runs. */
   readonly label: string;
   readonly heading: ReactNode;
-  /** The meter shows this content after its other notes. */
-  readonly children?: ReactNode;
   /** A button beside the verdict. */
   readonly action?: ReactNode;
 }
 
-/**
- * Renders one meter as a card. The card has a percentage or a statement, a bar for each side of a
- * partition, notes, and a verdict.
- */
-export function Meter({ kind, reading, label, heading, children, action }: MeterProps) {
-  const { gloss, tone, share, statement, bars, notes, hint, verdict } = reading;
+/** Renders one meter as a card, with a count or a statement, any notes, and a verdict. */
+export function Meter({ kind, reading, label, heading, action }: MeterProps) {
+  const { gloss, tone, figure, statement, notes, verdict } = reading;
   return (
-    <section
-      className="meter"
-      data-meter={kind}
-      data-tone={tone}
-      data-after-loss={reading.isAfterLoss || undefined}
-      aria-label={label}
-    >
-      <h2>{heading}</h2> {gloss && <p className="meter-gloss">{gloss} </p>}
+    <section className="meter" data-meter={kind} data-tone={tone} aria-label={label}>
+      <h2>{heading}</h2>{' '}
       {statement === null ? (
-        <p className="meter-figure">
-          <EasedPercent share={share} />{' '}
-        </p>
+        <Figure figure={figure} />
       ) : (
         <p className="meter-statement">{statement} </p>
       )}
+      {gloss && <p className="meter-gloss">{gloss} </p>}
       <div className="meter-details">
-        {bars.length > 0 && (
-          <ul className="meter-bars">
-            {bars.map((bar) => (
-              <Bar key={bar.name} bar={bar} />
-            ))}
-          </ul>
-        )}
-        {notes.map((note, index) => (
-          <p key={index} className="meter-note">
+        {notes.map((note) => (
+          <p key={note} className="meter-note">
             {note}{' '}
           </p>
         ))}
-        {hint && <p className="meter-note meter-hint">{hint} </p>}
-        {children}
       </div>
       <div className="meter-foot">
         <p className="meter-verdict" data-grade={verdict.grade}>
@@ -64,21 +42,18 @@ export function Meter({ kind, reading, label, heading, children, action }: Meter
   );
 }
 
-function Bar({ bar: { name, colour, share, text } }: { readonly bar: MeterBar }) {
+const NO_FIGURE: MeterFigure = { before: '', part: '–', after: '' };
+
+function Figure({ figure }: { readonly figure: MeterFigure | null }) {
+  const { before, part, after } = figure ?? NO_FIGURE;
+  // The stylesheet shrinks a long count to fit. It takes the width in digits of the large type,
+  // which is about twice the size of the words around it.
+  const digits = Math.max(2, part.length) + (before.length + after.length) / 2;
   return (
-    <li>
-      <span style={{ color: colour }} title={name}>
-        {name}
-      </span>{' '}
-      <span
-        className="meter-bar"
-        data-full={share === 1 || undefined}
-        data-empty={share === null || undefined}
-        aria-hidden="true"
-      >
-        <i style={{ scale: `${share ?? 0} 1` }} />
-      </span>
-      <b>{text}</b>{' '}
-    </li>
+    <p className="meter-figure" style={{ '--digits': digits } as CSSProperties}>
+      {before && <small>{before} </small>}
+      <span>{part}</span>
+      {after && <small> {after}</small>}{' '}
+    </p>
   );
 }

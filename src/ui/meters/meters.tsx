@@ -50,7 +50,6 @@ export function MetersWithText({
   const { availability, consistency } = useMeterReadings(view);
   const { openPanel } = useActions();
   const seeWhy = useSeeWhyHandler(view.metrics);
-  const isRange = useApp(({ summary: { expectedBalance: range } }) => range?.least !== range?.most);
   // Link the meters' headings to the glossary, except in the playground, which keeps its controls
   // to a minimum.
   const linksTerms =
@@ -107,13 +106,7 @@ export function MetersWithText({
               </button>
             )
           }
-        >
-          {consistency.shouldBe && (
-            <p className="meter-should-be" title={isRange ? text.consistency.whyRange : undefined}>
-              {consistency.shouldBe}
-            </p>
-          )}
-        </Meter>
+        />
       </div>
     </div>
   );

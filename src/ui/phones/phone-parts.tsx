@@ -21,6 +21,7 @@ import type { OutcomeMarkKind } from '../kit/icons/icons.tsx';
 import { judgedResultIcon, phoneAnswer } from '../wording/phone-answer.ts';
 import type { PhoneAnswer } from '../wording/phone-answer.ts';
 import { hostOfOperation, clientLocationOf, sideOfClient } from '../wording/client-location.ts';
+import { isPlayground } from '../../app/state/destinations.ts';
 import { inLesson, inOpening } from '../../app/player/guided.ts';
 
 export interface PhoneProps {
@@ -125,7 +126,10 @@ export function useShowsPhoneCards(): boolean {
   const { system, valueKind = 'rupees' } = useShell();
   // Lessons need rows, because they ask the user to check the balance as often as to pay.
   const needsRows = useApp((state) => hasFlows(state) || inLesson(state));
-  return !system && valueKind === 'rupees' && !needsRows;
+  // A card shows a receipt, which only a wallet has. The playground always has one, even before its
+  // first snapshot arrives.
+  const hasWallet = useApp(({ run, summary }) => isPlayground(run) || !!summary.snapshot.wallet);
+  return !system && valueKind === 'rupees' && hasWallet && !needsRows;
 }
 
 /**
@@ -223,7 +227,7 @@ export function ResultAge({ phone: { lastOperation: last } }: { readonly phone: 
       ? operationAgeText(words, last, state.playhead).replaceAll(' ', '\u00a0')
       : null,
   );
-  return age && <small className="result-age"> {age}</small>;
+  return age && <small className="result-age"> ({age})</small>;
 }
 
 export function PhoneBalance({

@@ -1,10 +1,9 @@
 /**
- * The panel ("phone") of a wallet's client. It shows the owner's name, the latest answer, and the
+ * The panel ("phone") of a wallet's client. It shows the owner's name, the receipt for its latest request, and the
  * Check and Pay buttons. Further details and controls are in a menu that opens from the name.
  */
-import type { PhoneState } from '../../app/state/state.ts';
 import { useActions, useApp, useShell } from '../kit/context.ts';
-import { OutcomeMark, ToolIcon } from '../kit/icons/icons.tsx';
+import { ToolIcon } from '../kit/icons/icons.tsx';
 import { isReadOnlyClient } from '../kit/offered.ts';
 import { Dropdown } from '../kit/popup/dropdown.tsx';
 import { useExplainLastRequest } from './use-explain.ts';
@@ -12,16 +11,17 @@ import { AmountSelect, PayButton, PayStepByStepButton } from './phone-buttons.ts
 import {
   PhoneBalance,
   ClientBadge,
-  ResultAge,
   ValueAge,
   useDisplayedPhone,
   usePhoneDisplay,
-  usePhoneAnswer,
-  useLastResultText,
 } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
 import { BrokenGuaranteeButton, PhoneOwnerSelect, stalenessText } from './phone-row.tsx';
 import { NOT_ANNOUNCED_PROPS } from '../kit/announced.ts';
+import { shortDuration } from '../text/format.ts';
+import { isAcrossIndia } from '../wording/map-choice.ts';
+import { receiptText } from '../wording/receipt-text.ts';
+import { useReceipt } from './use-receipt.ts';
 
 export function WalletPhone({ phone: known, index }: PhoneProps) {
   const phone = useDisplayedPhone(known);
@@ -72,7 +72,7 @@ export function WalletPhone({ phone: known, index }: PhoneProps) {
           </div>
         )}
       </Dropdown>
-      <Answer phone={phone} onClick={explain} />
+      <ReceiptLines client={client} onClick={explain} />
       <button
         type="button"
         className="wallet-check"
@@ -86,26 +86,30 @@ export function WalletPhone({ phone: known, index }: PhoneProps) {
   );
 }
 
-function Answer(props: { readonly phone: PhoneState; readonly onClick: (() => void) | undefined }) {
-  const { phone } = props;
+interface ReceiptProps {
+  readonly client: string;
+  readonly onClick: (() => void) | undefined;
+}
+
+function ReceiptLines({ client, onClick }: ReceiptProps) {
   const { words } = useShell();
-  const answer = usePhoneAnswer(phone);
-  const ticket = useLastResultText(phone);
-  if (!answer) return <span className="wallet-detail wallet-unasked">{words.phone.notAsked}</span>;
-  const kind = phone.lastOperation?.op.f === 'read' ? 'checked' : 'paid';
+  const receipt = useReceipt(client);
+  // Mumbai's cables are slowed down, so its latencies would mislead.
+  const showsLatency = useApp(({ scenario }) => isAcrossIndia(scenario));
+  if (!receipt) return <span className="wallet-detail wallet-unasked">{words.phone.notAsked}</span>;
+  const { tone, status, detail } = receiptText(words, receipt);
   return (
     // The click needs no keyboard equivalent here, because the phone's menu has a button with the
     // same action.
     // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions
-    <output {...NOT_ANNOUNCED_PROPS} data-tone={answer.tone} onClick={props.onClick}>
-      {ticket?.mark === 'checked' && <span className="sr-only">{ticket.headline} </span>}
-      <b className="wallet-headline">{answer.headline}</b>{' '}
+    <output {...NOT_ANNOUNCED_PROPS} data-tone={tone} onClick={onClick}>
+      <b className="wallet-status">{status}</b>{' '}
       <span className="wallet-detail">
-        {answer.tone === 'right' && <OutcomeMark kind={kind} />}
-        {answer.detail}
-        <ResultAge phone={phone} />
+        {detail}
+        {showsLatency && receipt.latency !== null && (
+          <small> {shortDuration(receipt.latency)}</small>
+        )}
       </span>
-      {ticket?.refusedBy && <span className="sr-only"> {ticket.refusedBy.short}</span>}
     </output>
   );
 }

@@ -15,14 +15,16 @@ import type {
 } from '../../engine/internal.ts';
 import type { RunSummary } from '../../app/state/state.ts';
 import { selectedOutcomes } from '../../worker/shared/metrics.ts';
+import { headlineOf } from '../caption/facts.ts';
 import type { CaptionInput } from '../wording/caption-facts.ts';
 import type { EvidenceContext } from '../wording/evidence.ts';
-import { headlineAnomalyKind } from '../wording/outcome-caption.ts';
 import { fibreIndexesBetweenSides, periodOverlapsSpan, findSeparatingSides } from './separation.ts';
 import { traceDivergedBalances } from './split.ts';
 import type { DivergedBalances } from './split.ts';
 
 type Outcomes = RunSummary['outcomes'];
+
+const LOSS_HEADLINES = ['agreedOnLoss', 'lostMoney', 'lostWrites'];
 
 /** The anomaly to explain: a lost write, a violation or an anomalous request. */
 export interface ExplanationSubject {
@@ -166,19 +168,10 @@ export function chooseExplanationSubject(
   const isOutside = window.kind === 'fault' && anomalies === 0 && summary.wholeRun.anomalies > 0;
   const outcomes = selectedOutcomes(summary, showWholeRun || isOutside);
   const { example } = outcomes;
-  const announced = headlineAnomalyKind(state);
+  const announcesLoss = LOSS_HEADLINES.includes(headlineOf(summary.snapshot).kind);
   const isOwnLoss = example?.outcome === 'lostWrite' && example.record?.byHand;
-  const lost = announced === 'lostWrite' && !isOwnLoss && leadingLoss(summary, outcomes);
+  const lost = announcesLoss && !isOwnLoss && leadingLoss(summary, outcomes);
   if (lost) return explainedLoss(summary, lost);
-  const stale =
-    announced === 'staleRead' &&
-    summary.violations.find(
-      ({ kind, time, blame }) =>
-        kind === 'stale' &&
-        time >= outcomes.window.since &&
-        operationIn(summary, blame)?.op.f === 'read',
-    );
-  if (stale) return { violation: stale };
   // If two of the user's payments conflict, `example` is the later one and `rival` the earlier. If
   // `rival` was lost, explain that loss instead.
   const rival = example?.record?.byHand && example.op.f !== 'read' && example.missedWrite;

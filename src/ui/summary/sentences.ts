@@ -9,12 +9,11 @@ import type { DashboardMessages } from '../meters/text/en.ts';
 import { upperFirst } from '../text/datatypes/record.ts';
 import type { Messages } from '../text/en.ts';
 import { cutName, fibreName, personName, placeName } from '../text/names.ts';
-import { hasPlainWallets } from '../wording/plain-wallets.ts';
 import { modeWithLevelsText } from '../wording/caption-text.ts';
 import { describeActiveFaults } from '../wording/fault-sentences.ts';
-import { availabilityGrade, sharePercentText } from '../wording/figures.ts';
+import { availabilityGrade } from '../wording/figures.ts';
 import type { LatencyLineText } from '../wording/latency-line.ts';
-import type { ConsistencyMeterContent, MeterContent } from '../wording/meters.ts';
+import type { MeterContent } from '../wording/meters.ts';
 import { requestedAmountOf } from '../wording/phone-text.ts';
 import type { PhoneResultText } from '../wording/phone-text.ts';
 import { sideTitle } from '../wording/sides.ts';
@@ -104,26 +103,12 @@ export const requestResultSentence = (
   { words, text }: SummaryTextContext,
   scenario: Scenario,
   request: OperationRecord,
-  { headline, detail, refusedBy }: PhoneResultText,
+  { headline, detail, refusedBy }: Omit<PhoneResultText, 'mark'>,
 ): string =>
   text.result({
     request: requestName(words, scenario, request),
     result: [refusedBy ? upperFirst(refusedBy.full) : headline, detail].filter(Boolean).join(', '),
   });
-
-/**
- * Describes what really happened to a payment that got no answer. The summary needs its own
- * sentence for this, because the main caption shows the outcome for only a few seconds.
- */
-export function unansweredPaymentText(
-  { words }: SummaryTextContext,
-  { scenario, summary }: State,
-): string {
-  if (!summary.unansweredPayment || !hasPlainWallets(scenario)) return '';
-  const { operation, effect } = summary.unansweredPayment;
-  const clientName = personName(words, scenario.clients[operation.client]!.id);
-  return words.unanswered[effect.result]({ clientName, amount: requestedAmountOf(operation) });
-}
 
 /** Lists the run's lost writes, starting with the user's own. */
 export function lostWritesText(
@@ -140,34 +125,31 @@ export function lostWritesText(
   return lost.length === 0 ? '' : text.lost({ writes, moreCount: lost.length - writes.length });
 }
 
-function meterText(
-  { text }: SummaryTextContext,
-  reading: MeterContent,
-  lastNote: string | null = null,
-) {
-  const { term, gloss, share, statement, bars, notes, verdict } = reading;
-  const figure = statement ?? (share === null ? null : `${sharePercentText(share)} (${gloss})`);
-  const sides = bars.flatMap((bar) => (bar.share === null ? [] : `${bar.name} ${bar.text}`));
-  const parts = [verdict.text, figure, sides.join(', '), ...notes, lastNote].flatMap((part) =>
-    part ? part.replace(/[.।]$/, '') : [],
-  );
-  return text.figure({ label: term, value: parts.join('; ') });
+function meterText({ text }: SummaryTextContext, reading: MeterContent): string {
+  const { term, figure, statement, gloss, notes, verdict } = reading;
+  const count = figure && [figure.before, figure.part, figure.after].filter(Boolean).join(' ');
+  const counted = [statement ?? count, gloss].filter(Boolean).join(' ');
+  const parts = [verdict.text, counted, ...notes].filter(Boolean);
+  return text.figure({
+    label: term,
+    value: parts.map((part) => part.replace(/[.।]$/, '')).join('; '),
+  });
 }
 
 interface Readings {
   readonly availability: MeterContent;
-  readonly consistency: ConsistencyMeterContent;
-  readonly latency: LatencyLineText;
+  readonly consistency: MeterContent;
+  readonly latency: LatencyLineText | null;
 }
 
 /** Describes the two meters and the latency. */
 export function meterFiguresText(wording: SummaryTextContext, readings: Readings): string {
   const { availability, consistency, latency } = readings;
-  const times = latency.figures.map(({ time, label }) => `${time} ${label}`.trim());
-  const value = [...times, latency.note].filter(Boolean).join(', ');
+  const times = latency?.figures.map(({ time, label }) => `${time} ${label}`.trim()) ?? [];
+  const value = [...times, latency?.note].filter(Boolean).join(', ');
   return [
     meterText(wording, availability),
-    meterText(wording, consistency, consistency.shouldBe),
+    meterText(wording, consistency),
     ...(times.length > 0
       ? [wording.text.figure({ label: wording.labels.latency.term, value })]
       : []),
@@ -184,13 +166,15 @@ export function figuresAnnouncementKey(
   { availability, consistency }: Readings,
 ): string {
   const { window, sides, availability: overall } = state.summary.outcomes;
+  const { countsPeople, counts } = state.summary.snapshot;
   return JSON.stringify([
     [availability.term, currentMode(state), state.run.settings, state.run.seed],
     [window.kind, window.since, sides.map(({ hosts }) => hosts)],
-    (sides.length > 0 ? sides : [overall]).map(availabilityGrade),
+    // The counts of people stay the same between two of the user's actions, so each is news.
+    countsPeople ? counts : (sides.length > 0 ? sides : [overall]).map(availabilityGrade),
     // Include the meter's statement only if it names a broken invariant, which the tone 'stale'
     // indicates.
-    [consistency.verdict.text, consistency.tone === 'stale' && consistency.statement].filter(
+    [consistency.verdict.grade, consistency.tone === 'stale' && consistency.statement].filter(
       Boolean,
     ),
   ]);

@@ -12,6 +12,7 @@ import {
   isControlRevealed,
   currentPrompt,
 } from '../../app/player/guided.ts';
+import { isPlayground } from '../../app/state/destinations.ts';
 import type { PhoneState } from '../../app/state/state.ts';
 import { unmetConditionKindOf } from '../../engine/internal.ts';
 import type { ScoreboardColumn } from '../../engine/internal.ts';
@@ -28,10 +29,15 @@ import { hasFlows } from '../wording/has-flows.ts';
 import { latencyLineText } from '../wording/latency-line.ts';
 import { useMeterReadings } from '../meters/use-readings.ts';
 import { useDashboardData } from '../meters/view.ts';
-import { useLostPaymentText, useLastResultText } from '../phones/phone-parts.tsx';
+import {
+  useLostPaymentText,
+  useLastResultText,
+  useShowsPhoneCards,
+} from '../phones/phone-parts.tsx';
+import { useReceipt } from '../phones/use-receipt.ts';
+import { receiptText } from '../wording/receipt-text.ts';
 import {
   cutOffText,
-  unansweredPaymentText,
   meterFiguresText,
   figuresAnnouncementKey,
   leaderText,
@@ -137,7 +143,6 @@ function OpeningStep({ wording }: PartProps) {
 function Outcomes({ wording }: PartProps) {
   const shell = useShell();
   const isCompared = useApp(({ comparedRuns }) => comparedRuns).length > 0;
-  const unanswered = useApp((state) => unansweredPaymentText(wording, state));
   const columns = useColumnsShownAsMeters();
   if (isCompared)
     return [shell.app, ...shell.app.comparedApps()].map((app, index) => (
@@ -152,7 +157,6 @@ function Outcomes({ wording }: PartProps) {
         <SystemFigures columns={columns} />
       ) : (
         <>
-          {unanswered && <p>{unanswered}</p>}
           <Figures wording={wording} />
           <Losses wording={wording} />
         </>
@@ -175,9 +179,16 @@ function Result({ wording, order, phone }: ResultProps & { readonly phone: Phone
   const scenario = useApp((state) => state.scenario);
   const loss = useLostPaymentText(phone);
   const ticket = useLastResultText(phone);
+  const receipt = useReceipt(phone.client);
+  const isOpening = useApp(inOpening);
+  const showsReceipt = useShowsPhoneCards() && !isOpening;
   const { lastOperation: request } = phone;
   if (!request?.byHand || !ticket) return null;
-  const sentence = requestResultSentence(wording, scenario, request, loss ?? ticket);
+  const printed = showsReceipt && receipt && receiptText(wording.words, receipt);
+  const result = printed
+    ? { headline: printed.status, detail: printed.detail.replace(/[.।]$/, ''), refusedBy: null }
+    : (loss ?? ticket);
+  const sentence = requestResultSentence(wording, scenario, request, result);
   const isNews = request.outcome !== null;
   return (
     <p {...(isNews && announcementProps({ order, topic: `${request.id} ${sentence}` }))}>
@@ -210,7 +221,8 @@ function ComparedFigures({ wording }: PartProps) {
 
 function Figures({ wording, name = '' }: PartProps & { readonly name?: string }) {
   const view = useDashboardData(wording.labels);
-  const readings = { ...useMeterReadings(view), latency: latencyLineText(view) };
+  const isFreePlay = useApp(({ run }) => isPlayground(run));
+  const readings = { ...useMeterReadings(view), latency: latencyLineText(view, isFreePlay) };
   const { outcomes, wholeRun } = view.metrics;
   const topic = useApp((state) => figuresAnnouncementKey(state, readings));
   // After a fault is repaired, keep the figures marked for announcement even while the new metrics

@@ -2,16 +2,13 @@
  * Helpers that derive the facts a caption needs, such as which hosts work and which side of a
  * partition has a majority.
  */
-import type { Availability } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
 import { list } from '../text/format.ts';
 import { cutName, placeName } from '../text/names.ts';
-import { otherShardsOf } from '../../app/run/focus.ts';
 import { currentMode, isConsensusMode } from '../../app/run/main-service.ts';
 import type { PartitionSide, State } from '../../app/state/state.ts';
 import { hasVoterMajority, displayedServiceSettings } from '../../worker/shared/groups.ts';
 import { sideId, sideName } from './sides.ts';
-import { sumAvailability } from './figures.ts';
 
 /** The parts of the app's state from which a run's caption is built. */
 export type CaptionInput = Pick<
@@ -20,10 +17,6 @@ export type CaptionInput = Pick<
 > &
   Partial<Pick<State, 'showWholeRun'>>;
 
-/**
- * A caption's headline and its second line. The headline is shown only for runs that store simple
- * wallet balances, so the second line must make sense on its own.
- */
 export type HeadlineAndLine = readonly [headline: string, line: string];
 
 /**
@@ -36,7 +29,7 @@ export const MIN_REQUESTS_FOR_OUTAGE = 15;
 export const MAX_HEADLINE_LENGTH = 40;
 
 /** Returns the side of the partition whose live hosts form a majority, if any. */
-export function majoritySide(state: CaptionInput): PartitionSide | undefined {
+function majoritySide(state: CaptionInput): PartitionSide | undefined {
   const out = state.summary.downHosts;
   return state.summary.groups.find(({ voterSets, hosts }) =>
     hasVoterMajority(voterSets, withoutHosts(hosts, out)),
@@ -49,52 +42,21 @@ export const withoutHosts = (hosts: readonly string[], out: readonly string[]): 
 export const workingHosts = ({ scenario, summary }: CaptionInput): readonly string[] =>
   withoutHosts(displayedServiceSettings(scenario).hosts, summary.downHosts);
 
-/**
- * Returns the sides of the partition that have a working replica of the displayed data. A side with
- * only other services' hosts does not count.
- */
-export function workingSides({ scenario, summary }: CaptionInput): readonly PartitionSide[] {
-  const own = [displayedServiceSettings(scenario), ...otherShardsOf(scenario)].flatMap(
-    ({ hosts }) => hosts,
-  );
-  const working = withoutHosts(own, summary.downHosts);
-  return summary.groups.filter(({ hosts }) => hosts.some((host) => working.includes(host)));
+/** Returns a sentence that says that recent requests went unanswered, or '' if none did. */
+export function unansweredSinceText(
+  { caption }: Messages,
+  { summary }: Pick<CaptionInput, 'summary'>,
+): string {
+  const { asked, answered } = summary.snapshot.counts;
+  if (answered === asked) return '';
+  return answered === 0 ? caption.allUnanswered : caption.unanswered;
 }
-
-/** Returns, for each working replica, which requests it refuses because it has no quorum. */
-export const refusalsOf = (state: CaptionInput) =>
-  workingHosts(state).map((host) => state.summary.refusedByHost?.[host]);
-
-/**
- * Counts the requests that have finished since the latest fault or repair, and how many of them
- * were answered. Only requests to working replicas are counted.
- */
-export const availabilitySinceLatestFault = ({
-  summary,
-}: Pick<CaptionInput, 'summary'>): Availability =>
-  sumAvailability(summary.series.filter(({ at }) => at >= summary.faultsChangedAt));
 
 /**
  * Returns true if the dashboard is showing the time window of a fault, and that fault has ended.
  */
 export const isRepaired = ({ summary: { outcomes } }: Pick<CaptionInput, 'summary'>): boolean =>
   outcomes.window.kind === 'fault' && outcomes.window.until !== null;
-
-/**
- * Returns true if there is an outage: enough requests have failed, and none was answered. Requests
- * are normally counted from the latest fault. If answers continued after that fault and stopped
- * only when a delay or loss rate changed, requests are counted from that change.
- */
-export function isOutageMeasured({ run, summary }: CaptionInput): boolean {
-  const { series, faultsChangedAt } = summary;
-  const answeredAt = series.findLast(({ answered }) => answered > 0)?.at ?? -1;
-  const since =
-    answeredAt < faultsChangedAt
-      ? faultsChangedAt
-      : run.interventions.find(({ kind, at }) => kind === 'set' && at > answeredAt)?.at;
-  const after = series.filter(({ at }) => at >= (since ?? Infinity));
-  return sumAvailability(after).closed >= MIN_REQUESTS_FOR_OUTAGE;
-}
 
 export const hostNameList = (words: Messages, hosts: readonly string[]): string =>
   list(

@@ -76,9 +76,7 @@ export function describeActiveFaults(words: Messages, state: CaptionInput): Faul
   const working = workingHosts(state);
   const down = scenario.hosts.flatMap(({ id }) => (summary.downHosts.includes(id) ? id : []));
   const paused = down.filter((host) => faults.hosts[host]?.paused);
-  const unasked = working.filter(
-    (host) => hostsCutFromClients.includes(host) && summary.refusedByHost?.[host] !== 'all',
-  );
+  const unasked = working.filter((host) => hostsCutFromClients.includes(host));
   const slowDisks = working.filter((host) => faults.hosts[host]?.diskExtra);
   const skewed = scenario.hosts.flatMap(({ id, clockOffset: usual = 0 }) =>
     (faults.hosts[id]?.clockOffset ?? usual) === usual ? [] : id,

@@ -19,8 +19,7 @@ import type { Messages } from '../text/en.ts';
 import { rupees } from '../text/format.ts';
 import type { FlowMessages } from '../text/flows/en.ts';
 import { personName, placeName } from '../text/names.ts';
-import { isRepaired } from './caption-facts.ts';
-import { unansweredSinceText } from './outcome-caption.ts';
+import { isRepaired, unansweredSinceText } from './caption-facts.ts';
 import type { PhoneResultText } from './phone-text.ts';
 import { fillInSettings } from './setting-text.ts';
 

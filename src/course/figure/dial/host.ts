@@ -2,7 +2,6 @@
  * The texts and services that a dial (a figure with a slider) needs from the page that contains it.
  */
 import type { DialTableLoader } from '../../lesson/dial-tables.ts';
-import { loadDashboardMessages } from '../../../ui/meters/text/load.ts';
 import { loadWords } from '../../../ui/text/load.ts';
 import type { Language } from '../../../ui/text/load.ts';
 import { loadDiagramText } from '../../../ui/diagram/text/load.ts';
@@ -10,14 +9,13 @@ import { loadFigureText } from '../text/load.ts';
 import { loadDialText } from './text/load.ts';
 
 export async function loadDialTexts(language: Language) {
-  const [words, text, dialText, { consistency: balanceText }, diagramText] = await Promise.all([
+  const [words, text, dialText, diagramText] = await Promise.all([
     loadWords(language),
     loadFigureText(language),
     loadDialText(language),
-    loadDashboardMessages(language),
     loadDiagramText(language),
   ]);
-  return { words, text, dialText, balanceText, diagramText };
+  return { words, text, dialText, diagramText };
 }
 
 /** The texts and services that an interactive figure (a dial) needs from its page. */

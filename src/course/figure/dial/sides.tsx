@@ -33,7 +33,7 @@ function Account({ dial: { host, results } }: { readonly dial: Dial }) {
   const opening = initialBalanceOf(result);
   const left = opening - totalConfirmedPayments(result);
   const isShown = result.replicas.some((replica) => balanceAt(replica) === left);
-  const balance = host.balanceText[left < 0 ? 'overspent' : 'shouldBe']({
+  const balance = host.dialText[left < 0 ? 'overspent' : 'shouldBe']({
     amount: rupees(Math.abs(left)),
   });
   return (

@@ -198,12 +198,7 @@ function situationOf(
   }));
   const isApart = summary.groups.length > 1 && rows.length > 1;
   return {
-    // The step's first sentence already says that the leader crashed, so avoid repeating that in
-    // the headline.
-    headline:
-      headline === words.headline.leaderDown && hitsLeader && event?.actions[0]?.kind === 'crash'
-        ? words.headline.noLeader
-        : headline,
+    headline,
     lines: [
       !!hitsLeader && text.heartbeats,
       line,

@@ -4,6 +4,10 @@ interface Count {
   count: number;
 }
 
+interface Moment {
+  time: string;
+}
+
 interface OtherMode {
   mode: string;
   answers: string;
@@ -12,56 +16,44 @@ interface OtherMode {
 export const en = {
   label: 'Live metrics',
   headline: 'Headline figures',
+  /** The words around a meter's large number, as in "9 of 15". */
+  outOf: (p: { total: string }) => ({ before: '', after: `of ${p.total}` }),
   availability: {
     term: 'Availability',
-    gloss: 'requests answered',
-    ofFew: (p: { answered: number; closed: number }) =>
-      `${count(p.answered)} of ${plural(p.closed, 'request')} answered`,
+    gloss: { people: 'relatives got an answer', requests: 'requests answered' },
+    notAsked: 'Nobody has asked yet',
     of: (p: { answered: number; closed: number }) => `${count(p.answered)} of ${count(p.closed)}`,
     verdict: {
-      guaranteed: 'Available, guaranteed',
-      forNow: 'Available for now',
+      available: 'Available',
       failed: 'Not available',
-      untested: 'No requests yet',
+      failedUntil: (p: Moment) => `Not available until ${p.time}`,
+      paymentWouldFail: 'A payment would fail here',
+      onlyDown: 'CAP excuses a replica that is down',
+      untested: 'No verdict yet',
       waiting: 'Waiting for answers',
-      allDown: 'The replicas are down',
     },
     firstTry: (p: { answeredPercent: string }) => `${p.answeredPercent} answered at the first try`,
     byKind: {
       payments: (p: { reads: string; writes: string }) => `Reads ${p.reads}, payments ${p.writes}`,
       writes: (p: { reads: string; writes: string }) => `Reads ${p.reads}, writes ${p.writes}`,
     },
-    oneKind: { reads: 'reads only', writes: 'writes only' },
-    leftOut: (p: Count) => `Not counting ${plural(p.count, 'request')} to a replica that is down`,
-    places: (p: { placeCount: number }) => `${count(p.placeCount)} places`,
-    others: 'Elsewhere',
-    allDown: 'down',
     only: (p: { service: string }) => `Only ${p.service}`,
   },
   consistency: {
     term: 'Consistency',
-    gloss: 'answers right',
-    glossAfterLoss: 'answers not stale',
-    ofFew: (p: { right: number; count: number }) =>
-      `${count(p.right)} of ${plural(p.count, 'answer')} right`,
+    gloss: { people: 'answers were right', requests: 'answers right' },
+    notAnswered: 'No answer to check',
+    oneStale: (p: Moment) => `One answer was stale at ${p.time}`,
+    oneWrong: (p: Moment) => `One answer was wrong at ${p.time}`,
+    wrongUntil: (p: Moment) => `Wrong answers until ${p.time}`,
     mergingGloss: 'data that merges',
     orderedGloss: 'writes in one order',
-    guaranteed: 'Linearizable, guaranteed',
     why: 'Why?',
     unchecked: 'The money is checked instead: does it add up?',
-    agreed: 'Replicas agree.',
-    earlier: (p: Count) => `${plural(p.count, 'answer was', 'answers were')} wrong earlier`,
     erased: {
       payments: (p: Count) => `${plural(p.count, 'payment')} erased`,
       writes: (p: Count) => `${plural(p.count, 'write')} erased`,
     },
-    tooHigh: (p: { amount: string; erased: string }) => `${p.amount} too high: ${p.erased}.`,
-    tooLow: (p: { amount: string; erased: string }) => `${p.amount} too low: ${p.erased}.`,
-    shouldBe: (p: { amount: string }) => `Should be ${p.amount}`,
-    range: (p: { from: string; to: string }) => `${p.from} to ${p.to}`,
-    whyRange:
-      'A range, because some requests have an unknown outcome: each may or may not have gone through.',
-    overspent: (p: { amount: string }) => `Overspent by ${p.amount}`,
     outside: 'Answers were wrong at another time in this run.',
     reasons: {
       unread: 'Nobody has read yet.',
@@ -83,13 +75,12 @@ export const en = {
   latency: {
     term: 'Latency',
     gloss: 'median time to an answer',
-    under: (p: { mode: string }) => `under ${p.mode}`,
     toRead: 'to read',
     toPay: 'to pay',
+    slowest: (p: { place: string; time: string }) => `slowest in ${p.place}, ${p.time}`,
     p50: 'p50',
     p99: 'p99',
     noAnswers: 'no recent answer to measure',
-    india: 'See real delays across India',
   },
   /**
    * The text that describes how the same run would go in the other replication mode. The last four
@@ -112,6 +103,30 @@ export const en = {
     right: (p: OtherMode) => `${p.mode} would ${p.answers}, and get nothing wrong.`,
     wrong: (p: OtherMode & Count) =>
       `${p.mode} would ${p.answers}, with ${plural(p.count, 'wrong answer')}.`,
+  },
+  /** The row below the mode switch. */
+  modeRow: {
+    majority: (p: { need: number; total: number }) =>
+      `Every answer needs a majority: ${p.need} of the ${plural(p.total, 'replica')}.`,
+    conflict: 'In a conflict',
+    rules: { 'last-write-wins': 'The last write wins', 'keep-both': 'Keep both payments' },
+    tooBusyToKeep: 'Under heavy traffic there are too many payments to keep.',
+  },
+  /** The subtraction that gives the true balance. */
+  sum: {
+    label: 'True balance',
+    opening: 'at the start',
+    result: 'true balance',
+    strangers: 'strangers',
+    either: (p: { first: string; second: string }) => `${p.first}, or ${p.second}`,
+    between: (p: { first: string; second: string }) => `${p.first} to ${p.second}`,
+    fates: {
+      lost: 'lost',
+      'in-flight': 'sent',
+      'in-doubt': 'in doubt',
+      declined: 'declined',
+      failed: 'not paid',
+    },
   },
   replayed: 'Same run, replayed',
   axis: { now: 'now' },

@@ -6,10 +6,6 @@ export const spellOutNumber = (n: number): string => numbers[n] ?? count(n);
 const many = (name: string): boolean => / and |suburbs$/i.test(name);
 export const cutOffSentence = (cut: string): string =>
   `${cut} ${many(cut) ? 'are' : 'is'} cut off.`;
-export const noMajorityClause = (side: string): string =>
-  `${side} ${many(side) ? 'have' : 'has'} no majority`;
-export const cablesCutClause = (n: number): string =>
-  n === 1 ? 'A cable is cut' : `${spellOutNumber(n)} cables are cut`;
 
 /** The location of the replicas that a consistency level waits for. */
 export type QuorumLocation = 'anywhere' | 'own-region' | 'every-region';

@@ -3,8 +3,6 @@ import type { QuorumSizeParams, QuorumLocation } from './en.ts';
 
 const numbers = ['Koi nahi', 'Ek', 'Do', 'Teen', 'Chaar', 'Paanch'];
 export const spellOutNumber = (n: number): string => numbers[n] ?? count(n);
-export const cablesCutClause = (n: number): string =>
-  n === 1 ? 'Ek cable kati hai' : `${count(n)} cables kati hain`;
 
 export function withQuorumLocation(replicaCount: string, where: QuorumLocation): string {
   if (where === 'anywhere') return replicaCount;

@@ -3,8 +3,6 @@ import type { QuorumSizeParams, QuorumLocation } from './en.ts';
 
 const numbers = ['कोई नहीं', 'एक', 'दो', 'तीन', 'चार', 'पाँच'];
 export const spellOutNumber = (n: number): string => numbers[n] ?? count(n);
-export const cablesCutClause = (n: number): string =>
-  n === 1 ? 'एक केबल कटी है' : `${count(n)} केबल कटी हैं`;
 
 export function withQuorumLocation(replicaCount: string, where: QuorumLocation): string {
   if (where === 'anywhere') return replicaCount;

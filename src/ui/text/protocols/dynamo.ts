@@ -3,19 +3,19 @@ import type { ModeLabelTable } from './record.ts';
 export const dynamoNames = {
   ap: {
     en: {
-      plainName: 'Always answer',
+      plainName: 'Always answers',
       technicalName: 'AP',
       protocolName: 'Dynamo-style',
       choiceLabel: 'AP (Dynamo)',
     },
     'hi-Latn': {
-      plainName: 'Jawab zaroor',
+      plainName: 'Hamesha jawab',
       technicalName: 'AP',
       protocolName: 'Dynamo-style',
       choiceLabel: 'AP (Dynamo)',
     },
     hi: {
-      plainName: 'जवाब ज़रूर',
+      plainName: 'हमेशा जवाब',
       technicalName: 'AP',
       protocolName: 'Dynamo-style',
       choiceLabel: 'AP (Dynamo)',

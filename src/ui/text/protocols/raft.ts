@@ -3,19 +3,19 @@ import type { ModeLabelTable } from './record.ts';
 export const raftNames = {
   cp: {
     en: {
-      plainName: 'Right, or refuse',
+      plainName: 'Never wrong',
       technicalName: 'CP',
       protocolName: 'Raft',
       choiceLabel: 'CP (Raft)',
     },
     'hi-Latn': {
-      plainName: 'Sahi jawab, warna mana',
+      plainName: 'Kabhi galat nahi',
       technicalName: 'CP',
       protocolName: 'Raft',
       choiceLabel: 'CP (Raft)',
     },
     hi: {
-      plainName: 'सही जवाब, वरना मना',
+      plainName: 'कभी ग़लत नहीं',
       technicalName: 'CP',
       protocolName: 'Raft',
       choiceLabel: 'CP (Raft)',

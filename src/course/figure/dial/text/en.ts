@@ -18,6 +18,8 @@ export const en = {
   replicas: (p: { count: number }) => `${p.count} replicas`,
   followers: (p: { count: number }) => `${p.count} followers`,
   loses: (p: { letters: string }) => `loses ${p.letters}`,
+  shouldBe: (p: Amount) => `Should be ${p.amount}`,
+  overspent: (p: Amount) => `Overspent by ${p.amount}`,
   confirmedOf: (p: Amount) => `Confirmed payments, out of ${p.amount}`,
   ifAsked: 'If she asks here',
   whenReads: (p: { reader: string }) => `When ${p.reader} reads`,

@@ -13,6 +13,8 @@ export const hiLatn: DialMessages = {
   replicas: (p) => `${p.count} replicas`,
   followers: (p) => `${p.count} followers`,
   loses: (p) => `${p.letters} nahi`,
+  shouldBe: (p) => `Sahi balance: ${p.amount}`,
+  overspent: (p) => `${p.amount} zyada kharch hue`,
   confirmedOf: (p) => `${p.amount} mein se confirm hue payments`,
   ifAsked: 'Yahan poocha toh',
   whenReads: (p) => `${p.reader} ka read kab ho`,

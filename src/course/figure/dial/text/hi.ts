@@ -13,6 +13,8 @@ export const hi: DialMessages = {
   replicas: (p) => `${p.count} replicas`,
   followers: (p) => `${p.count} followers`,
   loses: (p) => `${p.letters} नहीं`,
+  shouldBe: (p) => `सही बैलेंस: ${p.amount}`,
+  overspent: (p) => `${p.amount} ज़्यादा ख़र्च हुए`,
   confirmedOf: (p) => `${p.amount} में से कन्फ़र्म हुए पेमेंट`,
   ifAsked: 'यहाँ पूछा तो',
   whenReads: (p) => `${p.reader} का read कब हो`,

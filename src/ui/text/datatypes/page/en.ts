@@ -96,7 +96,6 @@ export function forValueKind(subject: ValueSubject): DeepPartialMessages<Message
     },
     free: {
       act: `Cut a cable, or let someone ${hintClause}.`,
-      tunableChecks: `No side has a write quorum, so ${changePlural} are refused. Reads are still answered.`,
     },
     buttons: { payAmount: (p) => buttonLabel(p.amount) },
     phone: {
@@ -177,12 +176,8 @@ export function forValueKind(subject: ValueSubject): DeepPartialMessages<Message
 
 /**
  * Text overrides for AP mode with bounded staleness. In that configuration a replica may refuse
- * reads, so the mode's usual name, "Always answer", would be false.
+ * reads, so the mode's usual name, "Always answers", would be false.
  */
 export const boundedStalenessOverrides: DeepPartialMessages<Messages> = {
   rules: { ap: { plainName: 'Bounded staleness' } },
-  free: {
-    apBrief: 'Network partition. Every side answers until its replicas are too stale.',
-    apParts: (p) => `Network partition: ${p.sideCount} sides. Each answers until it is too stale.`,
-  },
 };

@@ -92,7 +92,6 @@ export function forValueKind(subject: ValueSubject): DeepPartialMessages<Message
     },
     free: {
       act: `Ek cable kaatiye, ya ${hintClause}.`,
-      tunableChecks: `Write quorum kisi taraf nahi, isliye har ${changeSingular} mana. Reads phir bhi chalte hain.`,
     },
     buttons: { payAmount: (p) => buttonLabel(p.amount) },
     phone: {
@@ -173,9 +172,4 @@ export function forValueKind(subject: ValueSubject): DeepPartialMessages<Message
 /** Text overrides for AP with bounded staleness, where the usual name "Always answer" would be false. */
 export const boundedStalenessOverrides: DeepPartialMessages<Messages> = {
   rules: { ap: { plainName: 'Bounded staleness' } },
-  free: {
-    apBrief: 'Network partition. Agar replica zyada stale na ho, toh jawab deta hai.',
-    apParts: (p) =>
-      `Network partition: ${p.sideCount} hisse. Agar replica zyada stale na ho, toh jawab deta hai.`,
-  },
 };

@@ -92,7 +92,6 @@ export function forValueKind(subject: ValueSubject): DeepPartialMessages<Message
     },
     free: {
       act: `एक केबल काटिए, या ${hintClause}।`,
-      tunableChecks: `Write quorum किसी तरफ़ नहीं, इसलिए हर ${changeSingular} मना। Read फिर भी चलते हैं।`,
     },
     buttons: { payAmount: (p) => buttonLabel(p.amount) },
     phone: {
@@ -176,9 +175,4 @@ export function forValueKind(subject: ValueSubject): DeepPartialMessages<Message
  */
 export const boundedStalenessOverrides: DeepPartialMessages<Messages> = {
   rules: { ap: { plainName: 'Bounded staleness' } },
-  free: {
-    apBrief: 'Network partition. अगर replica ज़्यादा stale न हो, तो जवाब देता है।',
-    apParts: (p) =>
-      `Network partition: ${p.sideCount} हिस्से। अगर replica ज़्यादा stale न हो, तो जवाब देता है।`,
-  },
 };

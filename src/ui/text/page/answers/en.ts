@@ -29,6 +29,21 @@ export const en = {
     broken: 'A session guarantee was violated',
     behindBalance: (p: { clientName: string; balance: number }) =>
       `${p.clientName} was told ${rupees(p.balance)}. Show the operations behind it.`,
+    /** A wallet's receipt: a status, and a line about the balance that the reply gave. */
+    receipt: {
+      paid: (p: { amount: number }) => `Paid ${rupees(p.amount)}`,
+      added: (p: { amount: number }) => `Added ${rupees(p.amount)}`,
+      lost: (p: { status: string }) => `${p.status}, then lost`,
+      noAnswer: 'No answer',
+      told: (p: { told: number }) => `Told ${rupees(p.told)}.`,
+      toldLeft: (p: { told: number }) => `Told ${rupees(p.told)} was left.`,
+      toldWrong: (p: { told: number; rightBalance: number }) =>
+        `Told ${rupees(p.told)}; it was ${rupees(p.rightBalance)}.`,
+      toldStale: (p: { told: number }) => `Told ${rupees(p.told)}, wrongly.`,
+      nothingPaid: 'Nothing was paid.',
+      nothingShown: 'No balance was shown.',
+      cannotTell: 'Not told whether it paid.',
+    },
     answer: {
       right: 'Right',
       wasRight: 'Right at the time',
@@ -65,11 +80,7 @@ export const en = {
      */
     onlyLeft: (p: { balanceLeft: number; requestedAmount: number }) =>
       `only ${rupees(p.balanceLeft)} left`,
-    /**
-     * The status of a lost payment. The text says that the record was lost, not the payment,
-     * because the payer has lost no money: the wallet was never debited.
-     */
-    lost: 'Record lost',
+    lost: 'Lost later',
     undone: 'Undone',
     atRisk: 'At risk',
     wasConfirmed: 'although it was confirmed',

@@ -30,6 +30,19 @@ export const hiLatn: AnswerMessages = {
     broken: 'Ek session guarantee tooti',
     behindBalance: (p) =>
       `${p.clientName} ko ${rupees(p.balance)} bataya gaya. Iske peeche ke operations dikhaiye.`,
+    receipt: {
+      paid: (p) => `${rupees(p.amount)} diye`,
+      added: (p) => `${rupees(p.amount)} jode`,
+      lost: (p) => `${p.status}, phir gayab`,
+      noAnswer: 'Jawab nahi',
+      told: (p) => `${rupees(p.told)} bataya.`,
+      toldLeft: (p) => `${rupees(p.told)} bacha bataya.`,
+      toldWrong: (p) => `${rupees(p.told)} bataya; tha ${rupees(p.rightBalance)}.`,
+      toldStale: (p) => `${rupees(p.told)} bataya, jo galat tha.`,
+      nothingPaid: 'Paise nahi kate.',
+      nothingShown: 'Balance nahi dikha.',
+      cannotTell: 'Pata nahi, paise kate ya nahi.',
+    },
     answer: {
       right: 'Sahi hai',
       wasRight: 'Tab sahi tha',
@@ -60,7 +73,7 @@ export const hiLatn: AnswerMessages = {
     refusedBy: (p) => `${p.place} ne mana kiya`,
     declined: 'Paise kam hain',
     onlyLeft: (p) => `sirf ${rupees(p.balanceLeft)} bache hain`,
-    lost: 'Record gayab',
+    lost: 'Baad mein kho gaya',
     undone: 'Palat gaya',
     atRisk: 'Khatre mein',
     wasConfirmed: 'pehle confirm hua tha',

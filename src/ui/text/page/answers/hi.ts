@@ -28,6 +28,19 @@ export const hi: AnswerMessages = {
     broken: 'एक session guarantee टूटी',
     behindBalance: (p) =>
       `${p.clientName} को ${rupees(p.balance)} बताया गया। इसके पीछे के ऑपरेशन दिखाइए।`,
+    receipt: {
+      paid: (p) => `${rupees(p.amount)} दिए`,
+      added: (p) => `${rupees(p.amount)} जोड़े`,
+      lost: (p) => `${p.status}, फिर ग़ायब`,
+      noAnswer: 'जवाब नहीं',
+      told: (p) => `${rupees(p.told)} बताया।`,
+      toldLeft: (p) => `${rupees(p.told)} बचा बताया।`,
+      toldWrong: (p) => `${rupees(p.told)} बताया; था ${rupees(p.rightBalance)}।`,
+      toldStale: (p) => `${rupees(p.told)} बताया, जो ग़लत था।`,
+      nothingPaid: 'पैसे नहीं कटे।',
+      nothingShown: 'बैलेंस नहीं दिखा।',
+      cannotTell: 'पता नहीं, पैसे कटे या नहीं।',
+    },
     answer: {
       right: 'सही है',
       wasRight: 'तब सही था',
@@ -58,7 +71,7 @@ export const hi: AnswerMessages = {
     refusedBy: (p) => `${p.place} ने मना किया`,
     declined: 'पैसे कम हैं',
     onlyLeft: (p) => `सिर्फ़ ${rupees(p.balanceLeft)} बचे हैं`,
-    lost: 'रिकॉर्ड ग़ायब',
+    lost: 'बाद में खो गया',
     undone: 'पलट गया',
     atRisk: 'ख़तरे में',
     wasConfirmed: 'पहले कन्फ़र्म हुआ था',

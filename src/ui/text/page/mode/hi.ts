@@ -1,5 +1,5 @@
 import { modeLabelsIn } from '../../protocols/index.ts';
-import { cablesCutClause, cutOffSentence, seconds, quorumSizeText } from '../../grammar/hi.ts';
+import { cutOffSentence, seconds, quorumSizeText } from '../../grammar/hi.ts';
 import type { ModeMessages } from './en.ts';
 
 export const hi: ModeMessages = {
@@ -8,35 +8,7 @@ export const hi: ModeMessages = {
     act: 'एक केबल काटिए, या फ़ोन से पेमेंट कीजिए।',
     noFault: 'सारे केबल और मशीनें चालू हैं।',
     cutOne: 'Partition के लिए केबलों के आर-पार लाइन खींचिए।',
-    lag: 'Partition नहीं है, पर write को हर replica तक पहुँचने में समय लगता है। तब तक पुरानी वैल्यू मिल सकती है।',
-    localSerial: 'Partition नहीं, फिर भी anomaly: LOCAL_SERIAL पर हर region अपना अलग Paxos चलाता है।',
-    race: 'Partition नहीं है, पर दो write एक ही वैल्यू पढ़ सकते हैं, फिर एक write दूसरे को मिटा देता है।',
-    outOfAction: (p) =>
-      `${p.placeNames} बंद। ${p.countsVotersOnly ? 'वोट वाले ' : ''}चालू replica: ${p.totalReplicas} में से ${p.workingCount}${p.lacksQuorum ? ', तय करने के लिए कम' : ''}।`,
-    rough: 'कोई केबल कटी नहीं, पर कुछ धीमी हैं या मैसेज खो देती हैं।',
-    rerouted: (p) => `${cablesCutClause(p.cutCableCount)}, मैसेज लंबे रास्ते से जा रहे हैं। सब अब भी जुड़े हैं।`,
     cutOff: (p) => `Network partition: ${cutOffSentence(p.cutName)}`,
-    primaryAlone: (p) => `Primary ${p.name} अकेले ही write confirm करता है।`,
-    othersStale: 'बाक़ी जगह read stale हो सकता है।',
-    othersRefuse: 'बाक़ी तरफ़ मना करना पड़ता है।',
-    sharded: 'हर तरफ़ अपने हिस्से के डेटा से जवाब मिलता है।',
-    cpNobody: (p) =>
-      `Network partition: majority (${p.total} में से ${p.need}) किसी तरफ़ नहीं, इसलिए सब मना करते हैं।`,
-    cpBrief: (p) =>
-      `Network partition: ${p.minoritySide} के पास majority नहीं, इसलिए मना करना पड़ता है।`,
-    apBrief: 'Network partition: हर तरफ़ अपना-अपना जवाब मिलता है।',
-    apParts: (p) => `Network partition: ${p.sideCount} हिस्से। हर हिस्सा अकेले जवाब देता है।`,
-    splitBrain: (p) => `Split brain: ${p.primaryNames} एक साथ primary हैं। Write सिर्फ़ एक के बचेंगे।`,
-    localReads: 'Write को majority चाहिए; local read stale हो सकता है।',
-    userCode: 'जवाब कौन देगा, यह आपका कोड तय करता है।',
-    mistaken: 'प्रोटोकॉल कमज़ोर किया गया है, तो किसी तरफ़ का जवाब पक्का नहीं।',
-    tunable: 'जवाब वहीं मिलेगा जहाँ quorum है।',
-    tunableRace: 'जवाब quorum देता है, पर quorum कोई lock नहीं।',
-    tunableChecks: 'Write quorum किसी तरफ़ नहीं, इसलिए पेमेंट नहीं होता। बैलेंस फिर भी दिखता है।',
-    someReadNoneWrite: 'Write quorum किसी तरफ़ नहीं है। Read वहीं चलते हैं जहाँ read quorum है।',
-    tooStale: 'Network partition: डेटा ज़्यादा stale हो सकता हो, तो replica मना करता है।',
-    everySideWaits: 'Network partition: quorum किसी तरफ़ नहीं, इसलिए सब इंतज़ार में हैं।',
-    tunableNobody: 'Network partition: read quorum किसी तरफ़ नहीं, इसलिए सब मना करते हैं।',
     replaying: 'वही रिक्वेस्ट और कट दोबारा चले।',
     replayingMoment: 'यहाँ तक दोबारा चला रहे हैं …',
     replayed: (p) => `फिर चल रहा है: ${seconds(p.targetTime)} में से ${seconds(p.reachedTime)}`,
@@ -59,9 +31,8 @@ export const hi: ModeMessages = {
     purpose: { write: () => 'write के लिए', read: () => 'read के लिए' },
     lower: (p) => `${p.letter} घटाइए`,
     raise: (p) => `${p.letter} बढ़ाइए`,
-    overlap: (p) => `${p.write} + ${p.read} का जोड़ ${p.total} replica से ज़्यादा है: overlap पक्का।`,
-    mayMiss: (p) =>
-      `${p.write} + ${p.read} का जोड़ ${p.total} replica से ज़्यादा नहीं: read से write छूट सकता है।`,
+    overlap: (p) => `${p.write} + ${p.read} > ${p.total}: read को आख़िरी write मिलता है`,
+    mayMiss: (p) => `${p.write} + ${p.read} ≤ ${p.total}: read से write छूट सकता है`,
     paxos: 'Paxos: linearizable है',
     paxosWrites: 'Paxos: lost update नहीं होगा',
     paxosStaleReads: 'Write Paxos से; stale read संभव',

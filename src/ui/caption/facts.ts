@@ -1,0 +1,221 @@
+/**
+ * Decides what the caption says, as data. `run-caption.ts` puts it into words.
+ *
+ * The headline is a total function of the counts that the meters show, so the two cannot disagree.
+ * The reason explains those counts from what the snapshot records about the people behind them.
+ */
+import { greatest, group, max, sum } from 'd3-array';
+import type { FinishedRequest, SideSnapshot, Snapshot } from '../../engine/internal.ts';
+
+export type Headline =
+  | { readonly kind: 'untouched' | 'notAsked' | 'noneAnswered' | 'someUnanswered' }
+  | { readonly kind: 'unansweredAndWrong' | 'allWrong' | 'someWrong' | 'harmlessCut' }
+  | { readonly kind: 'allRight' | 'allAnswered' }
+  | { readonly kind: 'sideUnanswered'; readonly side: SideSnapshot }
+  | { readonly kind: 'lostWrites'; readonly count: number }
+  | { readonly kind: 'lostMoney' | 'agreedOnLoss' | 'overdrawn'; readonly amount: number };
+
+/** A side that has fewer working replicas than a request needs. */
+interface Shortage {
+  readonly need: number;
+  readonly total: number;
+  readonly have: number;
+}
+
+/** The reasons for which a request goes unanswered, other than a shortage of replicas. */
+type FailureKind = 'replicaDown' | 'election' | 'noLeader' | 'noQuorum' | 'timedOut' | 'overload';
+
+export type Reason =
+  | { readonly kind: FailureKind | 'refused' }
+  | { readonly kind: 'eachSideMisses' | 'notReached' | 'lacksLost' | 'sameBalance' | 'erased' }
+  | { readonly kind: 'keptAll' }
+  | ({ readonly kind: 'tooFew' | 'tooFewToPay' } & Shortage)
+  | { readonly kind: 'sideMisses'; readonly side: SideSnapshot }
+  | { readonly kind: 'replaced'; readonly loser: string; readonly winner: string }
+  | { readonly kind: 'inDoubt'; readonly client: string; readonly amount: number }
+  | { readonly kind: 'invitePayment'; readonly client: string };
+
+/** Returns the latest requests of the background clients or, if there are none, of the phones. */
+function latestRequests({ people }: Snapshot): FinishedRequest[] {
+  const hasBackground = people.some(({ isBackground }) => isBackground);
+  return people.flatMap(({ isBackground, latest }) =>
+    isBackground === hasBackground && latest ? [latest] : [],
+  );
+}
+
+const sideOf = ({ sides }: Snapshot, { host }: FinishedRequest): SideSnapshot | undefined =>
+  sides.find(({ hosts }) => hosts.includes(host));
+
+/** A payment reads before it writes, so it needs both quorums. */
+const paymentQuorumOf = ({ readQuorum, writeQuorum }: SideSnapshot): number =>
+  Math.max(readQuorum, writeQuorum);
+
+/** Returns the sides that have a working replica, but too few of them for a payment. */
+export const sidesTooSmallToPay = ({ sides }: Snapshot): SideSnapshot[] =>
+  sides.filter((side) => side.working > 0 && side.working < paymentQuorumOf(side));
+
+/** Returns the side of a partition that all of `requests` went to, if there is one such side. */
+function onlySideOf(snapshot: Snapshot, requests: readonly FinishedRequest[]) {
+  const [side, another] = new Set(requests.map((request) => sideOf(snapshot, request)));
+  return snapshot.sides.length > 1 && !another ? side : undefined;
+}
+
+function replicasAgree({ replicas }: Snapshot): boolean {
+  const running = replicas.filter(({ status }) => status !== 'crashed');
+  return new Set(running.map(({ value }) => value)).size === 1;
+}
+
+const lostPayments = ({ wallet }: Snapshot) =>
+  wallet?.payments.filter(({ fate }) => fate === 'lost') ?? [];
+
+function unansweredHeadline(snapshot: Snapshot): Headline {
+  const { answered, wrong } = snapshot.counts;
+  if (answered === 0) return { kind: 'noneAnswered' };
+  if (wrong > 0) return { kind: 'unansweredAndWrong' };
+  const requests = latestRequests(snapshot);
+  const unanswered = requests.filter(({ result }) => result === 'unanswered');
+  const side = onlySideOf(snapshot, unanswered);
+  const atSide = requests.filter((request) => sideOf(snapshot, request) === side);
+  return side && atSide.length === unanswered.length
+    ? { kind: 'sideUnanswered', side }
+    : { kind: 'someUnanswered' };
+}
+
+/** Returns the headline about lost writes, or null if there are none or a partition is the news. */
+function lossHeadline(snapshot: Snapshot): Headline | null {
+  const { wallet, past, sides } = snapshot;
+  if (sides.length > 1) return null;
+  // The sum itemises only the user's payments, so an amount could not be checked if others pay too.
+  const amount = wallet?.background ? 0 : sum(lostPayments(snapshot), (lost) => lost.amount);
+  if (amount > 0) return { kind: replicasAgree(snapshot) ? 'agreedOnLoss' : 'lostMoney', amount };
+  return past.lostWrites > 0 ? { kind: 'lostWrites', count: past.lostWrites } : null;
+}
+
+/**
+ * Returns true if every side of a partition serves alone, and nobody has paid on any of them. The
+ * proof of the CAP theorem starts from this state.
+ */
+function isHarmlessCut(snapshot: Snapshot): boolean {
+  const { sides, wallet } = snapshot;
+  return (
+    sides.length > 1 &&
+    wallet?.background === null &&
+    sides.every((side) => side.working >= paymentQuorumOf(side)) &&
+    snapshot.replicas.every(({ value }) => value === wallet.trueBalance.most)
+  );
+}
+
+export function headlineOf(snapshot: Snapshot): Headline {
+  const { counts, faults, wallet, past } = snapshot;
+  const { asked, answered, right, wrong } = counts;
+  if (answered < asked) return unansweredHeadline(snapshot);
+  const loss = lossHeadline(snapshot);
+  if (loss) return loss;
+  if (wrong > 0) return { kind: wrong === answered ? 'allWrong' : 'someWrong' };
+  if (wallet && wallet.trueBalance.most < 0)
+    return { kind: 'overdrawn', amount: -wallet.trueBalance.most };
+  if (isHarmlessCut(snapshot)) return { kind: 'harmlessCut' };
+  const hasHistory = past.unansweredAt !== null || past.wrongAnswers !== null;
+  if (faults.length === 0 && !hasHistory && !wallet?.payments.length) return { kind: 'untouched' };
+  if (asked === 0) return { kind: faults.length > 0 ? 'notAsked' : 'untouched' };
+  return { kind: right === answered ? 'allRight' : 'allAnswered' };
+}
+
+const RECORDED_FAILURES: Partial<Record<NonNullable<FinishedRequest['reason']>, FailureKind>> = {
+  'no-leader': 'noLeader',
+  'stepped-down': 'noLeader',
+  'no-quorum': 'noQuorum',
+  'timed-out': 'timedOut',
+  overload: 'overload',
+};
+
+function failureReason(snapshot: Snapshot, request: FinishedRequest): Reason {
+  if (request.wasReplicaDown) return { kind: 'replicaDown' };
+  const side = sideOf(snapshot, request);
+  const recorded = (request.reason && RECORDED_FAILURES[request.reason]) ?? 'refused';
+  if (!side || recorded === 'overload') return { kind: recorded };
+  const need = request.isRead ? side.readQuorum : paymentQuorumOf(side);
+  if (side.working < need)
+    return {
+      kind: request.isRead ? 'tooFew' : 'tooFewToPay',
+      need,
+      total: side.total,
+      have: side.working,
+    };
+  const roles = snapshot.replicas
+    .filter(({ host, status }) => status === 'up' && side.hosts.includes(host))
+    .map(({ role }) => role);
+  return { kind: roles.every((role) => role === 'follower') ? 'election' : recorded };
+}
+
+/** Returns the commonest reason. If it is a shortage on several sides, it names the largest side. */
+function commonestFailure(snapshot: Snapshot, requests: readonly FinishedRequest[]): Reason | null {
+  const reasons = requests.map((request) => failureReason(snapshot, request));
+  const commonest = greatest(group(reasons, ({ kind }) => kind).values(), ({ length }) => length);
+  return greatest(commonest ?? [], (reason) => ('have' in reason ? reason.have : 0)) ?? null;
+}
+
+function wrongAnswerReason(snapshot: Snapshot, wrong: readonly FinishedRequest[]): Reason | null {
+  if (wrong.length === 0) return null;
+  if (wrong.every(({ outcome }) => outcome === 'agreed')) return { kind: 'lacksLost' };
+  const side = onlySideOf(snapshot, wrong);
+  if (side) return { kind: 'sideMisses', side };
+  const wrongSides = new Set(wrong.map((request) => sideOf(snapshot, request)));
+  if (snapshot.sides.length > 1 && wrongSides.size === snapshot.sides.length)
+    return { kind: 'eachSideMisses' };
+  return { kind: wrong.some(({ isRead }) => isRead) ? 'notReached' : 'sameBalance' };
+}
+
+function lossReason(snapshot: Snapshot): Reason {
+  const lost = lostPayments(snapshot);
+  const { client: loser, replacedBy: winner } = lost[0] ?? {};
+  const isOnePair = lost.every(
+    ({ client, replacedBy }) => client === loser && replacedBy === winner,
+  );
+  const isByTimestamp = snapshot.replicas.every(({ role }) => role === null);
+  return loser && winner && loser !== winner && isOnePair && isByTimestamp
+    ? { kind: 'replaced', loser, winner }
+    : { kind: 'erased' };
+}
+
+/** Returns what is worth saying when the counts need no explanation, or null if nothing is. */
+function remarkOf(snapshot: Snapshot): Reason | null {
+  const doubtful = snapshot.wallet?.payments.findLast(({ fate }) => fate === 'in-doubt');
+  if (doubtful) return { kind: 'inDoubt', client: doubtful.client, amount: doubtful.amount };
+  const small = sidesTooSmallToPay(snapshot);
+  if (!small[0] || !snapshot.wallet) return null;
+  const have = max(small, ({ working }) => working)!;
+  return { kind: 'tooFewToPay', need: paymentQuorumOf(small[0]), total: small[0].total, have };
+}
+
+/** Returns the reason for the headline, or null if the faults alone explain it. */
+export function reasonOf(snapshot: Snapshot, headline: Headline): Reason | null {
+  const withResult = (wanted: FinishedRequest['result']) =>
+    latestRequests(snapshot).filter(({ result }) => result === wanted);
+  switch (headline.kind) {
+    case 'noneAnswered':
+    case 'someUnanswered':
+    case 'sideUnanswered':
+    case 'unansweredAndWrong':
+      return commonestFailure(snapshot, withResult('unanswered'));
+    case 'allWrong':
+    case 'someWrong':
+      return snapshot.wallet && wrongAnswerReason(snapshot, withResult('wrong'));
+    case 'agreedOnLoss':
+    case 'lostMoney':
+      return lossReason(snapshot);
+    case 'lostWrites':
+      return { kind: 'erased' };
+    case 'overdrawn':
+      return { kind: 'keptAll' };
+    case 'harmlessCut': {
+      const payer = snapshot.people.find(({ isBackground }) => !isBackground);
+      return payer ? { kind: 'invitePayment', client: payer.client } : null;
+    }
+    case 'untouched':
+    case 'notAsked':
+    case 'allRight':
+    case 'allAnswered':
+      return remarkOf(snapshot);
+  }
+}

@@ -1,0 +1,52 @@
+/**
+ * Puts a phone's receipt into words. The text depends on the receipt alone, so it never changes
+ * once the request has finished, except to add that the payment was lost.
+ */
+import type { Receipt } from '../../engine/internal.ts';
+import type { Messages } from '../text/en.ts';
+
+export interface ReceiptText {
+  readonly tone: 'right' | 'stale' | 'refused' | 'plain';
+  readonly status: string;
+  readonly detail: string;
+}
+
+function toldText({ phone: { receipt: text } }: Messages, receipt: Receipt, told: number): string {
+  const { rightBalance, isWrong, amount } = receipt;
+  if (rightBalance !== null) return text.toldWrong({ told, rightBalance });
+  if (isWrong) return text.toldStale({ told });
+  return amount === null ? text.told({ told }) : text.toldLeft({ told });
+}
+
+function answerStatus({ phone, outcome }: Messages, { status, amount, isLost }: Receipt): string {
+  if (amount === null) return outcome.checked;
+  if (status === 'declined') return outcome.declined;
+  const { paid, added, lost } = phone.receipt;
+  const done = amount < 0 ? added({ amount: -amount }) : paid({ amount });
+  return isLost ? lost({ status: done }) : done;
+}
+
+export function receiptText(words: Messages, receipt: Receipt): ReceiptText {
+  const { status, amount, told, isWrong, isLost } = receipt;
+  const { outcome } = words;
+  const text = words.phone.receipt;
+  if (status === 'waiting') {
+    const doing = amount === null ? outcome.checking : outcome.paying({ amount });
+    return { tone: 'plain', status: doing, detail: '' };
+  }
+  if (status === 'refused' || status === 'timed-out') {
+    const ofPayment = status === 'refused' ? text.nothingPaid : text.cannotTell;
+    return {
+      tone: 'refused',
+      status: status === 'refused' ? outcome.failed : text.noAnswer,
+      detail: amount === null ? text.nothingShown : ofPayment,
+    };
+  }
+  const rightTone = status === 'declined' ? 'plain' : 'right';
+  const answerTone = isWrong ? 'stale' : rightTone;
+  return {
+    tone: isLost ? 'refused' : answerTone,
+    status: answerStatus(words, receipt),
+    detail: told === null ? '' : toldText(words, receipt, told),
+  };
+}
