@@ -4,7 +4,7 @@
  * The headline is a total function of the counts that the meters show, so the two cannot disagree.
  * The reason explains those counts from what the snapshot records about the people behind them.
  */
-import { greatest, group, max, sum } from 'd3-array';
+import { greatest, group, sum } from 'd3-array';
 import type { FinishedRequest, SideSnapshot, Snapshot } from '../../engine/internal.ts';
 
 export type Headline =
@@ -15,11 +15,11 @@ export type Headline =
   | { readonly kind: 'lostWrites'; readonly count: number }
   | { readonly kind: 'lostMoney' | 'agreedOnLoss' | 'overdrawn'; readonly amount: number };
 
-/** A side that has fewer working replicas than a request needs. */
+/** A request needs `need` replicas, and its side has `have`. With `isUneven`, another has fewer. */
 interface Shortage {
   readonly need: number;
-  readonly total: number;
   readonly have: number;
+  readonly isUneven: boolean;
 }
 
 /** The reasons for which a request goes unanswered, other than a shortage of replicas. */
@@ -129,6 +129,11 @@ const RECORDED_FAILURES: Partial<Record<NonNullable<FinishedRequest['reason']>, 
   overload: 'overload',
 };
 
+function shortageOf(sides: readonly SideSnapshot[], need: number): Shortage {
+  const sizes = new Set(sides.map(({ working }) => working));
+  return { need, have: Math.max(...sizes), isUneven: sizes.size > 1 };
+}
+
 function failureReason(snapshot: Snapshot, request: FinishedRequest): Reason {
   if (request.wasReplicaDown) return { kind: 'replicaDown' };
   const side = sideOf(snapshot, request);
@@ -136,23 +141,22 @@ function failureReason(snapshot: Snapshot, request: FinishedRequest): Reason {
   if (!side || recorded === 'overload') return { kind: recorded };
   const need = request.isRead ? side.readQuorum : paymentQuorumOf(side);
   if (side.working < need)
-    return {
-      kind: request.isRead ? 'tooFew' : 'tooFewToPay',
-      need,
-      total: side.total,
-      have: side.working,
-    };
+    return { kind: request.isRead ? 'tooFew' : 'tooFewToPay', ...shortageOf([side], need) };
   const roles = snapshot.replicas
     .filter(({ host, status }) => status === 'up' && side.hosts.includes(host))
     .map(({ role }) => role);
   return { kind: roles.every((role) => role === 'follower') ? 'election' : recorded };
 }
 
-/** Returns the commonest reason. If it is a shortage on several sides, it names the largest side. */
+/** Returns the commonest reason. If that is a shortage, it covers every side that has one. */
 function commonestFailure(snapshot: Snapshot, requests: readonly FinishedRequest[]): Reason | null {
-  const reasons = requests.map((request) => failureReason(snapshot, request));
-  const commonest = greatest(group(reasons, ({ kind }) => kind).values(), ({ length }) => length);
-  return greatest(commonest ?? [], (reason) => ('have' in reason ? reason.have : 0)) ?? null;
+  const byKind = group(requests, (request) => failureReason(snapshot, request).kind);
+  const commonest = greatest(byKind.values(), ({ length }) => length);
+  if (!commonest) return null;
+  const reason = failureReason(snapshot, commonest[0]!);
+  if (!('need' in reason)) return reason;
+  const sides = commonest.map((request) => sideOf(snapshot, request)!);
+  return { kind: reason.kind, ...shortageOf(sides, reason.need) };
 }
 
 function wrongAnswerReason(snapshot: Snapshot, wrong: readonly FinishedRequest[]): Reason | null {
@@ -184,8 +188,7 @@ function remarkOf(snapshot: Snapshot): Reason | null {
   if (doubtful) return { kind: 'inDoubt', client: doubtful.client, amount: doubtful.amount };
   const small = sidesTooSmallToPay(snapshot);
   if (!small[0] || !snapshot.wallet) return null;
-  const have = max(small, ({ working }) => working)!;
-  return { kind: 'tooFewToPay', need: paymentQuorumOf(small[0]), total: small[0].total, have };
+  return { kind: 'tooFewToPay', ...shortageOf(small, paymentQuorumOf(small[0])) };
 }
 
 /** Returns the reason for the headline, or null if the faults alone explain it. */

@@ -33,7 +33,7 @@ export const en = {
     receipt: {
       paid: (p: { amount: number }) => `Paid ${rupees(p.amount)}`,
       added: (p: { amount: number }) => `Added ${rupees(p.amount)}`,
-      lost: (p: { status: string }) => `${p.status}, then lost`,
+      lost: (p: { status: string }) => `${p.status}, lost`,
       noAnswer: 'No answer',
       told: (p: { told: number }) => `Told ${rupees(p.told)}.`,
       toldLeft: (p: { told: number }) => `Told ${rupees(p.told)} was left.`,

@@ -33,7 +33,7 @@ export const hiLatn: AnswerMessages = {
     receipt: {
       paid: (p) => `${rupees(p.amount)} diye`,
       added: (p) => `${rupees(p.amount)} jode`,
-      lost: (p) => `${p.status}, phir gayab`,
+      lost: (p) => `${p.status}, gayab`,
       noAnswer: 'Jawab nahi',
       told: (p) => `${rupees(p.told)} bataya.`,
       toldLeft: (p) => `${rupees(p.told)} bacha bataya.`,

@@ -31,7 +31,7 @@ export const hi: AnswerMessages = {
     receipt: {
       paid: (p) => `${rupees(p.amount)} दिए`,
       added: (p) => `${rupees(p.amount)} जोड़े`,
-      lost: (p) => `${p.status}, फिर ग़ायब`,
+      lost: (p) => `${p.status}, ग़ायब`,
       noAnswer: 'जवाब नहीं',
       told: (p) => `${rupees(p.told)} बताया।`,
       toldLeft: (p) => `${rupees(p.told)} बचा बताया।`,

@@ -7,15 +7,15 @@ type Count = { count: number };
 type Payment = { clientName: string; amount: number };
 type Cables = { cableCount: number };
 
-/** A request needs `need` of the `total` replicas, and no more than `have` can be reached. */
-export type Shortage = { need: number; total: number; have: number };
+/** A request needs `need` replicas, and reaches `have`. With `isUneven`, some reach even fewer. */
+export type Shortage = { need: number; have: number; isUneven: boolean };
 
 const has = (p: Subject): string => `${p.names} ${p.isPlural ? 'have' : 'has'}`;
 const is = (p: Subject): string => `${p.names} ${p.isPlural ? 'are' : 'is'}`;
 const cables = ({ cableCount }: Cables, singular: string, many: string): string =>
   cableCount === 1 ? `A cable ${singular}` : `${spellOutNumber(cableCount)} cables ${many}`;
 const shortage = (p: Shortage): string =>
-  `${p.need} of the ${plural(p.total, 'replica')}, not ${p.have}`;
+  `${p.isUneven ? 'At most' : 'Only'} ${plural(p.have, 'replica is', 'replicas are')} in reach`;
 
 export const en = {
   /** Short sentences for the active faults. A caption's second line joins them. */
@@ -72,9 +72,9 @@ export const en = {
   },
   /** The sentences that explain a headline. They follow the sentences about the faults. */
   reason: {
-    tooFew: (p: Shortage) => `An answer needs ${shortage(p)}.`,
-    tooFewToPay: (p: Shortage) => `A payment needs ${shortage(p)}.`,
-    tooFewToWrite: (p: Shortage) => `A write needs ${shortage(p)}.`,
+    tooFew: (p: Shortage) => `${shortage(p)}, and an answer needs ${p.need}.`,
+    tooFewToPay: (p: Shortage) => `${shortage(p)}, and a payment needs ${p.need}.`,
+    tooFewToWrite: (p: Shortage) => `${shortage(p)}, and a write needs ${p.need}.`,
     replicaDown: 'A replica answers nobody while it is down.',
     election: 'Answers need a leader, and none has been elected yet.',
     noLeader: 'The replicas that refused knew no leader.',

@@ -3,7 +3,7 @@ import { upperFirst } from '../../datatypes/record.ts';
 import type { CaptionMessages, Shortage } from './en.ts';
 
 const shortage = (p: Shortage): string =>
-  `${p.total} mein se ${p.need} replicas chahiye, ${p.have} kaafi nahi`;
+  `${p.need} replicas chahiye, par pahunch ${p.isUneven ? 'zyada se zyada' : 'sirf'} ${p.have} tak hai`;
 
 export const hiLatn: CaptionMessages = {
   fault: {

@@ -3,7 +3,7 @@ import { spellOutNumber } from '../../grammar/hi.ts';
 import type { CaptionMessages, Shortage } from './en.ts';
 
 const shortage = (p: Shortage): string =>
-  `${p.total} में से ${p.need} replica चाहिए, ${p.have} काफ़ी नहीं`;
+  `${p.need} replica चाहिए, पर पहुँच ${p.isUneven ? 'ज़्यादा से ज़्यादा' : 'सिर्फ़'} ${p.have} तक है`;
 
 export const hi: CaptionMessages = {
   fault: {
