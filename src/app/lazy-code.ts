@@ -24,6 +24,7 @@ export {
   reopenLastSavedRun,
 } from './open-link.ts';
 export { openPlayground } from './playground.ts';
+export { changeTraffic } from './traffic-change.ts';
 export { openFileAndSaveTopology } from './my-work/draft.ts';
 export { undoRunChange, undoUntilRun, redoRunChange } from './state/changes.ts';
 export { applyUndoStep } from './undo-step.ts';

@@ -1,12 +1,10 @@
 import type { Run } from '../engine/internal.ts';
-import { wasTrafficSwitchedOff, writeTrafficLevel } from './persistence/saved.ts';
+import { wasTrafficSwitchedOff } from './persistence/saved.ts';
 import { OPENING_SEED } from './run/first-run.ts';
 import { STANDARD_PLAYGROUND_SETTINGS, blankRun } from './run/initial.ts';
-import { trafficChanges, withTraffic } from './run/traffic.ts';
+import { withTraffic } from './run/traffic.ts';
 import { isPlayground } from './state/destinations.ts';
-import type { TrafficLevel } from './state/state.ts';
 import type { Storage } from './state/storage.ts';
-import type { RunReplacer } from './roles.ts';
 
 /**
  * Returns a new run of a built-in scenario with the standard settings. A playground run gets the
@@ -16,14 +14,4 @@ export function newPlaygroundRun(scenario: string, tab: Storage): Run {
   const blank = blankRun(scenario, OPENING_SEED);
   const run = isPlayground(blank) ? { ...blank, settings: STANDARD_PLAYGROUND_SETTINGS } : blank;
   return withTraffic(run, wasTrafficSwitchedOff(tab) ? 'off' : 'relatives');
-}
-
-export function applyTrafficLevel(
-  level: TrafficLevel,
-  run: Run,
-  replays: Pick<RunReplacer, 'changeSettings'>,
-  tab: Storage,
-): void {
-  if (isPlayground(run)) writeTrafficLevel(tab, level);
-  replays.changeSettings(trafficChanges(run, level), undefined, false);
 }

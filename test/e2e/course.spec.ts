@@ -8,6 +8,7 @@ import { en as words } from '../../src/ui/text/en.ts';
 import { en as course } from '../../src/course/path/text/en.ts';
 import { en as learn } from '../../src/course/lesson/views/text/all-en.ts';
 import { fastForwardTo } from './steps/fast-forward.ts';
+import { CATALOGUES } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
@@ -16,11 +17,11 @@ test.use({ savesData: true, viewport: { width: 360, height: 640 }, deviceScaleFa
 /** Presses an open question's first option, or else the main button, if a finger can reach it without scrolling. */
 function pressOnce(goal: string): 'arrived' | 'pressed' | false {
   if (document.querySelector(goal)) return 'arrived';
-  const view = document.querySelector('main.page, .end-card') ?? document;
+  const view = document.querySelector('main.page') ?? document;
   const button = [
     ':is(.story-question, .practice-options):not(:has([aria-pressed=true])) button',
     '.chapter-end .practice-buttons .button',
-    '.course-continue, .story-next, .databases-onward button, :is(.doors, .practice-buttons) .button:not(.quiet)',
+    '.course-continue, .story-next, .databases-onward button, .practice-buttons .button:not(.quiet)',
     '.practice-buttons .button',
   ]
     .map((selector) => view.querySelector<HTMLElement>(selector))
@@ -49,13 +50,14 @@ async function pressUntil(
 const resume = (page: Page) => page.locator('.course-continue').tap();
 const coursePage = (page: Page) => page.getByRole('list', { name: course.title });
 
-test('from the opening’s end, the main button leads through every item to the interview @touch-only @prove', async ({
+test('from the opening’s way into Learn, the main button leads through every item to the interview @touch-only @prove', async ({
   page,
 }) => {
   test.setTimeout(1_200_000);
   await on.visit(page);
   await fastForwardTo(page, 'end');
   await expect(page.locator('.doors button')).toHaveCount(3);
+  await on.button({ page }, CATALOGUES.en.doors.learn).tap();
   const visited = new Set<string | null>();
   await pressUntil(page, '[data-page=interview]', async () => {
     visited.add(await page.evaluate(() => localStorage.getItem('cap-local-course')));

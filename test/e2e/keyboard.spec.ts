@@ -84,8 +84,8 @@ test('the opening is played to its end by keyboard, and then each act of the pla
   await answer(buttons.repairCables);
   await expectHeard('Asha’s ₹400 payment was confirmed, then overwritten');
   await answer(buttons.next);
-  await answer(en.doors.learn, 'Tab');
-  await answer(en.doors.cap, 'Tab');
+  await answer(en.doors.free, 'Tab');
+  await answer(en.doors.learn, 'Shift+Tab');
   await answer(en.doors.free);
   await waitForFreePlay(page);
   await expect.poll(() => focusDefect(page)).toBeNull();

@@ -310,7 +310,7 @@ describe('the opening’s closing screen', () => {
       expect(texts('term')).toEqual(['Consistency', 'Availability', 'Partition tolerance']);
       expect(texts('definition')).toEqual(ui.words.opening.letters.map(({ gloss }) => gloss));
       const { learn, cap, free } = ui.words.doors;
-      expect(texts('button')).toEqual([learn, cap, free]);
+      expect(texts('button')).toEqual([free, learn, cap]);
       await vi.waitFor(() => expect(card.getAllByRole('button')[0]).toHaveFocus(), {
         timeout: 60_000,
       });
@@ -318,7 +318,7 @@ describe('the opening’s closing screen', () => {
   );
 
   it.each([
-    ['Open the playground', async (ui: RenderedApp) => expect(ui.state().panel).toBeNull()],
+    ['Try it with 15 relatives', async (ui: RenderedApp) => expect(ui.state().panel).toBeNull()],
     ['Learn it step by step', () => expect(find.page('Learn')).resolves.toBeVisible()],
   ])(
     'a button that opens another part of the app also ends the opening: “%s”',

@@ -2,7 +2,8 @@
 import { protocolSourceOf } from '../../engine/internal.ts';
 import type { Actions } from '../state/state.ts';
 import { inLesson } from '../player/guided.ts';
-import { applyTrafficLevel } from '../traffic-choice.ts';
+import { writeTrafficLevel } from '../persistence/saved.ts';
+import { isPlayground } from '../state/destinations.ts';
 import type { ComparisonRuns } from '../compare/comparison-runs.ts';
 import type { LazyCodeLoader } from '../lazy-code-loader.ts';
 import type { LinkNoticePresenter } from '../link-restore.ts';
@@ -50,8 +51,10 @@ export function createRunActions(app: Parts) {
     restart: () => replays.restart(),
     afterActions: (then) => replays.enqueue(then),
     setScenarioField: (path, value) => replays.changeSettings([{ path, value }], undefined, false),
-    setTraffic: (level) =>
-      applyTrafficLevel(level, store.getState().run, replays, ports.tabStorage),
+    setTraffic: (level) => {
+      if (isPlayground(store.getState().run)) writeTrafficLevel(ports.tabStorage, level);
+      replays.whenCodeLoads(({ changeTraffic }) => changeTraffic(app, level));
+    },
     reseed: () => replays.reseed(),
     showRun: (run, at) =>
       replays.replaceRun('run', { run, savedTunableSettings: [] }, at, {

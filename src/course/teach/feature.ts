@@ -1,6 +1,6 @@
 import type { Feature } from '../../ui/kit/feature.ts';
 import { enterPresenterOnPageDown, enterPresenterView } from './presenter/presenter.ts';
-import { LazyPresenterView } from './presenter/presenter-place.tsx';
+import { LazyPresenterView, LazySteppingButton } from './presenter/presenter-place.tsx';
 
 export const feature: Feature = {
   pages: [
@@ -18,6 +18,6 @@ export const feature: Feature = {
     },
   ],
   onStart: enterPresenterOnPageDown,
-  slots: { barEnd: LazyPresenterView },
+  slots: { barEnd: LazyPresenterView, barMenu: LazySteppingButton },
   provides: { enterPresenterView },
 };

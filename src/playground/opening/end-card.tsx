@@ -6,12 +6,7 @@ import { inOpening, isScriptOver } from '../../app/player/guided.ts';
 import { OPENING_FINISHED_MARK, writeProgressMark } from '../../app/persistence/marks.ts';
 import { hasPanel } from '../../app/state/panels.ts';
 import type { App } from '../../app/state/app.ts';
-import {
-  TRAFFIC_CROWDS,
-  isSameRun,
-  isTrafficLevel,
-  trafficLevelOf,
-} from '../../engine/internal.ts';
+import { TRAFFIC_CROWDS, isSameRun, trafficLevelOf } from '../../engine/internal.ts';
 import './end-card.css';
 
 /**
@@ -26,18 +21,16 @@ export function EndCard() {
 }
 
 /**
- * Shows a notice if the wallet's balance changes when the opening ends. That happens if the next
- * run is a fresh one with background customers, because its wallet starts with a different balance.
+ * Introduces the relatives and their wallet, if the run after the opening is a new one that has them.
  * Waits for the worker to switch runs before deciding.
  */
-function announceCustomers(store: App['store']): void {
+function announceRelatives(store: App['store']): void {
   const stop = store.subscribe(({ run }, before) => {
     if (isSameRun(run, before.run)) return;
     stop();
-    const traffic = trafficLevelOf(run);
-    if (!isTrafficLevel(traffic) || run.interventions.length > 0) return;
-    const { size, balance } = TRAFFIC_CROWDS[traffic];
-    store.setState({ notice: { key: 'customersArrive', parameters: { size, balance } } });
+    if (trafficLevelOf(run) !== 'relatives' || run.interventions.length > 0) return;
+    const { size, balance } = TRAFFIC_CROWDS.relatives;
+    store.setState({ notice: { key: 'relativesArrive', parameters: { size, balance } } });
   });
 }
 
@@ -50,10 +43,10 @@ function Card() {
   useEffect(() => writeProgressMark(storage, OPENING_FINISHED_MARK), [storage]);
   const exits =
     !isPresenterView && hasPanel('learn')
-      ? (['learn', 'cap', 'free'] as const)
+      ? (['free', 'learn', 'cap'] as const)
       : (['free'] as const);
   const leaveFor = (exit: (typeof exits)[number]) => () => {
-    if (exit === 'free') announceCustomers(store);
+    if (exit === 'free') announceRelatives(store);
     actions.skipOpening();
     if (exit !== 'free') actions.openPanel(exit);
   };

@@ -18,7 +18,7 @@ import {
   useTimelineTextFromCatalogues,
 } from '../../ui/wording/time-kit.ts';
 import type { TimelineCatalogues } from '../../ui/wording/time-kit.ts';
-import { LinkButton, QuietButton } from '../../ui/kit/buttons.tsx';
+import { LinkButton } from '../../ui/kit/buttons.tsx';
 import {
   interventionTimes,
   linearTimelineScale,
@@ -84,22 +84,7 @@ function Timeline() {
       <PolicyChanges />
       <BranchComparison branchNodes={branchNodes} />
       <TimelineInterventions />
-      <StartAgain />
     </Panel>
-  );
-}
-
-function StartAgain() {
-  const { bar } = useMessages();
-  const { openPanel, restart: startAgain } = useActions();
-  const restart = (): void => {
-    openPanel(null);
-    startAgain();
-  };
-  return (
-    <div className="panel-buttons">
-      <QuietButton onClick={restart}>{bar.again}</QuietButton>
-    </div>
   );
 }
 

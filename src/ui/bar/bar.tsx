@@ -109,7 +109,7 @@ export function RepairAllButton() {
  * buttons and an overflow menu.
  *
  * In a side-by-side comparison, the bar also has buttons that send a request in all compared runs.
- * The tool buttons then move into the menu.
+ * The tool buttons then move into the menu, as they do on a phone.
  */
 export function PlaygroundBarContent() {
   const words = useMessages();
@@ -125,11 +125,24 @@ export function PlaygroundBarContent() {
   const requests = (isInMenu: boolean) =>
     isComparing &&
     compared && <compared.SharedRequestButtons text={compared.text} isInMenu={isInMenu} />;
-  const isFolded = isCompact || isPresenterView || (isComparing && Boolean(compared));
-  const views = (
+  const isFolded = isCompact || (isComparing && Boolean(compared));
+  const isInspectInMenu = isFolded || isPresenterView;
+  const tools = (
     <>
-      <WritesTool />
-      <InspectButton />
+      <BarButton
+        icon="again"
+        className="again-tool"
+        label={words.bar.again}
+        onClick={actions.restart}
+      />
+      {!isComparing && (
+        <BarButton
+          icon="sliders"
+          className="what-if-tool"
+          label={words.mode.settings}
+          onClick={() => actions.openPanel(firstWhatIfTab(app.store.getState()))}
+        />
+      )}
     </>
   );
   return (
@@ -138,7 +151,8 @@ export function PlaygroundBarContent() {
       <div className="bar-time">{time && <time.BarTimeLine />}</div>
       {requests(false)}
       <RepairAllButton />
-      {!isFolded && views}
+      {!isFolded && tools}
+      {!isInspectInMenu && <InspectButton />}
       <Dropdown
         className="bar-menu"
         placement={{ preferredSides: ['top-end'], gap: isCompact ? 0 : 8 }}
@@ -152,21 +166,15 @@ export function PlaygroundBarContent() {
         <Slot name="barMenu" />
         {requests(true)}
         {canUndo && <BarButton icon="undo" label={words.bar.undo} onClick={actions.undo} />}
-        {isFolded && views}
+        {isFolded && tools}
+        {isInspectInMenu && <InspectButton />}
+        <WritesTool />
         <BarButton
           icon="beside"
           label={words.bar.beside}
           pressed={isComparing}
           onClick={() => toggleSideBySide(app, system)}
         />
-        {isCompact && !isComparing && (
-          <BarButton
-            icon="sliders"
-            className="what-if-tool"
-            label={words.mode.settings}
-            onClick={() => actions.openPanel(firstWhatIfTab(app.store.getState()))}
-          />
-        )}
         {!isComparing && <BothPayButton />}
         <TrafficLevelSelect />
         <SpeedButton />
@@ -193,7 +201,6 @@ function WritesTool() {
     !isInTab && (
       <BarButton
         icon="grid"
-        className="writes-tool"
         label={words.app.writes}
         pressed={isShown}
         onClick={() => setShowWrites(!isShown)}

@@ -11,6 +11,9 @@ import { useActions, useApp, useMessages } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
 import './traffic.css';
 
+/** How many of the icon's three bars are filled at each level. */
+const BARS = { off: 0, relatives: 1, light: 2, heavy: 3 } as const;
+
 /** Renders a dropdown that sets how much background traffic the simulated clients send. */
 export function TrafficLevelSelect() {
   const text = useMessages().traffic;
@@ -28,7 +31,7 @@ export function TrafficLevelSelect() {
   if (size === undefined) return null;
   const currentLevel = trafficLevelOfRun(run, size);
   const name = (level: TrafficLevel) => (level === 'off' && scripted ? text.scripted : text[level]);
-  const bars = size === 0 ? 0 : currentLevel === 'heavy' ? 3 : 2;
+  const bars = currentLevel ? BARS[currentLevel] : BARS.light;
   return (
     <label className="tool traffic" title={text.clients({ clientCount: size })}>
       <svg className="icon" viewBox="0 0 20 20" aria-hidden="true">
@@ -37,9 +40,7 @@ export function TrafficLevelSelect() {
         ))}
       </svg>
       <span aria-hidden="true">
-        {currentLevel === 'relatives'
-          ? text.label
-          : `${text.label}: ${currentLevel ? name(currentLevel) : size}`}
+        {text.label}: {currentLevel ? name(currentLevel) : size}
       </span>
       <ToolIcon kind="down" />
       <select

@@ -72,6 +72,8 @@ const OPENED: ReadonlySet<Notice['key']> = new Set([
   'cutShort',
   'address',
   'putAside',
+  'newWallet',
+  'otherWallet',
 ]);
 
 /** Loads the text for notices about an opened file, plus the editor's messages, which name the file's fields. */

@@ -47,9 +47,11 @@ export function noticeText(words: Messages, notice: Notice): string {
     case 'cutShort':
     case 'address':
     case 'putAside':
+    case 'newWallet':
+    case 'otherWallet':
       return notices.notFetched;
-    case 'customersArrive':
-      return words.opening.customersArrive({ size: number('size'), balance: number('balance') });
+    case 'relativesArrive':
+      return words.opening.relativesArrive({ size: number('size'), balance: number('balance') });
     case 'undone':
       return notices.undone({ actionName: undoneText(words, notice) });
     case 'mended':

@@ -7,6 +7,9 @@ import type { Scenario } from '../../engine/internal.ts';
  * playground.
  */
 export function hasPlainWallets(scenario: Scenario): boolean {
-  const { keys, mode } = displayedDataOf(scenario).settings;
-  return Object.keys(scenario.services).length === 1 && !keys && !isBlockchainMode(mode);
+  const { settings, isMergingWallet } = displayedDataOf(scenario);
+  const isWallet = !settings.keys || isMergingWallet;
+  return (
+    Object.keys(scenario.services).length === 1 && isWallet && !isBlockchainMode(settings.mode)
+  );
 }

@@ -215,6 +215,10 @@ export function linkOrFileNoticeText(context: ProblemTextContext, notice: Notice
   const limits = { interventions: count(LIMITS.interventions), minutes: LIMITS.played / 60e6 };
   if (notice.key === 'too-many') return problems.tooManyInterventions(limits);
   if (notice.key === 'putAside') return problems.putAside;
+  if (notice.key === 'newWallet' || notice.key === 'otherWallet') {
+    const sentence = problems[notice.key]({ balance: Number(notice.parameters['balance']) });
+    return notice.action ? `${sentence} ${problems.putAside}` : sentence;
+  }
   if (notice.key === 'cutShort') return problems.cutShort(limits);
   if (notice.key === 'address')
     return problems.address({ name: String(notice.parameters['name']) });

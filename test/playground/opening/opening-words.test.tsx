@@ -79,13 +79,13 @@ describe('the opening', () => {
     );
   });
 
-  it('ends by bringing in the customers, and says why the wallet has a new balance', async () => {
+  it('ends by bringing in the relatives, and says why the wallet has a new balance', async () => {
     const ui = await renderApp({ traffic: true });
     captions(ui);
     fireEvent.click(await screen.findByRole('button', { name: ui.words.doors.free }));
     ui.until(({ scenario }) => scenario.crowd?.size === 15);
     expect(document.querySelector('.toast')).toHaveTextContent(
-      ui.words.opening.customersArrive({ size: 15, balance: 10_000 }),
+      ui.words.opening.relativesArrive({ size: 15, balance: 1000 }),
     );
   });
 

@@ -3,6 +3,7 @@ import type { App } from '../../../app/state/app.ts';
 import { loadPresenterMessages } from './text/load.ts';
 import type { ShellContext } from '../../../ui/kit/context.ts';
 import { CLICKER_ATTRIBUTE } from '../../../ui/kit/focus.ts';
+import { hasOpenPopup } from '../../../ui/kit/popup/use-popup.ts';
 import { stepPresentationBack, advancePresentation } from './presenter-navigation.ts';
 import { inLesson, inOpening } from '../../../app/player/guided.ts';
 import type { State } from '../../../app/state/state.ts';
@@ -67,6 +68,14 @@ function scrollOpenDialog(
   return true;
 }
 
+/** Returns true if Escape has something to close before it may end presenter view. */
+export function hasSomethingToClose({ app, screen }: PresenterShell): boolean {
+  const { isDrawingCut, glossaryTerm } = screen.getState();
+  return (
+    hasOpenPopup() || isDrawingCut || glossaryTerm !== null || app.store.getState().panel !== null
+  );
+}
+
 export function listenToPresenterKeys(shell: PresenterShell, leave: () => void): () => void {
   const { app, screen } = shell;
   const { store } = app;
@@ -87,12 +96,11 @@ export function listenToPresenterKeys(shell: PresenterShell, leave: () => void):
   };
   const isTaken = ({ target, key }: KeyboardEvent): boolean => {
     const on = (kinds: string): boolean => target instanceof Element && !!target.closest(kinds);
-    const { panel, singleKeys } = store.getState();
+    const { singleKeys } = store.getState();
     if (on(TEXT_INPUTS)) return true;
     if (key.startsWith('Arrow')) return on(HAS_ARROWS) && !on('[data-pointed]');
     if (key.startsWith('Page')) return false;
-    if (key === 'Escape')
-      return screen.getState().isDrawingCut || panel !== null || on('.term-dialog');
+    if (key === 'Escape') return hasSomethingToClose(shell) || on('.toast.moment');
     return !singleKeys || on('dialog:not(.end-card), .page');
   };
   // Ignore a key press that was made before the current prediction question appeared. On a slow

@@ -1,7 +1,7 @@
 /** Presenter view: light theme, screen wake lock and control by a presentation remote. */
 import * as back from '../../../ui/kit/back.ts';
 import type { ShellContext } from '../../../ui/kit/context.ts';
-import { listenToPresenterKeys } from './clicker.ts';
+import { hasSomethingToClose, listenToPresenterKeys } from './clicker.ts';
 import { syncPresenterSuggestions } from './presenter-navigation.ts';
 import { inOpening, isScriptOver } from '../../../app/player/guided.ts';
 import './presenter.css';
@@ -38,8 +38,13 @@ export function startPresenterView(
   const { app, screen } = shell;
   if (page.hasAttribute('data-room')) return;
   const leave = (): void => screen.setState({ isPresenterView: false });
+  // In full screen, the browser keeps Escape for itself. If a menu or a panel is open, the presenter
+  // meant to close that, so pass the key on instead of leaving.
   const onFullscreen = (): void => {
-    if (document.fullscreenElement === null) leave();
+    if (document.fullscreenElement !== null) return;
+    if (!hasSomethingToClose(shell)) return leave();
+    const escape = new KeyboardEvent('keydown', { key: 'Escape', bubbles: true, cancelable: true });
+    (document.activeElement ?? page).dispatchEvent(escape);
   };
   back.enterOverlay('room', { close: leave });
   const undo = [

@@ -7,6 +7,7 @@ import { createStore } from 'zustand/vanilla';
 import { hadNetworkFault } from '../../../app/run/fault-status.ts';
 import { isTunableMode, isConsensusMode, currentMode } from '../../../app/run/main-service.ts';
 import type { Micros } from '../../../engine/internal.ts';
+import { currentPlayground } from '../../../app/state/destinations.ts';
 import type { State } from '../../../app/state/state.ts';
 import type { LatencyComparison } from './text/price/en.ts';
 import type { ShellContext } from '../../../ui/kit/context.ts';
@@ -20,6 +21,8 @@ type PresenterShell = Pick<ShellContext, 'app' | 'screen'>;
 interface PresenterState {
   /** The current system, stored here because the key handler outlives the React context that created it. */
   readonly system?: ShellContext['system'];
+  /** True once the presenter has asked to step. Until then, free play has no Next or Back button. */
+  readonly isStepping: boolean;
   /** True once the presenter view has announced the next suggestion. Another key press performs it. */
   readonly isSuggestionAnnounced: boolean;
   /** The suggestions already performed, so that a suggestion that had no effect is not offered again. */
@@ -29,12 +32,17 @@ interface PresenterState {
 }
 
 const INITIAL_STATE: PresenterState = {
+  isStepping: false,
   isSuggestionAnnounced: false,
   followedSuggestions: [],
   previousLatency: null,
 };
 
 export const presenterStore = createStore<PresenterState>(() => INITIAL_STATE);
+
+/** Returns true if the user plays freely in the playground, with no script to step through. */
+export const isFreePlay = (state: State): boolean =>
+  state.guided === null && currentPlayground(state) !== null;
 
 const nameOf = (suggestion: Suggestion, { run }: State): string =>
   `${suggestion.kind} ${'client' in suggestion ? suggestion.client : ''} ${run.interventions.length}`;
@@ -121,7 +129,7 @@ export function advancePresentation(shell: PresenterShell): void {
     return;
   }
   if (inOpening(state)) return presenterStore.setState({ isSuggestionAnnounced: true });
-  presenterStore.setState({ previousLatency: null });
+  presenterStore.setState({ isStepping: true, previousLatency: null });
   // Pause at each step, so that its caption can be read.
   actions.play(false);
   if (isEndless(state)) presenterStore.setState({ isSuggestionAnnounced: true });

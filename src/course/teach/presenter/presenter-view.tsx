@@ -13,6 +13,7 @@ import {
 } from '../../../ui/wording/time-kit.ts';
 import type { TimelineCatalogues } from '../../../ui/wording/time-kit.ts';
 import {
+  isFreePlay,
   presenterStore,
   latencyComparisonOf,
   stepPresentationBack,
@@ -23,12 +24,16 @@ import { suggestionText } from './suggestions.ts';
 import { useSteppedToEventText } from '../../../ui/time-line/axis/use-step-text.ts';
 import { inOpening, isScriptOver } from '../../../app/player/guided.ts';
 
+export { SteppingButton } from './stepping-button.tsx';
+
 export function PresenterView() {
   const shell = useShell();
   const words = useMessages();
   const text = useLazy(loadPresenterMessages);
   const catalogues = useLazy(loadTimelineCatalogues);
   const free = !useApp(inOpening);
+  const isStepping = useStore(presenterStore, (state) => state.isStepping);
+  const showsSteps = !useApp(isFreePlay) || isStepping;
   const { system } = shell;
   useEffect(() => presenterStore.setState({ system }), [system]);
   return (
@@ -38,14 +43,16 @@ export function PresenterView() {
       {text && (
         <>
           {/* Phones have no keyboard or presentation remote, so show a Back button. */}
-          <button
-            type="button"
-            className="tool room-tool only-phone"
-            onClick={() => stepPresentationBack(shell)}
-          >
-            <ToolIcon kind="undo" />
-            <span>{words.buttons.back}</span>
-          </button>
+          {showsSteps && (
+            <button
+              type="button"
+              className="tool room-tool room-back only-phone"
+              onClick={() => stepPresentationBack(shell)}
+            >
+              <ToolIcon kind="undo" />
+              <span>{words.buttons.back}</span>
+            </button>
+          )}
           <button
             type="button"
             className="tool room-tool room-leave"
@@ -61,7 +68,7 @@ export function PresenterView() {
        * Hide this button during the opening (the first-visit introduction), which has its own Next
        * button.
        */}
-      {free && text && (
+      {free && showsSteps && text && (
         <button
           type="button"
           className="button room-next"

@@ -23,6 +23,8 @@ interface PopupOptions {
 /** The open popups, from outermost to innermost. */
 const openPopups: RefObject<HTMLElement | null>[] = [];
 
+export const hasOpenPopup = (): boolean => openPopups.length > 0;
+
 function focus(element: Element | null | undefined): void {
   if (element instanceof HTMLElement || element instanceof SVGElement)
     element.focus({ preventScroll: true });

@@ -1,4 +1,4 @@
-import { formatSimTime } from '../format.ts';
+import { formatSimTime, rupees } from '../format.ts';
 
 /** Ends an error message with the suggestion `suggestedValue`, or with a full stop if that is ''. */
 const isIt = ({ suggestedValue }: { readonly suggestedValue: string }): string =>
@@ -273,6 +273,10 @@ export const en = {
     p.otherWarningCount === '0'
       ? `${p.firstWarning} “${p.editorLabel}” marks the field.`
       : `${p.firstWarning} “${p.editorLabel}” marks it, and ${p.otherWarningCount} more like it.`,
+  newWallet: (p: { balance: number }) =>
+    `A new run has started, with ${rupees(p.balance)} in the wallet.`,
+  otherWallet: (p: { balance: number }) =>
+    `The run was replayed from ${rupees(p.balance)}, so a payment may end differently.`,
   putAside: 'Your earlier run is saved under “My work”.',
   tooManyInterventions: (p: { interventions: string }) =>
     `That was not done: a run holds at most ${p.interventions} faults and requests. Undo some, or start again.`,

@@ -1,4 +1,4 @@
-import { formatSimTime } from '../format.ts';
+import { formatSimTime, rupees } from '../format.ts';
 import type { ProblemMessages } from './en.ts';
 
 const isIt = ({ suggestedValue }: { readonly suggestedValue: string }): string =>
@@ -238,6 +238,9 @@ export const hiLatn: ProblemMessages = {
     p.otherWarningCount === '0'
       ? `${p.firstWarning} “${p.editorLabel}” mein yeh field dikhega.`
       : `${p.firstWarning} “${p.editorLabel}” mein yeh dikhega; aise aur fields: ${p.otherWarningCount}.`,
+  newWallet: (p) => `Naya run shuru hua hai, wallet mein ${rupees(p.balance)} hain.`,
+  otherWallet: (p) =>
+    `Run ${rupees(p.balance)} se dobara chala hai, isliye kisi payment ka nateeja badal sakta hai.`,
   putAside: 'Aapka pichhla run “Mera kaam” mein hai.',
   tooManyInterventions: (p) =>
     `Yeh nahi hua: ek run mein zyada se zyada ${p.interventions} faults aur requests aate hain. Kuch undo kijiye, ya phir se shuru kijiye.`,

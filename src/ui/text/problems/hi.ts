@@ -1,4 +1,4 @@
-import { formatSimTime } from '../format.ts';
+import { formatSimTime, rupees } from '../format.ts';
 import type { ProblemMessages } from './en.ts';
 
 const isIt = ({ suggestedValue }: { readonly suggestedValue: string }): string =>
@@ -226,6 +226,8 @@ export const hi: ProblemMessages = {
     p.otherWarningCount === '0'
       ? `${p.firstWarning} “${p.editorLabel}” में यह फ़ील्ड दिखेगी।`
       : `${p.firstWarning} “${p.editorLabel}” में यह दिखेगी; ऐसी और फ़ील्ड: ${p.otherWarningCount}।`,
+  newWallet: (p) => `नया रन शुरू हुआ है, वॉलेट में ${rupees(p.balance)} हैं।`,
+  otherWallet: (p) => `रन ${rupees(p.balance)} से दोबारा चला है, इसलिए किसी पेमेंट का नतीजा बदल सकता है।`,
   putAside: 'आपका पिछला रन “मेरा काम” में है।',
   tooManyInterventions: (p) =>
     `यह नहीं हुआ: एक रन में ज़्यादा से ज़्यादा ${p.interventions} ख़राबियाँ और रिक्वेस्ट आती हैं। कुछ को Undo कीजिए, या फिर से शुरू कीजिए।`,

@@ -5,6 +5,7 @@ import type { ValueNounsEn } from '../../../../ui/text/datatypes/en.ts';
 
 const presenterMessages = (nouns: ValueNounsEn) => ({
   leave: 'Stop presenting',
+  stepping: 'Step with Next',
   again: 'Started again.',
   begins: 'It begins here.',
   next: {

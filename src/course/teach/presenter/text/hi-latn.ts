@@ -6,6 +6,7 @@ import type { ValueNounsHi } from '../../../../ui/text/datatypes/hi.ts';
 
 const presenterMessages = (nouns: ValueNounsHi): PresenterMessages => ({
   leave: 'Bahar',
+  stepping: 'Ek-ek step chalaiye',
   again: 'Phir se shuru.',
   begins: 'Shuruaat yahin se hai.',
   next: {

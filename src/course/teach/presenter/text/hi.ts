@@ -6,6 +6,7 @@ import type { ValueNounsHi } from '../../../../ui/text/datatypes/hi.ts';
 
 const presenterMessages = (nouns: ValueNounsHi): PresenterMessages => ({
   leave: 'बाहर',
+  stepping: 'एक-एक स्टेप चलाइए',
   again: 'फिर से शुरू।',
   begins: 'शुरुआत यहीं से है।',
   next: {

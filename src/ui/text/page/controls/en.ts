@@ -20,11 +20,11 @@ export const en = {
   },
   traffic: {
     label: 'Traffic',
-    off: 'Off',
+    off: 'Nobody else',
     relatives: 'Relatives check',
-    light: 'Light',
-    heavy: 'Heavy',
-    /** Shown instead of "Off" as the traffic level if the scenario's scripted clients still send requests. */
+    light: 'Strangers pay',
+    heavy: 'A crowd pays',
+    /** Shown instead of `off` as the traffic level if the scenario's scripted clients still send requests. */
     scripted: 'Scripted',
     clients: (p: { clientCount: number }) => `${p.clientCount} background clients`,
   },

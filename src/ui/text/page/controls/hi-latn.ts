@@ -21,10 +21,10 @@ export const hiLatn: ControlMessages = {
   },
   traffic: {
     label: 'Traffic',
-    off: 'Band',
+    off: 'Aur koi nahi',
     relatives: 'Rishtedaar balance dekhein',
-    light: 'Halka',
-    heavy: 'Bhaari',
+    light: 'Ajnabi pay karein',
+    heavy: 'Bheed pay kare',
     scripted: 'Scripted',
     clients: (p) => `${p.clientCount} background clients`,
   },

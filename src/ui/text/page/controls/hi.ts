@@ -21,10 +21,10 @@ export const hi: ControlMessages = {
   },
   traffic: {
     label: 'ट्रैफ़िक',
-    off: 'बंद',
+    off: 'और कोई नहीं',
     relatives: 'रिश्तेदार बैलेंस देखें',
-    light: 'हल्का',
-    heavy: 'भारी',
+    light: 'अजनबी पेमेंट करें',
+    heavy: 'भीड़ पेमेंट करे',
     scripted: 'स्क्रिप्ट',
     clients: (p) => `${p.clientCount} बैकग्राउंड क्लाइंट`,
   },

@@ -46,8 +46,8 @@ export const en = {
     settledNothingLost: (p: { finalBalance: number }) =>
       `The replicas settle on ${rupees(p.finalBalance)}. Nothing that was confirmed got lost.`,
     end: 'In a network partition you can have every answer right (CP), or every request answered (AP).',
-    customersArrive: (p: { size: number; balance: number }) =>
-      `${p.size} more customers now share this wallet, so it starts again with ${rupees(p.balance)}.`,
+    relativesArrive: (p: { size: number; balance: number }) =>
+      `${p.size} relatives now keep checking the wallet. It starts again with ${rupees(p.balance)}.`,
     endNot: 'Not both. That is CAP.',
     letters: [
       { term: 'Consistency', gloss: 'linearizable, as if there were one copy' },
@@ -92,7 +92,7 @@ export const en = {
   doors: {
     present: 'Show it to a room',
     learn: 'Learn it step by step',
-    free: 'Open the playground',
+    free: 'Try it with 15 relatives',
     cap: 'Read the essay',
   },
 };

@@ -37,8 +37,8 @@ export const hiLatn: OpeningMessages = {
     settledNothingLost: (p) =>
       `Ab har replica mein ${rupees(p.finalBalance)} hain. Jo confirm hua tha, woh sab bacha hai.`,
     end: 'Network partition mein ya toh har jawab sahi hoga (CP), ya har request ka jawab milega (AP).',
-    customersArrive: (p) =>
-      `Ab ${p.size} aur customers isi wallet se pay karte hain, isliye yeh ${rupees(p.balance)} se dobara shuru hota hai.`,
+    relativesArrive: (p) =>
+      `Ab ${p.size} rishtedaar balance dekhte rahenge. Wallet phir ${rupees(p.balance)} se shuru hai.`,
     endNot: 'Dono saath nahi. Yahi CAP hai.',
     letters: [
       { term: 'Consistency', gloss: 'linearizable, jaise ek hi copy ho' },
@@ -81,7 +81,7 @@ export const hiLatn: OpeningMessages = {
   doors: {
     present: 'Projector par dikhaiye',
     learn: 'Step by step seekhiye',
-    free: 'Playground kholiye',
+    free: '15 rishtedaaron ke saath khud aazmaiye',
     cap: 'Lekh padhiye',
   },
 };

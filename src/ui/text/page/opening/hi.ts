@@ -36,8 +36,8 @@ export const hi: OpeningMessages = {
     settledNothingLost: (p) =>
       `अब हर replica में ${rupees(p.finalBalance)} हैं। जो कन्फ़र्म हुआ था, वह सब बचा है।`,
     end: 'Network partition में या तो हर जवाब सही होगा (CP), या हर रिक्वेस्ट का जवाब मिलेगा (AP)।',
-    customersArrive: (p) =>
-      `अब ${p.size} और ग्राहक इसी वॉलेट से पेमेंट करते हैं, इसलिए यह ${rupees(p.balance)} से दोबारा शुरू होता है।`,
+    relativesArrive: (p) =>
+      `अब ${p.size} रिश्तेदार बैलेंस देखते रहेंगे। वॉलेट फिर ${rupees(p.balance)} से शुरू है।`,
     endNot: 'दोनों साथ नहीं। यही CAP है।',
     letters: [
       { term: 'Consistency', gloss: 'linearizable, जैसे एक ही कॉपी हो' },
@@ -80,7 +80,7 @@ export const hi: OpeningMessages = {
   doors: {
     present: 'प्रोजेक्टर पर दिखाइए',
     learn: 'स्टेप बाय स्टेप सीखिए',
-    free: 'प्लेग्राउंड खोलिए',
+    free: '15 रिश्तेदारों के साथ ख़ुद आज़माइए',
     cap: 'लेख पढ़िए',
   },
 };
