@@ -47,6 +47,11 @@ export interface ReplicaSnapshot {
 
 /** A set of hosts that no cut separates. Without a partition, the snapshot has one side. */
 export interface SideSnapshot {
+  /**
+   * The side's id, such as 'south' or 'worli+bkc'. In ui/wording/sides.ts, `sideTitle` gives its
+   * display name, and `sideName(words, scenario, [sideId(scenario, side)], 'sentence')` gives the
+   * same name for use within a sentence.
+   */
   readonly name: string;
   readonly hosts: readonly string[];
   /** The number of this side's replicas that are neither crashed nor paused. */

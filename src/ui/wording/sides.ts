@@ -3,7 +3,7 @@
  * direction.
  */
 
-import { partitionSidesOf, isMajority } from '../../engine/internal.ts';
+import { partitionSidesOf } from '../../engine/internal.ts';
 import type { Scenario, HostSide } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
 import { list } from '../text/format.ts';
@@ -43,24 +43,23 @@ function sitesOfSide(scenario: Scenario, id: string): string[] | undefined {
   return hosts.length > 0 ? [...new Set(hosts.map(({ site }) => site))] : undefined;
 }
 
-/** A partition side's title lists at most this many places. With more, it shows the first place and "+N". */
-const MAX_NAMES = 5;
-
 type HostedSide = Pick<HostSide, 'name' | 'hosts'>;
 
 /**
- * Returns the id from which to derive the display name of a partition's side. For a side with only
- * one site, this is the site's id. The side's own id may be a compass direction such as "north",
- * which would make it sound larger than it is.
+ * Returns the id from which to derive the display name of a partition's side. The side's own id may
+ * be a compass direction such as "north". That would mislead if the side has only one site, or
+ * reaches into the other half of the map. The result then lists the side's sites, joined by '+'.
  */
-export function sideId({ hosts, cuts }: Scenario, side: HostedSide): string {
+export function sideId(scenario: Scenario, side: HostedSide): string {
+  const { hosts, cuts } = scenario;
   const listed = cuts
     .flatMap(({ groups }) => groups)
     .find((group) => group.name === side.name && group.hosts.join() === side.hosts.join())?.sites;
   const sites = new Set(
     listed ?? hosts.filter(({ id }) => side.hosts.includes(id)).map(({ site }) => site),
   );
-  return COMPASS_DIRECTIONS.includes(side.name) && sites.size === 1 ? [...sites][0]! : side.name;
+  const isMisleading = sites.size === 1 || (!hasCities(scenario) && crossesMiddle(scenario, side));
+  return COMPASS_DIRECTIONS.includes(side.name) && isMisleading ? [...sites].join('+') : side.name;
 }
 
 /** Names partition sides by their places. A split city shows its share of hosts, e.g. "Mumbai (1/3)". */
@@ -84,7 +83,6 @@ export function sideName(
       return here.length === machines.length ? name : `${name} (${here.length}/${machines.length})`;
     });
   });
-  if (within === 'title' && names.length > MAX_NAMES) return `${names[0]} +${names.length - 1}`;
   return list(names, words.and);
 }
 
@@ -112,19 +110,6 @@ export function sideTitle(words: Messages, scenario: Scenario, side: HostedSide)
   if (titles.get(scenario)?.words !== words) titles.set(scenario, { words, bySide: new Map() });
   const { bySide } = titles.get(scenario)!;
   const key = `${side.name} ${side.hosts.join()}`;
-  if (!bySide.has(key)) bySide.set(key, titleOf(words, scenario, side));
+  if (!bySide.has(key)) bySide.set(key, sideName(words, scenario, [sideId(scenario, side)]));
   return bySide.get(key)!;
-}
-
-/**
- * Returns the label of one side of a partition. Unless the map groups its hosts into cities, the
- * majority side is called "The rest" when its own name would be too long or misleading.
- */
-function titleOf(words: Messages, scenario: Scenario, side: HostedSide): string {
-  const isRest =
-    !hasCities(scenario) &&
-    isMajority(side.hosts.length, scenario.hosts.length) &&
-    (side.name.split('+').length > 2 ||
-      (!isAcrossIndia(scenario) && crossesMiddle(scenario, side)));
-  return isRest ? words.map.rest : sideName(words, scenario, [sideId(scenario, side)]);
 }

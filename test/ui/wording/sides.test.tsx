@@ -17,15 +17,22 @@ describe('the sides of a partition, as labelled in the UI', () => {
     ]);
   });
 
-  it('a majority of three or more places that has no name is the rest', () => {
+  it('a side that has no name is called by its places', () => {
     const cut = mumbai.cuts.slice(1).flatMap(({ fibres }) => fibres);
-    expect(called(mumbai, cut).toSorted()).toEqual(['Andheri', 'Navi Mumbai', 'The rest']);
+    expect(called(mumbai, cut).toSorted()).toEqual([
+      'Andheri',
+      'Nariman Point, Worli and BKC',
+      'Navi Mumbai',
+    ]);
   });
 
   it('each side is named by its actual compass direction, regardless of the names in the scenario', () => {
     // This predefined cut isolates one site, which keeps its own name. The other side has BKC, which is not in the south.
     const cut = mumbai.cuts.find(({ id }) => id === 'western-suburbs')!;
-    expect(called(mumbai, cut.fibres).toSorted()).toEqual(['Andheri', 'The rest']);
+    expect(called(mumbai, cut.fibres).toSorted()).toEqual([
+      'Andheri',
+      'Nariman Point, Worli, BKC and Vashi',
+    ]);
     expect(called(mumbai, mumbai.cuts[0]!.fibres).toSorted()).toEqual(['North', 'South']);
     // A side with no clear compass direction is named after its sites instead. Here that is the central site, BKC.
     const odd = { ...cut, groups: [{ name: 'west', hosts: ['bkc'] }] };

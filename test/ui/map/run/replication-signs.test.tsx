@@ -130,10 +130,10 @@ test('when a service with follower reads is partitioned, the caption says that l
     expect(currentCaption(words, state).main).toContain('local read stale');
 });
 
-test('a partition side with many sites is named by its first site and a count of the rest', () => {
+test('a partition side with many sites is named by all of them', () => {
   const { groups } = pageAfter(cut('goa-mumbai')).state.summary;
   expect(groups.map(({ name }) => sideName(en, edgeScenario, [name]))).toEqual([
     expect.stringMatching(/^goa$/i),
-    expect.stringMatching(/^ahmedabad \+6$/i),
+    'Ahmedabad, Lucknow, Chennai, Mumbai, Delhi, Bengaluru and Hyderabad',
   ]);
 });

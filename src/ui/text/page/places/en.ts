@@ -170,7 +170,6 @@ export const en = {
     preVotes: 'pre-votes',
     ballot: (p: { place: string; text: string; have: number; need: number }) =>
       `${p.place} has ${p.have} of the ${p.need} ${p.text} that it needs`,
-    rest: 'The rest',
     cannotConfirm: 'cannot confirm',
     term: (p: { term: number }) => `term ${p.term}`,
     leaderIn: (p: { term: number }) => `leader, term ${p.term}`,

@@ -100,7 +100,6 @@ export const hiLatn: PlaceMessages = {
     votes: 'votes',
     preVotes: 'pre-votes',
     ballot: (p) => `${p.place} ko ${p.need} ${p.text} chahiye, ${p.have} mil chuke hain`,
-    rest: 'Baaki sab',
     cannotConfirm: 'confirm nahi kar sakta',
     term: (p) => `term ${p.term}`,
     leaderIn: (p) => `leader, term ${p.term}`,

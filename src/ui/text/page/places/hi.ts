@@ -171,7 +171,6 @@ export const hi: PlaceMessages = {
     votes: 'वोट',
     preVotes: 'प्री-वोट',
     ballot: (p) => `${p.place} को ${p.need} ${p.text} चाहिए, ${p.have} मिल चुके हैं`,
-    rest: 'बाक़ी सब',
     cannotConfirm: 'कन्फ़र्म नहीं कर सकता',
     term: (p) => `term ${p.term}`,
     leaderIn: (p) => `leader, term ${p.term}`,
