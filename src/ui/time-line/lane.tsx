@@ -1,21 +1,18 @@
 import { greatest, sum } from 'd3-array';
 import { useRef } from 'react';
-import type { Micros, SideLane } from '../../engine/internal.ts';
+import type { Micros } from '../../engine/internal.ts';
 import { list, formatWholeSeconds } from '../text/format.ts';
 import { personInitial, personName } from '../text/names.ts';
 import { useMeasured, widthAndFontSize } from '../kit/use-measured.ts';
 import { textWidth } from '../map/render/text-width.ts';
-import { laneName } from '../wording/live.ts';
-import type { Metrics } from '../../worker/shared/metrics.ts';
 import type { TimeLineDrawingProps } from './drawing-props.ts';
 import { shiftMarksApart, widestFreePart } from './marks.ts';
 import type { PixelExtent } from './marks.ts';
-import { computeLaneDrawing, timeLineResolution } from './stretches.ts';
-import type { LaneDrawing, OutcomeStretch } from './stretches.ts';
+import { computeLaneDrawing, edgesOf, timeLineResolution } from './stretches.ts';
+import type { LaneDrawing } from './stretches.ts';
 import { stretchLabel } from './wording.ts';
 import type { TimeLineWording } from './wording.ts';
 
-const SIGNS: Partial<Record<OutcomeStretch['kind'], string>> = { refused: '×', agreed: '=' };
 /**
  * A lane is divided into stretches, which are periods with the same outcome. Only this many of the
  * latest stretches are described to screen readers.
@@ -24,11 +21,8 @@ const SPOKEN_STRETCHES = 6;
 /** The lane's size until it has been measured. */
 const ASSUMED_SIZE = { width: 800, fontSizePx: 14 };
 /** Requests or lost writes that are closer together than this share one mark. */
-const MARK_DISTANCE_EM = 2.5;
+const MARK_DISTANCE_EM = 1.5;
 const MARK_PADDING_EM = 0.5;
-
-const edgesOf = ({ live }: Metrics): Micros[] =>
-  live.bands.flatMap(({ window }) => [window.since, window.until ?? Infinity]);
 
 const lostText = ({ words }: TimeLineWording, count: number): string =>
   words.outcomes.count.lostWrite({ count });
@@ -41,8 +35,8 @@ interface Mark extends PixelExtent {
 }
 
 /**
- * Returns the marks for lost writes and for the user's requests, at their ideal positions. They may
- * still overlap.
+ * Returns the marks for lost writes and for the user's requests, in time order and at their ideal
+ * positions. They may still overlap.
  */
 function marksOf(
   wording: TimeLineWording,
@@ -51,20 +45,18 @@ function marksOf(
   fontSizePx: number,
 ): Mark[] {
   const { words, labels, scenario } = wording;
-  const extentOf = (text: string, at: Micros, endsThere = false): PixelExtent => {
-    const width = textWidth(text, fontSizePx) + MARK_PADDING_EM * fontSizePx;
-    const right = pixelOf(at) + (endsThere ? -2 : width / 2);
-    return { left: right - width, right };
+  // A mark's first letter stands at the mark's time, so that a wide mark does not reach into the past.
+  const extentOf = (text: string, at: Micros): PixelExtent => {
+    const left = pixelOf(at) - MARK_PADDING_EM * fontSizePx;
+    return { left, right: left + textWidth(text, fontSizePx) + MARK_PADDING_EM * fontSizePx };
   };
-  // Marks for individual lost writes are often close together, so at most one of them
-  // (`onlyLabelled`) gets the word "lost". The others show only their counts. All the counts add up
-  // to the meter's total of lost writes.
-  const onlyLabelled = losses.some(({ endsStretch }) => endsStretch) ? undefined : losses.at(-1);
+  // Marks for lost writes are often close together, so only the last of them gets the word "lost".
+  // The others show only their counts. All the counts add up to the total of lost writes.
   const lossMarks = losses.map((loss): Mark => {
-    const { at, count, endsStretch } = loss;
-    const text = endsStretch || loss === onlyLabelled ? labels.lost(loss) : String(count);
+    const { at, count } = loss;
+    const text = loss === losses.at(-1) ? labels.lost(loss) : String(count);
     const title = lostText(wording, count);
-    return { className: 'run-loss', at, text, title, ...extentOf(text, at, endsStretch) };
+    return { className: 'run-loss', at, text, title, ...extentOf(text, at) };
   });
   const requestMarks = ownRequests.map(({ at, clients }): Mark => {
     const ids = clients.map((client) => scenario.clients[client]!.id);
@@ -73,10 +65,10 @@ function marksOf(
     const title = labels.ownRequest({ names: list(names, words.and) });
     return { className: 'run-request', at, text, title, ...extentOf(text, at) };
   });
-  return [...lossMarks, ...requestMarks];
+  return [...requestMarks, ...lossMarks].sort((first, second) => first.at - second.at);
 }
 
-function spokenText(wording: TimeLineWording, lane: SideLane, drawing: LaneDrawing): string {
+function spokenText(wording: TimeLineWording, side: string, drawing: LaneDrawing): string {
   const { labels } = wording;
   const spoken = drawing.stretches
     .map((stretch) => ({ from: stretch.from, label: stretchLabel(wording, stretch) }))
@@ -85,36 +77,36 @@ function spokenText(wording: TimeLineWording, lane: SideLane, drawing: LaneDrawi
     .map(({ label, from }) => labels.stretch({ outcome: label, from: formatWholeSeconds(from) }));
   const lostCount = sum(drawing.losses, ({ count }) => count);
   if (lostCount > 0) spoken.push(lostText(wording, lostCount));
-  const side = laneName(wording, lane);
   return labels.lane({ side, stretches: spoken.join(', ') || labels.noRequests });
 }
 
 /**
- * Draws one lane of the time line: the outcomes of the requests on one side of a partition, since
- * the start of the run.
+ * Draws one lane of the time line: the outcomes of the requests on one side of a partition, or on
+ * all sides together, since the start of the run.
  */
 export function TimeLineLane({
   wording,
   drawn,
   scale,
-  lane,
-}: TimeLineDrawingProps & { readonly lane: SideLane }) {
+  name,
+  laneIds,
+}: TimeLineDrawingProps & { readonly name: string; readonly laneIds: readonly number[] }) {
   const element = useRef<HTMLDivElement>(null);
   const { width, fontSizePx } = useMeasured(element, widthAndFontSize, ASSUMED_SIZE);
   const percentOf = (time: Micros): number => scale.x(Math.min(time, drawn.time));
   const pixelOf = (time: Micros): number => (percentOf(time) * width) / 100;
 
-  const edges = edgesOf(drawn);
+  const faults = drawn.live.bands.map(({ window }) => window);
   const markDistance = (scale.span * MARK_DISTANCE_EM * fontSizePx) / width;
   const drawing = computeLaneDrawing(
     drawn.series,
-    lane.id,
-    edges,
+    laneIds,
+    faults,
     timeLineResolution(scale.span),
     markDistance,
   );
   const marks = shiftMarksApart(marksOf(wording, drawing, pixelOf, fontSizePx), width);
-  const faultLines = edges.map((edge) => ({ left: pixelOf(edge), right: pixelOf(edge) }));
+  const faultLines = edgesOf(faults).map((edge) => ({ left: pixelOf(edge), right: pixelOf(edge) }));
   const stretches = drawing.stretches.map((stretch) => {
     const extent = { left: pixelOf(stretch.from), right: pixelOf(stretch.to) };
     const free = widestFreePart(extent, [...faultLines, ...marks]);
@@ -137,7 +129,7 @@ export function TimeLineLane({
       className="run-lane"
       // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role
       role="img"
-      aria-label={spokenText(wording, lane, drawing)}
+      aria-label={spokenText(wording, name, drawing)}
     >
       {stretches.map((stretch) => (
         <div
@@ -151,7 +143,7 @@ export function TimeLineLane({
             <i key={kind} data-kind={kind} style={{ flexGrow: stretch.counts[kind] }} />
           ))}
           <p style={stretch.labelInsets} aria-hidden="true">
-            {SIGNS[stretch.kind] && <b>{SIGNS[stretch.kind]}</b>}
+            {stretch.kind === 'unanswered' && <b>×</b>}
             {widestWith(stretch.label) === stretch && <span>{stretch.label}</span>}
           </p>
         </div>

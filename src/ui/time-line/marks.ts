@@ -16,8 +16,8 @@ export interface PixelExtent {
 const GAP_PX = 1;
 
 /**
- * Shifts the marks until none overlaps another. They stay within the lane if it is long enough for
- * all of them.
+ * Shifts the marks, which must be in time order, until none overlaps another. They stay within the
+ * lane if it is long enough for all of them.
  */
 export function shiftMarksApart<Mark extends PixelExtent>(
   marks: readonly Mark[],
@@ -28,23 +28,24 @@ export function shiftMarksApart<Mark extends PixelExtent>(
     left: mark.left + distance,
     right: mark.right + distance,
   });
-  // Separate the marks by shifting them to the left, because a shift to the right could put a mark
-  // after the current time. A second pass then shifts back any marks that were pushed past the
-  // start of the lane.
-  let limit = laneWidth;
-  const fromTheRight = marks
-    .toSorted((earlier, later) => later.right - earlier.right)
-    .map((mark) => {
-      const moved = movedBy(mark, Math.min(0, limit - mark.right));
-      limit = moved.left - GAP_PX;
-      return moved;
-    });
-  limit = 0;
-  return fromTheRight.toReversed().map((mark) => {
+  // Separate the marks by shifting them to the right, because a shift to the left could put a mark
+  // before its cause. A second pass then shifts back any marks that were pushed past the end of the
+  // lane.
+  let limit = 0;
+  const fromTheLeft = marks.map((mark) => {
     const moved = movedBy(mark, Math.max(0, limit - mark.left));
     limit = moved.right + GAP_PX;
     return moved;
   });
+  limit = laneWidth;
+  return fromTheLeft
+    .toReversed()
+    .map((mark) => {
+      const moved = movedBy(mark, Math.min(0, limit - mark.right));
+      limit = moved.left - GAP_PX;
+      return moved;
+    })
+    .toReversed();
 }
 
 /** Returns the widest part of `extent` that no obstacle overlaps. */

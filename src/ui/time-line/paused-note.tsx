@@ -3,7 +3,7 @@ import { useActions, useApp } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
 import { faultName } from '../wording/live.ts';
 import type { TimeLineDrawingProps } from './drawing-props.ts';
-import { floorToSecond } from './stretches.ts';
+import { floorToSecond } from './cells.ts';
 import { faultTotalsText } from './wording.ts';
 
 /**

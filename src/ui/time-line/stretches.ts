@@ -12,12 +12,14 @@
  * Every request is counted exactly once, either in a stretch or in a mark for lost writes. A
  * `right` stretch contains only correct answers.
  */
-import { group as groupBy, sum } from 'd3-array';
+import { sum } from 'd3-array';
 import { SECOND } from '../../engine/internal.ts';
-import type { ClientId, Micros, LaneOutcomes, OutcomesInSecond } from '../../engine/internal.ts';
+import type { ClientId, Micros, OutcomesInSecond } from '../../engine/internal.ts';
+import { cellsOf } from './cells.ts';
+import type { Cell } from './cells.ts';
 
 /** The outcomes that a stretch can have, from worst to best. */
-const STRETCH_KINDS = ['stale', 'refused', 'agreed', 'right'] as const;
+const STRETCH_KINDS = ['wrong', 'unanswered', 'right'] as const;
 export type StretchKind = (typeof STRETCH_KINDS)[number];
 type Counts = Readonly<Record<StretchKind, number>>;
 
@@ -33,32 +35,28 @@ export interface OutcomeStretch {
    * one listed.
    */
   readonly parts: readonly StretchKind[];
-  /** True if at least one of the stretch's anomalies is a stale read. */
-  readonly hasStaleRead: boolean;
+  /** True if most of the wrong answers were stale reads. */
+  readonly isStale: boolean;
   /** True if most of the unanswered requests were refused, and false if most timed out. */
   readonly isRefusal: boolean;
 }
 
-interface Loss {
-  readonly at: Micros;
-  readonly count: number;
-  /**
-   * True if this mark stands for all the lost writes of a `stale` stretch. It is then drawn at the
-   * end of that stretch.
-   */
-  readonly endsStretch: boolean;
-}
-
 export interface LaneDrawing {
   readonly stretches: readonly OutcomeStretch[];
-  readonly losses: readonly Loss[];
+  /** The lost writes, at the times at which they were lost. */
+  readonly losses: readonly { readonly at: Micros; readonly count: number }[];
   readonly ownRequests: readonly { readonly at: Micros; readonly clients: readonly ClientId[] }[];
 }
 
-interface TimedCell extends LaneOutcomes {
-  readonly from: Micros;
-  readonly to: Micros;
+/** The time span of a fault. `until` is null while the fault lasts. */
+interface FaultSpan {
+  readonly since: Micros;
+  readonly until: Micros | null;
 }
+
+/** Returns the times at which a fault began or ended. */
+export const edgesOf = (faults: readonly FaultSpan[]): Micros[] =>
+  faults.flatMap(({ since, until }) => (until === null ? [since] : [since, until]));
 
 /**
  * If at least this share of a stretch's requests had the worst outcome, only that outcome is drawn.
@@ -71,47 +69,29 @@ const NEARLY_ALL = 0.9;
  */
 export const timeLineResolution = (span: Micros): Micros => Math.max(3 * SECOND, span / 25);
 
-export const floorToSecond = (time: Micros): Micros => time - (time % SECOND);
-
-function countsOf(cells: readonly LaneOutcomes[]): Counts {
-  const counts = { stale: 0, refused: 0, agreed: 0, right: 0 };
-  for (const { marks } of cells) {
-    counts.stale += (marks.wrong ?? 0) + (marks.violation ?? 0);
-    counts.refused += marks.silent ?? 0;
-    counts.agreed += marks.agreed ?? 0;
-    counts.right += marks.answered ?? 0;
-  }
-  return counts;
-}
+const countsOf = (cells: readonly Cell[]): Counts => ({
+  wrong: sum(cells, (cell) => cell.wrong),
+  unanswered: sum(cells, (cell) => cell.unanswered),
+  right: sum(cells, (cell) => cell.right),
+});
 
 const kindsIn = (counts: Counts): StretchKind[] => STRETCH_KINDS.filter((kind) => counts[kind] > 0);
 
-function cellsOf(series: readonly OutcomesInSecond[], lane: number): TimedCell[] {
-  return series.flatMap(({ at, lanes }, index) => {
-    const cell = lanes[lane];
-    const to = Math.min(series[index + 1]?.at ?? Infinity, floorToSecond(at) + SECOND);
-    return cell ? { ...cell, from: at, to } : [];
-  });
-}
-
 interface Group {
   readonly kind: StretchKind;
-  readonly cells: TimedCell[];
+  readonly cells: Cell[];
 }
 
-const startOf = ({ cells }: Group): Micros => cells[0]!.from;
+const startOf = ({ cells: [first] }: Group): Micros =>
+  first!.failsFrom < first!.to ? first!.failsFrom : first!.from;
 const endOf = ({ cells }: Group): Micros => cells.at(-1)!.to;
-const isFailure = (kind: StretchKind): boolean => kind === 'stale' || kind === 'refused';
+const isFailure = (kind: StretchKind): boolean => kind !== 'right';
 
-function groupsOf(
-  cells: readonly TimedCell[],
-  edges: readonly Micros[],
-  resolution: Micros,
-): Group[] {
+function groupsOf(cells: readonly Cell[], edges: readonly Micros[], resolution: Micros): Group[] {
   const groups: Group[] = [];
   for (const cell of cells) {
-    const [kind] = kindsIn(countsOf([cell]));
-    // Skip a second that has only lost writes. It is shown as a mark instead.
+    const [kind] = kindsIn(cell);
+    // Skip a second without requests, or with only lost writes, which are shown as a mark instead.
     if (!kind) continue;
     const isNear = (group: Group): boolean => cell.from - endOf(group) < resolution;
     const joins = (group: Group): boolean => {
@@ -144,7 +124,7 @@ function groupsOf(
 function splitAtSolidPart(group: Group, edges: readonly Micros[], resolution: Micros): Group[] {
   const { kind, cells } = group;
   if (!isFailure(kind)) return [group];
-  const kinds = cells.map((cell) => kindsIn(countsOf([cell])));
+  const kinds = cells.map((cell) => kindsIn(cell));
   for (let first = 0, last = 0; first < cells.length; first = ++last) {
     while (kinds[last]?.join() === kind) last++;
     if (last === first || cells[last - 1]!.to - cells[first]!.from < resolution) continue;
@@ -163,7 +143,7 @@ function splitAtSolidPart(group: Group, edges: readonly Micros[], resolution: Mi
  * Returns the outcomes to draw for a stretch, worst first. The first and last seconds are ignored
  * when computing the shares, because the outcome changed during them.
  */
-function partsOf(cells: readonly TimedCell[]): StretchKind[] {
+function partsOf(cells: readonly Cell[]): StretchKind[] {
   const hasInterior = cells.length > 2;
   const [worst] = kindsIn(countsOf(cells));
   const counts = countsOf(hasInterior ? cells.slice(1, -1) : cells);
@@ -185,79 +165,58 @@ function stretchOf(group: Group, next: Group | undefined, resolution: Micros): O
     kind: kindsIn(counts)[0]!,
     counts,
     parts: partsOf(cells),
-    hasStaleRead: cells.some(({ marks }) => marks.wrong),
-    isRefusal: 2 * refusals >= counts.refused,
+    isStale: 2 * sum(cells, (cell) => cell.staleReads) >= counts.wrong,
+    isRefusal: 2 * refusals >= counts.unanswered,
   };
 }
 
 /**
- * Groups the cells that are close enough to share a mark. The mark is placed at the middle of the
- * group's first cell.
+ * Groups the events that are close enough to share a mark, and have no fault or repair between them.
  */
-function clustersOf(cells: readonly TimedCell[], resolution: Micros) {
-  const clusters: { readonly at: Micros; readonly cells: TimedCell[] }[] = [];
-  for (const cell of cells) {
-    const at = (cell.from + cell.to) / 2;
+function clustersOf<Event extends { readonly at: Micros }>(
+  events: readonly Event[],
+  edges: readonly Micros[],
+  distance: Micros,
+): [Event, ...Event[]][] {
+  const clusters: [Event, ...Event[]][] = [];
+  for (const event of events.toSorted((first, second) => first.at - second.at)) {
     const last = clusters.at(-1);
-    if (last && at - last.at < resolution) last.cells.push(cell);
-    else clusters.push({ at, cells: [cell] });
+    const since = last?.[0].at ?? -Infinity;
+    const isAcrossEdge = edges.some((edge) => since < edge && edge <= event.at);
+    if (last && event.at - since < distance && !isAcrossEdge) last.push(event);
+    else clusters.push([event]);
   }
   return clusters;
 }
 
-const lostIn = (cells: readonly TimedCell[]): number => sum(cells, ({ marks }) => marks.lost);
-
 /**
- * Returns the marks for lost writes. All lost writes in a long stale stretch share one mark, at the
- * end of the stretch. A partition loses many writes, and separate marks for them would hide the
- * stretch's label.
- */
-function lossesOf(
-  cells: readonly TimedCell[],
-  stretches: readonly OutcomeStretch[],
-  resolution: Micros,
-) {
-  const stale = stretches.filter(
-    ({ parts, from, to }) => parts.join() === 'stale' && to - from >= resolution,
-  );
-  const byStretch = groupBy(
-    cells.filter(({ marks }) => marks.lost),
-    (cell) => stale.find(({ from, to }) => from <= cell.from && cell.from < to),
-  );
-  return [...byStretch].flatMap(([stretch, lost]): Loss[] =>
-    stretch
-      ? [{ at: stretch.to, count: lostIn(lost), endsStretch: true }]
-      : clustersOf(lost, resolution).map((cluster) => ({
-          at: cluster.at,
-          count: lostIn(cluster.cells),
-          endsStretch: false,
-        })),
-  );
-}
-
-/**
- * Computes the stretches and marks of one lane. `edges` are the times at which a fault began or
- * ended. `markDistance` is the width of a mark in simulated time, which can exceed `resolution` on
- * a narrow screen.
+ * Computes the stretches and marks of one row, which shows the lanes `laneIds` together.
+ * `markDistance` is the width of a mark in simulated time.
  */
 export function computeLaneDrawing(
   series: readonly OutcomesInSecond[],
-  lane: number,
-  edges: readonly Micros[],
+  laneIds: readonly number[],
+  faults: readonly FaultSpan[],
   resolution: Micros,
   markDistance = resolution,
 ): LaneDrawing {
-  const cells = cellsOf(series, lane);
-  const groups = groupsOf(cells, edges, resolution);
-  const stretches = groups.map((group, index) => stretchOf(group, groups[index + 1], resolution));
-  const withOwnRequests = cells.filter(({ own }) => own.length > 0);
-  const markResolution = Math.max(resolution, markDistance);
+  const edges = edgesOf(faults);
+  const faultStarts = faults.map(({ since }) => since);
+  const groups = groupsOf(cellsOf(series, laneIds, faultStarts), edges, resolution);
+  const outcomes = series.flatMap(({ lanes }) => laneIds.flatMap((id) => lanes[id] ?? []));
+  const losses = outcomes.flatMap(({ marks, lostAt }) =>
+    marks.lost ? { at: lostAt!, count: marks.lost } : [],
+  );
+  const requests = outcomes.flatMap(({ own }) => own);
   return {
-    stretches,
-    losses: lossesOf(cells, stretches, markResolution),
-    ownRequests: clustersOf(withOwnRequests, markResolution).map((cluster) => ({
-      at: cluster.at,
-      clients: [...new Set(cluster.cells.flatMap(({ own }) => own))],
+    stretches: groups.map((group, index) => stretchOf(group, groups[index + 1], resolution)),
+    losses: clustersOf(losses, edges, Math.max(resolution, markDistance)).map((cluster) => ({
+      at: cluster[0].at,
+      count: sum(cluster, ({ count }) => count),
+    })),
+    ownRequests: clustersOf(requests, edges, markDistance).map((cluster) => ({
+      at: cluster[0].at,
+      clients: [...new Set(cluster.map(({ client }) => client))],
     })),
   };
 }

@@ -1,10 +1,11 @@
 /**
  * The time line of the whole run. It shows the faults and a draggable playhead. For each side of a
- * partition, it has a lane (a row) that shows the outcomes of that side's requests.
+ * partition, it has a lane (a row) that shows the outcomes of that side's requests. On a phone
+ * and in presenter view, one lane shows all sides together, which leaves more room for the map.
  */
 import { memo, useMemo, useState } from 'react';
 import type { PointerEvent } from 'react';
-import { useActions, useApp, useMessages } from '../kit/context.ts';
+import { useActions, useApp, useMessages, useScreen } from '../kit/context.ts';
 import { useLazy } from '../kit/lazy.ts';
 import { useBreakpoint } from '../kit/use-breakpoint.ts';
 import { linearTimelineScale, timelineSpan } from './axis/scale.ts';
@@ -16,7 +17,7 @@ import { FaultMarks } from './fault-marks.tsx';
 import { TimeLineLane } from './lane.tsx';
 import { PausedNote } from './paused-note.tsx';
 import { useTimeLineMetrics } from './use-drawn-run.ts';
-import { loadTimeLineCatalogues, shortLaneName } from './wording.ts';
+import { loadTimeLineCatalogues } from './wording.ts';
 import type { TimeLineWording } from './wording.ts';
 import './axis/timeline.css';
 import './time-line.css';
@@ -78,6 +79,8 @@ function LoadedTimeLine(props: Required<TimeLineProps> & { readonly wording: Tim
     setPressedLane(lanes.findIndex((lane) => clientY <= lane.getBoundingClientRect().bottom));
   };
   const hasLanes = variant !== 'shared';
+  const isPresenterView = useScreen((screen) => screen.isPresenterView);
+  const isMerged = hasLanes && variant !== 'picture' && (isCompact || isPresenterView);
   return (
     // These handlers only observe events of the slider inside, so this element needs no role of its
     // own.
@@ -85,12 +88,18 @@ function LoadedTimeLine(props: Required<TimeLineProps> & { readonly wording: Tim
     <div
       className="run-line"
       data-variant={variant}
-      data-lanes={hasLanes ? drawn.live.lanes.length : 0}
+      data-lanes={isMerged ? 'merged' : hasLanes ? drawn.live.lanes.length : 0}
       onPointerDownCapture={notePressedLane}
       onKeyDownCapture={() => setPressedLane(pressedLane ?? -1)}
     >
       {variant !== 'run' && <Clock />}
-      <Drawing wording={wording} drawn={drawn} scale={scale} hasLanes={hasLanes} />
+      <Drawing
+        wording={wording}
+        drawn={drawn}
+        scale={scale}
+        hasLanes={hasLanes}
+        isMerged={isMerged}
+      />
       {variant !== 'picture' && (
         <TimeSlider
           className="run-slider"
@@ -110,26 +119,31 @@ function LoadedTimeLine(props: Required<TimeLineProps> & { readonly wording: Tim
 }
 
 const Drawing = memo(function Drawing(
-  props: TimeLineDrawingProps & { readonly hasLanes: boolean },
+  props: TimeLineDrawingProps & { readonly hasLanes: boolean; readonly isMerged: boolean },
 ) {
-  const { wording, drawn, scale, hasLanes } = props;
+  const { wording, drawn, scale, hasLanes, isMerged } = props;
   const lanes = hasLanes ? drawn.live.lanes : [];
+  const rows = isMerged
+    ? [{ name: wording.text.timeLine.everyone, laneIds: lanes.map(({ id }) => id) }]
+    : lanes.map((lane) => ({ name: laneName(wording, lane), laneIds: [lane.id] }));
   return (
     <>
-      <div className="run-names" aria-hidden="true">
-        {lanes.map((lane) => (
-          <b
-            key={lane.id}
-            style={lane.sides.length > 0 ? { color: laneColour(drawn, lane) } : undefined}
-            title={laneName(wording, lane)}
-          >
-            {shortLaneName(wording, lane)}
-          </b>
-        ))}
-      </div>
+      {!isMerged && (
+        <div className="run-names" aria-hidden="true">
+          {lanes.map((lane, index) => (
+            <b
+              key={lane.id}
+              style={lane.sides.length > 0 ? { color: laneColour(drawn, lane) } : undefined}
+              title={rows[index]!.name}
+            >
+              {rows[index]!.name}
+            </b>
+          ))}
+        </div>
+      )}
       <div className="run-lanes">
-        {lanes.map((lane) => (
-          <TimeLineLane key={lane.id} wording={wording} drawn={drawn} scale={scale} lane={lane} />
+        {rows.map((row, index) => (
+          <TimeLineLane key={index} wording={wording} drawn={drawn} scale={scale} {...row} />
         ))}
       </div>
       <FaultMarks wording={wording} drawn={drawn} scale={scale} hasTotals={hasLanes} />

@@ -1,18 +1,16 @@
 /**
- * Builds the labels of the time line: the names of its lanes (rows), the outcome of each period,
- * and the totals of each fault.
+ * Builds the labels of the time line: the outcome of each period, and the totals of each fault.
  */
 import { displayedDataOf } from '../../app/run/focus.ts';
-import type { FaultBand, Language, SideLane } from '../../engine/internal.ts';
+import type { FaultBand, Language } from '../../engine/internal.ts';
 import type { ValueSubject } from '../text/datatypes/record.ts';
 import { loadDashboardMessages } from '../meters/text/load.ts';
 import { loadTimelinePanelMessages } from './axis/text/load.ts';
 import type { TimelinePanelMessages } from './axis/text/en.ts';
-import { placeName } from '../text/names.ts';
 import { availabilityGrade } from '../wording/figures.ts';
-import { laneName, answeredShareText } from '../wording/live.ts';
+import { answeredShareText } from '../wording/live.ts';
 import type { LiveTextContext } from '../wording/live.ts';
-import { createCityLookup, sideTitle } from '../wording/sides.ts';
+import { sideTitle } from '../wording/sides.ts';
 import type { OutcomeStretch, StretchKind } from './stretches.ts';
 import type { TimeLineText } from './text/en.ts';
 import { loadTimeLineText } from './text/load.ts';
@@ -32,23 +30,6 @@ export async function loadTimeLineCatalogues(language: Language, subject?: Value
   return { labels, text, timeText };
 }
 
-/** The column of names has room for about this many letters. */
-const MAX_NAME_LENGTH = 13;
-
-/**
- * Returns a lane's name, shortened if it is too long. A name that lists several places is reduced
- * to the first, as in "Mumbai +1".
- */
-export function shortLaneName(wording: TimeLineWording, lane: SideLane): string {
-  const { words, scenario } = wording;
-  const name = laneName(wording, lane);
-  if (name.length <= MAX_NAME_LENGTH) return name;
-  const cityOf = createCityLookup(scenario);
-  const hosts = scenario.hosts.filter(({ id }) => lane.sides[0]?.hosts.includes(id));
-  const [first, ...others] = new Set(hosts.map(({ site }) => cityOf(site)));
-  return first && others.length > 0 ? `${placeName(words, first)} +${others.length}` : name;
-}
-
 export function stretchLabel(
   { labels, scenario }: TimeLineWording,
   stretch: OutcomeStretch,
@@ -58,14 +39,13 @@ export function stretchLabel(
     // Say "answered" instead of "right" if no checker applies, because the answers are then not
     // known to be correct.
     right: displayedDataOf(scenario).isRegister ? outcomes.right : outcomes.answered,
-    agreed: outcomes.agreed,
-    stale: stretch.hasStaleRead ? outcomes.stale : outcomes.wrong,
-    refused: stretch.isRefusal ? outcomes.refused : outcomes.unanswered,
+    wrong: stretch.isStale ? outcomes.stale : outcomes.wrong,
+    unanswered: stretch.isRefusal ? outcomes.refused : outcomes.unanswered,
   };
   const [worst, next] = stretch.parts as [StretchKind, StretchKind?];
   if (!next) return names[worst];
-  if (next === 'refused') return labels.either({ first: names[worst], second: names[next] });
-  if (worst === 'refused' && !stretch.isRefusal) return labels.someUnanswered;
+  if (next === 'unanswered') return labels.either({ first: names[worst], second: names[next] });
+  if (worst === 'unanswered' && !stretch.isRefusal) return labels.someUnanswered;
   return labels.some({ outcome: names[worst] });
 }
 

@@ -10,10 +10,10 @@ const extent = fc
   .map(({ left, width }) => ({ left, right: left + width, width }));
 const extents = fc.array(extent, { maxLength: 8 });
 
-test('separated marks keep their widths, never overlap, and stay on a lane that can hold them', () =>
+test('separated marks keep their widths, keep their order, never overlap, and stay on a lane that can hold them', () =>
   forAll(extents, (marks) => {
     const placed = shiftMarksApart(marks, LANE_WIDTH);
-    expect(placed).toHaveLength(marks.length);
+    expect(placed.map(({ width }) => width)).toEqual(marks.map(({ width }) => width));
     for (const { left, right, width } of placed) expect(right - left).toBe(width);
     for (const [first, second] of pairs(placed)) expect(first.right).toBeLessThan(second.left);
     if (sum(marks, ({ width }) => width + 1) > LANE_WIDTH) return;

@@ -21,10 +21,9 @@ const SEEDS = Array.from({ length: sized(3, 40) }, (_, index) => index + 1);
 function kindOf(observed: ObservedRun, request: Recounted): StretchKind | 'lost' {
   const { outcome } = request;
   if (outcome === 'lostWrite') return 'lost';
-  if (outcome === 'staleRead' || outcome === 'otherAnomaly') return 'stale';
-  if (outcome === 'agreed') return 'agreed';
+  if (outcome === 'staleRead' || outcome === 'otherAnomaly' || outcome === 'agreed') return 'wrong';
   const isAnswer = outcome === 'correct' || outcome === 'unchecked';
-  return isAnswer && !observed.waitedForRepair(request) ? 'right' : 'refused';
+  return isAnswer && !observed.waitedForRepair(request) ? 'right' : 'unanswered';
 }
 
 test.each(SWITCHABLE_MODES.flatMap((mode) => SEEDS.map((seed) => [mode, seed] as const)))(
@@ -37,28 +36,37 @@ test.each(SWITCHABLE_MODES.flatMap((mode) => SEEDS.map((seed) => [mode, seed] as
     const requests = recount(observed)
       .filter(({ outcome, isOverdue }) => outcome !== 'waiting' || isOverdue)
       .map((request) => ({ ...request, kind: kindOf(observed, request) }));
-    const edges = live.bands.flatMap(({ window }) => [window.since, window.until ?? Infinity]);
+    const faults = live.bands.map(({ window }) => window);
     const lanes = live.lanes.map(({ id }) =>
-      computeLaneDrawing(series, id, edges, timeLineResolution(END)),
+      computeLaneDrawing(series, [id], faults, timeLineResolution(END)),
     );
     const stretches = lanes.flatMap((lane) => lane.stretches);
 
-    for (const kind of ['right', 'agreed', 'stale', 'refused'] as const) {
+    for (const kind of ['right', 'wrong', 'unanswered'] as const) {
       const ofKind = requests.filter((request) => request.kind === kind);
       expect(
         sum(stretches, ({ counts }) => counts[kind]),
         kind,
       ).toBe(ofKind.length);
-      const isDrawn = ({ dueAt }: Recounted): boolean =>
-        stretches.some(({ from, to, counts }) => from <= dueAt && dueAt < to && counts[kind] > 0);
+      // A failure may be drawn as late as its end, and a right answer yields to a failure of its second.
+      const isDrawn = ({ dueAt, record }: Recounted): boolean => {
+        const latest = Math.max(dueAt + SECOND, record?.outcome ? record.finishedAt : END);
+        return stretches.some(
+          ({ from, to, counts }) => from <= latest && dueAt < to && counts[kind] > 0,
+        );
+      };
       expect(ofKind.every(isDrawn), kind).toBe(true);
     }
     for (const { kind, parts, counts } of stretches) {
       // The worst outcome is always drawn, and none is drawn that no request had.
       expect(parts[0]).toBe(kind);
       expect(parts.every((part) => counts[part] > 0)).toBe(true);
-      if (kind === 'right') expect(counts).toMatchObject({ agreed: 0, stale: 0, refused: 0 });
+      if (kind === 'right') expect(counts).toMatchObject({ wrong: 0, unanswered: 0 });
     }
+    const failures = requests.filter(({ kind }) => kind === 'wrong' || kind === 'unanswered');
+    const causes = [...failures.map(({ dueAt }) => dueAt), ...faults.map(({ since }) => since)];
+    for (const { from } of stretches.filter(({ kind }) => kind !== 'right'))
+      expect(causes, 'the start of a stretch of failures').toContain(from);
     for (const lane of lanes) {
       const ends = lane.stretches.flatMap(({ from, to }) => [from, to]);
       expect(ends).toEqual(ends.toSorted((a, b) => a - b));

@@ -14,24 +14,30 @@ const MARKS: Record<string, LaneOutcomes['marks']> = {
 function stretchesOf(seconds: string): string[] {
   const series = Array.from(seconds, (letter, index) => ({
     at: index * SECOND,
-    lanes: { 0: { marks: MARKS[letter], own: [] } },
+    lanes: {
+      0: {
+        marks: MARKS[letter],
+        own: [],
+        ...(letter !== '.' && { firstFailure: { dueAt: index * SECOND, endedAt: index * SECOND } }),
+      },
+    },
   })) as unknown as OutcomesInSecond[];
   return computeLaneDrawing(
     series,
-    0,
+    [0],
     [],
     timeLineResolution(seconds.length * SECOND),
   ).stretches.map(({ from, to, parts }) => `${from / SECOND}-${to / SECOND} ${parts.join('+')}`);
 }
 
 test.each([
-  ['...xxxx..', ['0-3 right', '3-7 refused', '7-9 right']],
-  ['..msssssssm..', ['0-2 right', '2-11 stale', '11-13 right']],
-  ['.m.m..m.....', ['0-1 right', '1-7 stale+right', '7-12 right']],
-  ['m.mssssss', ['0-1 stale+right', '1-2 right', '2-9 stale']],
+  ['...xxxx..', ['0-3 right', '3-7 unanswered', '7-9 right']],
+  ['..msssssssm..', ['0-2 right', '2-11 wrong', '11-13 right']],
+  ['.m.m..m.....', ['0-1 right', '1-7 wrong+right', '7-12 right']],
+  ['m.mssssss', ['0-1 wrong+right', '1-2 right', '2-9 wrong']],
 ])('the seconds %s are drawn as %j', (seconds, expected) =>
   expect(stretchesOf(seconds)).toEqual(expected),
 );
 
 test('ten minutes of occasional stale answers are a few stretches', () =>
-  expect(stretchesOf('m.......'.repeat(75))).toEqual(['0-593 stale+right', '593-600 right']));
+  expect(stretchesOf('m.......'.repeat(75))).toEqual(['0-593 wrong+right', '593-600 right']));

@@ -50,10 +50,10 @@ test('each side has a lane of labelled stretches, and a fault keeps its totals f
   expect(faults()).toEqual(['Cut: South answered 0 %']);
 });
 
-test('under AP a cut is stale on both sides, and a repair that loses writes leaves agreed answers', async () => {
+test('under AP a cut is stale on both sides, and a repair that loses writes leaves wrong answers', async () => {
   const payments = [pay(ms(2600), 'asha', 400), pay(ms(2700), 'ravi', 300)];
   const ui = await pausedAt(20_000, { mode: 'ap', interventions: [CUT, ...payments, HEAL] });
-  for (const side of ['North', 'South']) expect(spoken(side)).toMatch(/ stale from .*agreed from/);
+  for (const side of ['North', 'South']) expect(spoken(side)).toMatch(/ stale from .*wrong from/);
   const { outcomes } = ui.state().summary;
   expect(faults()).toEqual([`Cut: ${outcomes.anomalies} wrong answers`]);
   expect(spoken('North') + spoken('South')).toContain('lost write');

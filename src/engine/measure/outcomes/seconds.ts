@@ -32,7 +32,9 @@ const MARK_BY_OUTCOME: Partial<Record<RequestOutcome, TimelineMark>> = {
 
 function cellOf(judge: RequestJudge, requests: readonly AnyRequest[]): LaneOutcomes {
   const marks: Partial<Record<TimelineMark, number>> = {};
-  const own = new Set<ClientId>();
+  const own: { client: ClientId; at: Micros }[] = [];
+  let firstFailure: LaneOutcomes['firstFailure'];
+  let lostAt = 0;
   let example: LaneOutcomes['example'];
   let exampleRank = 0;
   let refusals = 0;
@@ -43,9 +45,13 @@ function cellOf(judge: RequestJudge, requests: readonly AnyRequest[]): LaneOutco
       (isAnsweredOutcome(outcome) && !judge.waitedForRepair(request) ? 'answered' : 'silent');
     marks[mark] = (marks[mark] ?? 0) + 1;
     if (outcome === 'refused') refusals++;
+    const dueAt = judge.dueAt(request);
+    if (mark !== 'answered' && mark !== 'lost' && dueAt < (firstFailure?.dueAt ?? Infinity))
+      firstFailure = { dueAt, endedAt: judge.endOf(request) };
     if (!isSent(request)) continue;
     const { id, byHand, client } = request;
-    if (byHand) own.add(client);
+    if (byHand) own.push({ client, at: dueAt });
+    if (mark === 'lost') lostAt = Math.max(lostAt, judge.losses.get(id)!.at);
     const rank = 1 + [true, isAnomaly(outcome), mark === 'lost', byHand].lastIndexOf(true);
     if (mark === 'answered' || rank < exampleRank || (rank === exampleRank && example!.id < id))
       continue;
@@ -56,7 +62,9 @@ function cellOf(judge: RequestJudge, requests: readonly AnyRequest[]): LaneOutco
     ...summariseRequests(judge, requests),
     marks,
     ...(refusals > 0 && { refusals }),
-    own: [...own].sort((a, b) => a - b),
+    own,
+    ...(firstFailure && { firstFailure }),
+    ...(lostAt > 0 && { lostAt }),
     ...(example && { example }),
   };
 }

@@ -273,8 +273,12 @@ export interface LaneOutcomes extends RequestSummary {
    * absent if there are none.
    */
   readonly refusals?: number;
-  /** The clients from which the user sent a request by hand during this second. */
-  readonly own: readonly ClientId[];
+  /** The requests that the user sent by hand during this second. */
+  readonly own: readonly { readonly client: ClientId; readonly at: Micros }[];
+  /** When the earliest request that was not answered rightly was due, and when it ended. */
+  readonly firstFailure?: { readonly dueAt: Micros; readonly endedAt: Micros };
+  /** The time at which the last of this second's lost writes was lost. */
+  readonly lostAt?: Micros;
   /**
    * The request to explain to the user. The user's own request is preferred, and otherwise the
    * request with the most severe outcome. It is absent if all requests were answered correctly.

@@ -5,7 +5,6 @@ export const hiLatn: TimeLineText = {
   outcomes: {
     right: 'sahi',
     answered: 'jawab mila',
-    agreed: 'ek jaise',
     stale: 'stale',
     wrong: 'galat',
     refused: 'mana kiya',
