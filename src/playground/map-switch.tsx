@@ -39,7 +39,10 @@ export function MapChoiceMenu() {
           label={
             <>
               <span className="sr-only">{text.map}:</span>{' '}
-              {`${text[shown].split(',')[0]} · ${words.mode.replicas({ layout })}`}
+              <span>
+                {text[shown].split(',')[0]}
+                <span className="map-choice-replicas">{` · ${words.mode.replicas({ layout })}`}</span>
+              </span>
               <ToolIcon kind="down" />
             </>
           }

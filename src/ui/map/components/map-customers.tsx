@@ -20,29 +20,21 @@ const EXCLAMATION_MARK = 'M0 2.2v4.6M0 10.8v.1';
 const SYMBOLS: Readonly<Record<ClientOutcome, string>> = {
   right: 'M-4.2 7l3 3l5.4-6',
   wrong: EXCLAMATION_MARK,
-  agreed: 'M-3.8 4.6h7.6M-3.8 9.4h7.6',
   answered: 'M0 7v.1',
   declined: 'M-4 7h8',
-  refused: 'M-3.2 3.6l6.4 6.4M3.2 3.6l-6.4 6.4',
-  unknown: 'M-2.5 4a2.5 2.3 0 1 1 2.5 2.6v.6M0 11v.1',
+  unanswered: 'M-3.2 3.6l6.4 6.4M3.2 3.6l-6.4 6.4',
   overdrawn: EXCLAMATION_MARK,
   none: '',
 };
 
 /** Draws a customer on the map as a small person, styled by the outcome of their last request. */
 export const CustomerFigure = memo(function CustomerFigure(
-  props: Point & {
-    readonly width: number;
-    readonly outcome: ClientOutcome;
-    /** True if the request ended before the last time that a fault started or was repaired. */
-    readonly isOld?: boolean;
-  },
+  props: Point & { readonly width: number; readonly outcome: ClientOutcome },
 ) {
   const { x, y, width, outcome } = props;
   return (
     <g
       className={`map-figure map-clients-${outcome}`}
-      data-old={props.isOld || undefined}
       transform={`translate(${x} ${y}) scale(${width / FIGURE_WIDTH})`}
     >
       <path className="map-figure-casing" d={HEAD_AND_BODY} />
@@ -66,14 +58,13 @@ export function CustomerDots(props: {
     const d = spots
       .map((at, i) => (outcomes[i] === outcome ? customerDotPath(outcome, at, radius) : ''))
       .join('');
-    const isLines = outcome === 'refused' || outcome === 'agreed';
     return (
       d !== '' && (
         <path
           key={outcome}
           className={`map-dots map-clients-${outcome}`}
           d={d}
-          strokeWidth={(isLines ? 0.55 : 0.25) * radius}
+          strokeWidth={(outcome === 'unanswered' ? 0.55 : 0.25) * radius}
         />
       )
     );

@@ -1,16 +1,8 @@
-import type { ComponentType } from 'react';
-import type { Point } from '../render/geometry.ts';
 import { CLIENT_LOCATION_DOT_RADIUS, PIN_HIT_RADIUS, pinRadius } from '../render/pins.ts';
 import type { ClientPinModel } from '../render/map-model.ts';
 import type { MapLayout } from '../render/layout.ts';
 import { BUTTON_ROLE_PROPS, IMAGE_ROLE_PROPS } from './roles.ts';
 import type { DraggedPin } from './use-pin-drag.ts';
-
-export interface PersonFigureProps {
-  readonly client: string;
-  readonly at: Point;
-  readonly radius: number;
-}
 
 /**
  * Draws the clients' pins on the map. A pin is a disc or a rounded square. The client's panel uses
@@ -21,15 +13,12 @@ export function MapClientPins({
   clients,
   draggedPin,
   onEnter,
-  Figure,
 }: {
   layout: MapLayout;
   clients: readonly ClientPinModel[];
   draggedPin: DraggedPin | null;
   /** Called when a client's pin is activated. If undefined, the pins are not buttons. */
   onEnter: ((client: string) => void) | undefined;
-  /** If given, this component draws each client, instead of the default pin with the client's initial. */
-  Figure?: ComponentType<PersonFigureProps> | undefined;
 }) {
   // Presenter view enlarges each client's map pin and the initial inside it.
   const r = pinRadius(layout);
@@ -76,9 +65,7 @@ export function MapClientPins({
           cy={anchor.y}
           r={CLIENT_LOCATION_DOT_RADIUS * layout.unitPx}
         />
-        {Figure ? (
-          <Figure client={client} at={pin} radius={r} />
-        ) : shape === 'square' ? (
+        {shape === 'square' ? (
           <rect
             className="map-person-pin"
             x={pin.x - 0.92 * r}
@@ -90,20 +77,18 @@ export function MapClientPins({
         ) : (
           <circle className="map-person-pin" cx={pin.x} cy={pin.y} r={r} />
         )}
-        {!Figure && (
-          <text
-            x={pin.x}
-            y={pin.y + 0.36 * letter}
-            fontSize={letter}
-            {...(initialLetter.length > 2 && {
-              textLength: 1.5 * r,
-              lengthAdjust: 'spacingAndGlyphs',
-            })}
-            aria-hidden="true"
-          >
-            {initialLetter}
-          </text>
-        )}
+        <text
+          x={pin.x}
+          y={pin.y + 0.36 * letter}
+          fontSize={letter}
+          {...(initialLetter.length > 2 && {
+            textLength: 1.5 * r,
+            lengthAdjust: 'spacingAndGlyphs',
+          })}
+          aria-hidden="true"
+        >
+          {initialLetter}
+        </text>
       </g>
     );
   });

@@ -1,4 +1,4 @@
-import type { ComponentProps, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import type { HullSide } from '../render/hulls.ts';
 import type { MapModel } from '../render/map-model.ts';
 import type { PlacedLabelsById } from '../render/labels.ts';
@@ -36,7 +36,6 @@ export interface MapLayerStackProps {
   readonly onEnterHost: ((host: string) => void) | undefined;
   readonly draggedPin: DraggedPin | null;
   readonly onEnterPerson: ((client: string) => void) | undefined;
-  readonly PersonFigure: ComponentProps<typeof MapClientPins>['Figure'];
   readonly tagLayerRef: (layer: SVGGElement | null) => void;
   readonly traffic: ReactNode;
   /**
@@ -81,7 +80,6 @@ export function MapLayerStack(props: MapLayerStackProps) {
           clients={model.clients}
           draggedPin={props.draggedPin}
           onEnter={props.onEnterPerson}
-          Figure={props.PersonFigure}
         />
         <LeaderTitleTabs layout={layout} signs={model.signs} labels={labels} />
         <MapSigns

@@ -19,7 +19,6 @@ import type { CableCutMark } from '../render/stroke.ts';
 import { WHOLE_MAP_VIEW } from '../render/view.ts';
 import type { MapViewTransform } from '../render/view.ts';
 import type { CutTooltipPart } from './map-plates.tsx';
-import type { PersonFigureProps } from './map-people.tsx';
 import { MapLayerStack } from './map-scene.tsx';
 import { LazyMapPopups } from './lazy-parts.tsx';
 import type { PickedMapElement, MapAction } from './picked-button.tsx';
@@ -135,19 +134,12 @@ export interface MapStageProps {
   /** HTML controls drawn over the map. They get their positions from `usePlacedTags`. */
   readonly controls?: ReactNode;
   readonly Traffic?: ComponentType<TrafficProps> | undefined;
-  /** A component that draws a client, instead of the default pin. */
-  readonly PersonFigure?: ComponentType<PersonFigureProps> | undefined;
   readonly highlights?: HighlightLayers | undefined;
 }
 
 export interface TrafficProps {
   readonly layout: MapLayout;
   readonly signs: MapModel['signs'];
-  /**
-   * True if the clients need name labels. They do when they are drawn as human figures, because a
-   * figure, unlike a pin, does not show the client's initial.
-   */
-  readonly needsNames: boolean;
   /** The SVG group in which text badges are drawn, above the messages and nodes. */
   readonly tagLayer: SVGGElement | null;
 }
@@ -315,7 +307,7 @@ function useStagePainter(
 export function MapStage(props: MapStageProps) {
   const { reducedMotion = false, showsCutHint = false } = props;
   const stage = useRef<HTMLDivElement>(null);
-  const { onView, resetZoomLabel, onSign, layers, highlights, Traffic, PersonFigure } = props;
+  const { onView, resetZoomLabel, onSign, layers, highlights, Traffic } = props;
   const { viewport, layout, showDetails } = useStageLayout(props, stage);
   const [focused, setFocused] = useState<string | null>(null);
   const [tagLayer, tagLayerRef] = useState<SVGGElement | null>(null);
@@ -329,7 +321,6 @@ export function MapStage(props: MapStageProps) {
   const placed = useLabelPlacement(viewport, layout, model, resetZoomLabel);
   const { labels } = placed;
   const { targets, probe } = useStagePainter(props, layout, model, labels, stroke);
-  const trafficProps = { layout, tagLayer, signs: model.signs, needsNames: !!PersonFigure };
   return (
     <section
       ref={stage}
@@ -367,8 +358,7 @@ export function MapStage(props: MapStageProps) {
           onEnterHost={props.isInPage && !onSign ? undefined : pick('sign')}
           draggedPin={pinDrag.draggedPin}
           onEnterPerson={props.onMoveClient && pick('person')}
-          PersonFigure={PersonFigure}
-          traffic={Traffic && <Traffic {...trafficProps} />}
+          traffic={Traffic && <Traffic layout={layout} tagLayer={tagLayer} signs={model.signs} />}
           cableOverlay={both(layers?.cableOverlay(layout), highlights?.cableOverlay(layout))}
           signOverlay={both(layers?.signOverlay(layout), highlights?.signOverlay(layout))}
         />

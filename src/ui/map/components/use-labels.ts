@@ -19,7 +19,15 @@ import type { MapViewport } from './use-viewport.ts';
  * The layers that can add tags (small text labels) to the map. Tags of earlier layers are placed
  * first, and so get the better positions.
  */
-const TAG_LAYERS = ['controls', 'names', 'customers', 'story', 'faults', 'traffic'] as const;
+const TAG_LAYERS = [
+  'controls',
+  'customers',
+  'names',
+  'story',
+  'faults',
+  'traffic',
+  'delays',
+] as const;
 export type TagLayer = (typeof TAG_LAYERS)[number];
 
 type TagsByLayer = Partial<Record<TagLayer, readonly TagShape[]>>;

@@ -198,7 +198,10 @@ function tagRequest(
   { boards, pins }: { readonly boards: ReplicaBoxes; readonly pins: readonly Rect[] },
   { on, subject: id, text, position = 500, iconWidth, size, isRequired = false }: TagShape,
 ): LabelPlacementRequest | null {
-  if (on === 'place') return placeRequest(layout, boards, id, size);
+  if (on === 'place') {
+    const request = placeRequest(layout, boards, id, size);
+    return request && { ...request, isRequired };
+  }
   const usual = on === 'pin' ? Math.max(tagFontSize(layout), layout.unitPx) : tagFontSize(layout);
   // A required tag may fall back to a 12 px font, because smaller text is better than a tag that
   // covers something.
@@ -241,11 +244,13 @@ function tagRequest(
     near,
     subject: pointsOf(cable),
     rivals: rivals.flatMap(pointsOf),
-    reach: 6,
+    reach: on === 'cable' ? 0 : 6,
     crossingCost: 10,
     corners: ({ width, height }) =>
       [position, ...ON_LINK]
-        .map((where) => pointOnCable(cable, where))
+        .map((where): Point => pointOnCable(cable, where))
+        // A cable that is shorter than its tag gets the tag just below it.
+        .concat({ x: near.x, y: near.y + 0.5 * (height + layout.unitPx) })
         .map(({ x, y }) => ({ x: x - width / 2, y: y - height / 2 })),
   };
 }

@@ -132,9 +132,10 @@ export interface TagShape {
   readonly id: string;
   /**
    * What the tag is attached to. 'board' is a replica's sign, 'pin' is a client's marker, and
-   * 'link' is a cable. 'place' is for a tag that holds a control or a block of customers.
+   * 'link' is a cable. 'cable' is a cable too, for a tag that is left out unless it fits on the
+   * cable. 'place' is for a tag that holds a control or a block of customers.
    */
-  readonly on: 'board' | 'node' | 'pin' | 'link' | 'message' | 'place';
+  readonly on: 'board' | 'node' | 'pin' | 'link' | 'cable' | 'message' | 'place';
   /** The id of the host, client or cable that the tag is attached to. */
   readonly subject: string;
   /** The tag's position on its cable, in thousandths of the cable's length. */

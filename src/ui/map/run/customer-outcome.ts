@@ -1,47 +1,29 @@
 /**
- * Chooses how the map draws a customer (a simulated client). The choice depends on the outcome of
- * the customer's last request.
+ * Chooses how the map draws a customer (a simulated client). The choice depends on the result of
+ * the customer's latest finished request.
  */
 import type { State } from '../../../app/state/state.ts';
 import { displayedDataOf } from '../../../app/run/focus.ts';
-import type { RequestOutcome } from '../../../engine/internal.ts';
 import type { ClientOutcome } from '../render/crowd.ts';
-import { isBalanceCurrentButWrong } from '../../wording/expected-balance.ts';
 
-const DRAWN_AS: Readonly<Record<RequestOutcome, ClientOutcome>> = {
-  correct: 'right',
-  agreed: 'agreed',
-  staleRead: 'wrong',
-  lostWrite: 'wrong',
-  otherAnomaly: 'wrong',
-  unchecked: 'answered',
-  refused: 'refused',
-  notSent: 'refused',
-  timedOut: 'unknown',
-};
-
-/** Returns a function from a client's index to its outcome. */
-export function createCustomerOutcomeLookup({
-  scenario,
-  summary,
-}: Pick<State, 'scenario' | 'summary'>) {
-  const isMoney = displayedDataOf(scenario).valueKind === 'rupees';
-  const pending = new Set(summary.flows?.pending);
-  const retrying = new Set(summary.congestion?.retrying);
-  return (client: number): ClientOutcome => {
-    const { id, host, workload } = scenario.clients[client]!;
-    const key = workload?.keys[0];
-    if (isMoney && key && summary.belowZero?.[host]?.includes(key)) return 'overdrawn';
-    if (retrying.has(client)) return 'refused';
-    if (pending.has(client)) return 'unknown';
-    const last = summary.lastRequests?.[client];
-    if (!last) return 'none';
-    const phone = summary.phones.find(({ client: owner }) => owner === id);
-    if (phone && isBalanceCurrentButWrong(phone, summary.expectedBalance)) return 'agreed';
-    const drawn = DRAWN_AS[last.outcome];
-    // In a flow (a multi-step payment), a client that times out stays in `pending` and polls until
-    // it learns the outcome. This client has left `pending`, so it has received an answer.
-    if (drawn === 'unknown' && summary.flows && !last.isRead) return 'answered';
-    return last.isDeclined && (drawn === 'right' || drawn === 'answered') ? 'declined' : drawn;
-  };
+/** Returns the look of the client with the given index. */
+export function customerOutcomeOf(
+  { scenario, summary }: Pick<State, 'scenario' | 'summary'>,
+  client: number,
+): ClientOutcome {
+  const { snapshot, flows, congestion, belowZero } = summary;
+  const latest = snapshot.people[client]?.latest;
+  const result = latest?.result === 'unchecked' ? 'answered' : (latest?.result ?? 'none');
+  // The meters count these people by their results, so nothing else may change their look.
+  if (snapshot.countsPeople) return result;
+  const { host, workload } = scenario.clients[client]!;
+  const isNegative = workload && belowZero?.[host]?.includes(workload.keys[0]!);
+  if (isNegative && displayedDataOf(scenario).valueKind === 'rupees') return 'overdrawn';
+  if (congestion?.retrying.includes(client) || flows?.pending.includes(client)) return 'unanswered';
+  if (!latest) return result;
+  // In a flow (a multi-step payment), a client that times out stays in `pending` and polls until
+  // it learns the outcome. This client has left `pending`, so it has received an answer.
+  if (flows && latest.outcome === 'timedOut' && !latest.isRead) return 'answered';
+  const isDeclined = summary.lastRequests?.[client]?.isDeclined;
+  return isDeclined && (result === 'right' || result === 'answered') ? 'declined' : result;
 }

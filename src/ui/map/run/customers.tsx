@@ -3,9 +3,10 @@
  * blocks are placed together with all other labels, so they cover nothing. Pressing a customer
  * opens the diagram of its last request.
  */
-import { useMemo } from 'react';
+import { memo, useMemo } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
 import { createPortal } from 'react-dom';
+import { useShallow } from 'zustand/shallow';
 import { focusOperationFilter, displayedDataOf, focusOptions } from '../../../app/run/focus.ts';
 import type { State } from '../../../app/state/state.ts';
 import type { Scenario } from '../../../engine/internal.ts';
@@ -22,8 +23,9 @@ import { centreOf } from '../render/geometry.ts';
 import type { Rect, Size } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
 import type { TagModel } from '../render/map-model.ts';
-import { createCustomerOutcomeLookup } from './customer-outcome.ts';
+import { customerOutcomeOf } from './customer-outcome.ts';
 import { FlowLines } from './flow-lines.tsx';
+import type { LegendMessages } from './text/en.ts';
 import { loadLegendWords } from './text/load.ts';
 
 /** Groups the indexes of the background clients by the map node at which they are drawn. */
@@ -45,18 +47,19 @@ function clientsByNode(
 
 /**
  * Returns each place's customers and the cells in which they are drawn. A place has no cells if the
- * map has no room for its block.
+ * map has no room for its block. The people whom the meters count always get their block.
  */
 function usePlaces(layout: MapLayout) {
   const scenario = useApp((state) => state.scenario);
+  const areCounted = useApp(({ summary }) => summary.snapshot.countsPeople);
   const moved = useApp(({ summary }) => JSON.stringify(summary.faults.moved));
   const places = useMemo(() => {
     const byNode = clientsByNode(scenario, layout, JSON.parse(moved) as Record<string, string>);
-    const most = Math.max(...[...byNode.values()].map(({ length }) => length));
+    const counts = [...byNode.values()].map(({ length }) => length);
     return [...byNode].map(([node, clients]) => ({
       node,
       clients,
-      ...chooseCrowdLayout(layout, clients.length, most),
+      ...chooseCrowdLayout(layout, clients.length, counts),
     }));
   }, [layout, scenario, moved]);
   const tags = places.map(({ node, size }): TagModel => ({
@@ -65,31 +68,35 @@ function usePlaces(layout: MapLayout) {
     subject: node,
     text: '',
     size,
+    isRequired: areCounted,
   }));
   const boxes = usePlacedTags('customers', tags);
-  return places.map((place, index) => {
-    const block = boxes[index]?.rect;
-    const cells = block ? crowdCells(block, place.columns, place.clients.length) : [];
-    return { ...place, block, cells };
-  });
+  return places.map((place, index) => ({ ...place, block: boxes[index]?.rect }));
 }
+
+type Place = ReturnType<typeof usePlaces>[number];
+
+const cellsOf = ({ block, columns, clients }: Place): Rect[] =>
+  block ? crowdCells(block, columns, clients.length) : [];
 
 /**
  * Returns a function that builds the props of a customer's element. Normally the element is a
- * button that opens a panel explaining one request. But an embedded app has no panels, and in a
- * comparison only the first run has them. Without panels, the element is a plain image.
+ * button that opens a panel explaining the customer's latest request. But an embedded app has no
+ * panels, and in a comparison only the first run has them. Without panels, the element is a plain
+ * image.
  */
 function useExplaining() {
   const { app, mainApp = app } = useShell();
   const canExplain = useApp(({ embedded }) => !embedded && app === mainApp);
-  return (requestId: number | undefined) => {
+  return (client: number, outcome: ClientOutcome) => {
     if (!canExplain) return IMAGE_ROLE_PROPS;
     const explain = (): void => {
-      if (requestId !== undefined) app.actions.openPanel('space-time', [requestId]);
+      const request = app.store.getState().summary.lastRequests?.[client];
+      if (request) app.actions.openPanel('space-time', [request.id]);
     };
     return {
       ...BUTTON_ROLE_PROPS,
-      'aria-disabled': requestId === undefined || undefined,
+      'aria-disabled': outcome === 'none' || undefined,
       onClick: explain,
       // Stop the map from also treating the press as a tap on a nearby cable.
       onPointerUp: (event: PointerEvent) => event.preventDefault(),
@@ -120,118 +127,119 @@ function targetAround(block: Rect, map: Size): Rect {
 
 /**
  * A whole block of customers can be a single button, which opens the diagram of one customer's
- * request. That customer is chosen by outcome, in this order of preference.
+ * request. Returns the position of that customer in the block.
  */
-const OUTCOME_PRIORITY: readonly ClientOutcome[] = ['wrong', 'refused', 'unknown', 'agreed'];
-
-const mostNotableOutcome = (outcomes: readonly ClientOutcome[]): ClientOutcome | undefined =>
-  OUTCOME_PRIORITY.find((outcome) => outcomes.includes(outcome)) ??
-  outcomes.find((outcome) => outcome !== 'none');
+const mostNotableOf = (outcomes: readonly ClientOutcome[]): number =>
+  [
+    outcomes.indexOf('wrong'),
+    outcomes.indexOf('unanswered'),
+    outcomes.findIndex((outcome) => outcome !== 'none'),
+  ].find((index) => index >= 0) ?? 0;
 
 function countOutcomes(outcomes: readonly ClientOutcome[]) {
   const count = (...kinds: ClientOutcome[]) =>
     outcomes.filter((outcome) => kinds.includes(outcome)).length;
   return {
-    customers: outcomes.length,
-    answered: count('right', 'wrong', 'agreed', 'answered', 'declined'),
+    people: outcomes.length,
+    answered: count('right', 'wrong', 'answered', 'declined'),
     wrong: count('wrong'),
-    refused: count('refused'),
-    timedOut: count('unknown'),
+    unanswered: count('unanswered'),
   };
 }
 
-export function CustomersLayer({ layout, tagLayer }: TrafficProps) {
+/** Draws the customers of one place. It renders again only when the look of one of them changes. */
+function CustomerBlock(props: {
+  readonly place: Place;
+  readonly map: Size;
+  readonly text: LegendMessages;
+}) {
+  const { place, map, text } = props;
+  const { node, clients, block, hasFigures } = place;
   const { words } = useShell();
-  const text = useLazy(loadLegendWords);
   const scenario = useApp((state) => state.scenario);
-  const summary = useApp((state) => state.summary);
-  const places = usePlaces(layout);
+  const areRelatives = useApp(({ summary }) => summary.snapshot.countsPeople);
+  const outcomes = useApp(
+    useShallow((state) =>
+      // After a change of scenario, this selector can run once more with the previous clients.
+      clients.map((client) =>
+        state.scenario.clients[client] ? customerOutcomeOf(state, client) : 'none',
+      ),
+    ),
+  );
   const explaining = useExplaining();
+  const name = placeName(words, node);
+  const cells = cellsOf(place);
+  const figures = cells.map((cell, index) => (
+    <CustomerFigure
+      key={clients[index]}
+      {...centreOf(cell)}
+      width={0.8 * cell.width}
+      outcome={outcomes[index]!}
+    />
+  ));
+  // Make each figure its own button only if it is large enough to press. Figures may have been
+  // shrunk to fit.
+  if (hasFigures && Math.round(cells[0]?.width ?? 0) >= MIN_TARGET_PX)
+    return clients.map((client, index) => {
+      const person = areRelatives ? text.relative : personName(words, scenario.clients[client]!.id);
+      return (
+        <g
+          key={client}
+          className="map-customer"
+          aria-label={`${person}, ${name}: ${text.marks[outcomes[index]!]}`}
+          {...explaining(client, outcomes[index]!)}
+        >
+          <rect {...cells[index]} rx={4} />
+          {figures[index]}
+        </g>
+      );
+    });
+  const label = text.people({ place: name, ...countOutcomes(outcomes) });
+  if (!block) return <g {...IMAGE_ROLE_PROPS} aria-label={label} />;
+  const notable = mostNotableOf(outcomes);
+  return (
+    <g
+      className="map-customer"
+      aria-label={label}
+      {...explaining(clients[notable]!, outcomes[notable]!)}
+    >
+      <rect {...targetAround(block, map)} rx={4} />
+      {hasFigures ? (
+        figures
+      ) : (
+        <CustomerDots
+          spots={cells.map(centreOf)}
+          outcomes={outcomes}
+          radius={0.38 * cells[0]!.width}
+        />
+      )}
+    </g>
+  );
+}
+
+export const CustomersLayer = memo(function CustomersLayer({
+  layout,
+  tagLayer,
+}: Pick<TrafficProps, 'layout' | 'tagLayer'>) {
+  const text = useLazy(loadLegendWords);
+  const places = usePlaces(layout);
   if (!text || !tagLayer) return null;
-  const outcomeOf = createCustomerOutcomeLookup({ scenario, summary });
-  const lastOf = (client: number | undefined) => summary.lastRequests?.[client ?? -1];
-
-  const figure = (client: number, cell: Rect) => {
-    const last = lastOf(client);
-    return (
-      <CustomerFigure
-        key={client}
-        {...centreOf(cell)}
-        width={0.8 * cell.width}
-        outcome={outcomeOf(client)}
-        isOld={!!last && last.finishedAt < summary.faultsChangedAt}
-      />
-    );
-  };
-
-  const customerButton = (client: number, cell: Rect, place: string) => {
-    const name = personName(words, scenario.clients[client]!.id);
-    return (
-      <g
-        key={client}
-        className="map-customer"
-        aria-label={`${name}, ${place}: ${text.marks[outcomeOf(client)]}`}
-        {...explaining(lastOf(client)?.id)}
-      >
-        <rect {...cell} rx={4} />
-        {figure(client, cell)}
-      </g>
-    );
-  };
-
-  const blockButton = (
-    { clients, block, cells, hasFigures }: (typeof places)[number],
-    place: string,
-  ) => {
-    const outcomes = clients.map(outcomeOf);
-    const notable = mostNotableOutcome(outcomes);
-    const label = text.customers({ place, ...countOutcomes(outcomes) });
-    if (!block) return <g {...IMAGE_ROLE_PROPS} aria-label={label} />;
-    return (
-      <g
-        className="map-customer"
-        aria-label={label}
-        {...explaining(notable && lastOf(clients[outcomes.indexOf(notable)])?.id)}
-      >
-        <rect {...targetAround(block, layout)} rx={4} />
-        {hasFigures ? (
-          cells.map((cell, index) => figure(clients[index]!, cell))
-        ) : (
-          <CustomerDots
-            spots={cells.map(centreOf)}
-            outcomes={outcomes}
-            radius={0.38 * cells[0]!.width}
-          />
-        )}
-      </g>
-    );
-  };
-
   const spots = new Map(
-    places.flatMap(({ clients, cells }) =>
-      cells.map((cell, index) => [clients[index]!, centreOf(cell)] as const),
+    places.flatMap((place) =>
+      cellsOf(place).map((cell, index) => [place.clients[index]!, centreOf(cell)] as const),
     ),
   );
   return (
     <>
       <FlowLines layout={layout} spots={spots} />
       {createPortal(
-        places.map((place) => {
-          const { node, clients, cells, hasFigures } = place;
-          // Make each figure its own button only if it is large enough to press. Figures may have
-          // been shrunk to fit.
-          const areButtons = hasFigures && Math.round(cells[0]?.width ?? 0) >= MIN_TARGET_PX;
-          const name = placeName(words, node);
-          return (
-            <g key={node} className="map-clients" data-node={node}>
-              {areButtons
-                ? cells.map((cell, index) => customerButton(clients[index]!, cell, name))
-                : blockButton(place, name)}
-            </g>
-          );
-        }),
+        places.map((place) => (
+          <g key={place.node} className="map-clients" data-node={place.node}>
+            <CustomerBlock place={place} map={layout} text={text} />
+          </g>
+        )),
         tagLayer,
       )}
     </>
   );
-}
+});

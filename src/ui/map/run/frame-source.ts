@@ -128,8 +128,11 @@ export function createFrameSource(
     // Hide the messages' protocol names in a built-in lesson, because those lessons do not teach
     // the names.
     const isUntaught = typeof guided?.step.lessonPlace?.source === 'string' && !isInspected;
+    // Free play slows down by itself for the user's payment. It names the messages only if the user
+    // has also stopped the run, for example to step through it.
+    const isNamedInMotion = !isSampled && !isBusy && !hidesProtocol;
     const showsMessageNames =
-      showsProtocol && !isUntaught && (playing ? !isSampled && !isBusy : !isSampled || isStudied);
+      showsProtocol && !isUntaught && (playing ? isNamedInMotion : !isSampled || isStudied);
     if (!isSampled) sample.clear();
     const sampled = isSampled
       ? sample.advance(sampleMs, { ...frame, flights }, scenario, summary, !playing)

@@ -162,6 +162,8 @@ function sample(mark: Mark, words: Messages): ReactNode {
     case 'in-flight':
     case 'breaker':
       return tag(TAGS[mark][0], TAGS[mark][1]);
+    case 'delay':
+      return <g className="map-delays">{tag('20 ms', 'plain')}</g>;
     case 'calls':
     case 'requests':
     case 'checks':
@@ -206,10 +208,8 @@ function sample(mark: Mark, words: Messages): ReactNode {
       return pin(words);
     case 'right':
     case 'wrong':
-    case 'agreed':
     case 'answered':
-    case 'refused':
-    case 'unknown':
+    case 'unanswered':
     case 'declined':
     case 'overdrawn':
     case 'none':

@@ -6,7 +6,6 @@
 
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import { isBuiltInMumbaiTopology } from '../../wording/map-choice.ts';
-import { currentPlayground } from '../../../app/state/destinations.ts';
 import { enabledBugs } from '../../../worker/shared/groups.ts';
 import { panelContainingTab } from '../../../app/state/panels.ts';
 import { useShallow } from 'zustand/shallow';
@@ -23,6 +22,7 @@ import { useApp, useScreen, useShell } from '../../kit/context.ts';
 import { useLazy } from '../../kit/lazy.ts';
 import { useBranchDifferenceLayers } from '../../time-line/axis/use-differing.ts';
 import { createFrameSource, createFrameSubscriber } from './frame-source.ts';
+import { isFreePlay } from './free-play.ts';
 import { autoResetZoom } from './auto-reset-zoom.ts';
 import { DiagramBelowMap } from './mechanism-place.tsx';
 import { useIdleMapItems } from './use-idle.ts';
@@ -65,8 +65,6 @@ const hasTraffic = ({ scenario, summary }: State): boolean =>
   (summary.congestion ?? summary.doubleVote) !== undefined ||
   scenario.clients.some(({ workload }) => workload) ||
   summary.meters.queueLengths.some((length) => length > 1);
-
-const isFreePlay = (state: State): boolean => !state.guided && currentPlayground(state) !== null;
 
 /**
  * Returns whether the user is studying the protocol itself, in the Inspect panel or through an
@@ -226,7 +224,6 @@ export function LiveMap({ runName, figure }: LiveMapProps) {
         frameSource={frameSource}
         followFrames={followFrames}
         Traffic={traffic?.MapCustomersAndQueues}
-        PersonFigure={state.isFreePlay && !isPhoneLayout ? traffic?.UserClientFigure : undefined}
         reservedAreas={reservedAreas}
         groupsOf={groupsOf}
         cutTooltip={(preview) => bubbleText(words, preview, state.scenario)}

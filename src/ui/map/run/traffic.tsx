@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { SignModel } from '../render/map-model.ts';
+import { isFreePlay } from './free-play.ts';
 import { useApp, useScreen, useShell } from '../../kit/context.ts';
 import { QueueTag } from '../components/map-crowd.tsx';
 import { TextTag, usePlacedTags } from '../components/map-tags.tsx';
@@ -12,10 +13,9 @@ import { useBlockchainBadgeModule } from './use-blocks.ts';
 import { useDoubleVoteTags } from './use-double-vote-tags.ts';
 import { longestQueueOfSign } from './data-tags.ts';
 import { CustomersLayer } from './customers.tsx';
-import { CustomerNames } from './named-customer.tsx';
+import { CableDelays } from './cable-delays.tsx';
+import { PinNames } from './pin-names.tsx';
 import { trafficTags } from './traffic-tags.ts';
-
-export { UserClientFigure } from './named-customer.tsx';
 
 /** Minimum queue length to draw. A single item is being processed, not waiting. */
 const MIN_QUEUE_LENGTH = 2;
@@ -54,6 +54,7 @@ export function MapCustomersAndQueues(props: TrafficProps) {
   // A story (a lesson or demo) hides the customers, because its diagram and its table already show
   // their counts.
   const isStory = useScreen(({ storyMap }) => storyMap !== null);
+  const isFree = useApp(isFreePlay);
   const queues = useQueues(signs);
   const blocks = useBlockchainBadgeModule();
   const doubleVote = useDoubleVoteTags();
@@ -68,10 +69,16 @@ export function MapCustomersAndQueues(props: TrafficProps) {
   const boxes = usePlacedTags('traffic', tags);
   return (
     <>
-      {!isStory && <CustomersLayer {...props} />}
-      {props.needsNames &&
+      {!isStory && <CustomersLayer layout={layout} tagLayer={props.tagLayer} />}
+      {isFree &&
         props.tagLayer &&
-        createPortal(<CustomerNames layout={layout} />, props.tagLayer)}
+        createPortal(
+          <>
+            {!isSmall && <PinNames layout={layout} />}
+            <CableDelays layout={layout} />
+          </>,
+          props.tagLayer,
+        )}
       {props.tagLayer && createPortal(<LazyRiderTracking part={layout} />, props.tagLayer)}
       {props.tagLayer &&
         createPortal(

@@ -40,6 +40,7 @@ const SIZES: [number, number, PresenterScale][] = [
   [760, 616, false],
   [760, 428, false],
   [640, 600, true],
+  [360, 230, false],
   [360, 256, false],
   [360, 280, false],
   [360, 300, false],
@@ -57,8 +58,8 @@ function overlaysOn(width: number, height: number): Rect[] {
         { x: right(165), y: 12, width: 153, height: 44 },
       ]
     : [
-        { x: right(44), y: bottom(86), width: 44, height: 44 },
-        { x: right(128), y: bottom(41), width: 122, height: 35 },
+        { x: right(44), y: bottom(44), width: 38, height: 38 },
+        { x: right(94), y: 6, width: 88, height: 35 },
       ];
 }
 
@@ -94,7 +95,11 @@ describe.each(VIEWPORTS)(
       '%i customers get a block at each place, and no block covers anything',
       (total) => {
         const count = Math.ceil(total / hosts.length);
-        const { size } = chooseCrowdLayout(layout, count, count);
+        const { size } = chooseCrowdLayout(
+          layout,
+          count,
+          hosts.map(() => count),
+        );
         const tags = hosts.map((id) => ({ id, on: 'place' as const, subject: id, text: '', size }));
         const shapes = { places: [], sides: [], titles: [], counters: [], cuts: [], tags };
         const blocks = [...placeLabels(layout, shapes, null).values()].map(({ rect }) => rect);

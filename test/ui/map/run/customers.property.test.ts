@@ -6,7 +6,7 @@ import type { Intervention } from '../../../../src/engine/internal.ts';
 import { isAnomaly } from '../../../../src/engine/measure/outcomes/judge.ts';
 import { en } from '../../../../src/ui/text/en.ts';
 import { rupees } from '../../../../src/ui/text/format.ts';
-import { createCustomerOutcomeLookup } from '../../../../src/ui/map/run/customer-outcome.ts';
+import { customerOutcomeOf } from '../../../../src/ui/map/run/customer-outcome.ts';
 import { judgedResultIcon, phoneAnswer } from '../../../../src/ui/wording/phone-answer.ts';
 import { operationResultText } from '../../../../src/ui/wording/phone-text.ts';
 import type { PhoneState, RunSummary } from '../../../../src/worker/shared/summary-types.ts';
@@ -30,19 +30,17 @@ const answerOf = (phone: PhoneState, shouldBe: RunSummary['expectedBalance']) =>
 
 const DRAWN = {
   correct: ['right', 'declined'],
-  agreed: ['agreed'],
-  refused: ['refused'],
-  timedOut: ['unknown'],
+  agreed: ['wrong'],
+  refused: ['unanswered'],
+  timedOut: ['unanswered'],
 } as Readonly<Record<string, readonly string[]>>;
 
 /** A right answer loses its tick once the wallet has changed. */
 const TONES = {
   right: ['right', 'plain', 'agreed'],
   declined: ['right', 'plain', 'agreed'],
-  wrong: ['stale'],
-  agreed: ['agreed'],
-  refused: ['refused'],
-  unknown: ['refused'],
+  wrong: ['stale', 'agreed'],
+  unanswered: ['refused'],
 } as Readonly<Record<string, readonly string[]>>;
 
 test('the customers and the phones agree with each other and with the engine’s outcomes', async () => {
@@ -61,7 +59,7 @@ test('the customers and the phones agree with each other and with the engine’s
       for (let time = ms(2900); time < 10 * SECOND; time += ms(1700)) {
         simulation.runUntil(time);
         const summary = summarizeRun(simulation);
-        const drawnAs = createCustomerOutcomeLookup({ scenario, summary });
+        const drawnAs = (client: number) => customerOutcomeOf({ scenario, summary }, client);
         const { judge } = createRequestJudge(simulation);
         const ended = simulation.history
           .filter(({ outcome }) => outcome !== null)
@@ -127,7 +125,7 @@ test('a ticket keeps its tick only while its answer is right and uncontradicted'
   expect(judgedResultIcon(phonesAt(6).phones[1]!, 'paid', undefined)).toBe('stale');
 });
 
-test('after a double debit the phone, the map and the meter all say that the balance is wrong', () => {
+test('after a double debit the phone and the meter both say that the balance is wrong', () => {
   const simulation = simulated(
     runOf({ mode: 'cp', interventions: [check(2 * SECOND, 'ravi')] }),
     3 * SECOND,
@@ -139,9 +137,6 @@ test('after a double debit the phone, the map and the meter all say that the bal
     tone: 'agreed',
     detail: expect.stringContaining(rupees(700)),
   });
-  expect(createCustomerOutcomeLookup({ scenario, summary })(phone.lastOperation!.client)).toBe(
-    'agreed',
-  );
   expect(readingsOf({ scenario, summary, mode: 'cp' }).consistency).toMatchObject({
     shouldBe: expect.stringContaining(rupees(700)),
     verdict: { grade: 'none' },

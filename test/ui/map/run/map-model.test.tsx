@@ -183,7 +183,7 @@ test('the map shows each customer with the outcome of its last request, which a 
   await show(at);
   const { marks } = await loadLegendWords('en');
   const south = await screen.findAllByRole('button', {
-    name: new RegExp(`Worli: ${marks.refused}`),
+    name: new RegExp(`Worli: ${marks.unanswered}`),
   });
   expect(south).toHaveLength(3);
   expect(screen.getAllByRole('button', { name: new RegExp(`Vashi: ${marks.right}`) })).toHaveLength(
@@ -234,9 +234,9 @@ describe('the map of an overloaded service', () => {
     const tag = await screen.findByText(`${rejections[0]!.count} tries refused`);
     expect(tag.closest('.map-tag')).toHaveAttribute('data-tone', 'bad');
     expect(screen.getByText(`queue ${at.simulation.queues[0]}`)).toBeInTheDocument();
-    const blocks = await screen.findAllByLabelText(/customers at/);
+    const blocks = await screen.findAllByLabelText(/people at/);
     const crosses = blocks.map((block) =>
-      Number(/(\d+) refused/.exec(block.getAttribute('aria-label')!)?.[1] ?? 0),
+      Number(/(\d+) not answered/.exec(block.getAttribute('aria-label')!)?.[1] ?? 0),
     );
     expect(crosses.reduce((a, b) => a + b)).toBe(retrying.length);
   });
@@ -246,7 +246,7 @@ describe('the map of an overloaded service', () => {
     await show(at);
     const { waiting } = at.simulation.congestion;
     expect(waiting).toBeGreaterThan(100);
-    await screen.findAllByLabelText(/customers at/);
+    await screen.findAllByLabelText(/people at/);
     expect(screen.queryByText(/\d tr(y|ies) refused$/)).toBeNull();
   });
 

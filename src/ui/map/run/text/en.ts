@@ -2,18 +2,19 @@ import { plural } from '../../../text/format.ts';
 
 export const en = {
   close: 'Close the legend',
-  customers: (p: {
+  relative: 'A relative',
+  people: (p: {
     place: string;
-    customers: number;
+    people: number;
     answered: number;
     wrong: number;
-    refused: number;
-    timedOut: number;
+    unanswered: number;
   }) =>
-    `${plural(p.customers, 'customer', 'customers')} at ${p.place}. Last requests: ${p.answered} answered, ${p.wrong} of them wrongly; ${p.refused} refused, ${p.timedOut} timed out`,
+    `${plural(p.people, 'person', 'people')} at ${p.place}. Last requests: ${p.answered} answered, ${p.wrong} of them wrongly; ${p.unanswered} not answered`,
+  assumedDelays: 'Delays are assumed, one way',
   groups: {
     replicas: 'Replicas',
-    clients: 'Customers. A pale one was last answered before the latest fault or repair',
+    clients: 'People',
     network: 'Network',
     messages: 'Messages: a slowed sample; in slow motion, all of them',
   },
@@ -44,14 +45,13 @@ export const en = {
     checks: 'A status check of the last second',
     person: 'A person whose phone you use',
     right: 'Last answer was right',
-    wrong: 'Last answer was stale or wrong',
-    agreed: 'Last answer was agreed by the replicas, but lacks erased payments',
+    wrong: 'Last answer was wrong',
+    unanswered: 'Last request was not answered',
     answered: 'Last request answered',
     declined: 'Answered with a no, such as sold out',
-    refused: 'Last request refused',
-    unknown: 'Last request timed out: outcome unknown',
     none: 'No answer yet',
     cable: 'A cable between two sites',
+    delay: 'The cable’s one-way delay: assumed, not measured',
     satellite: 'A satellite link; crossed out when it is down',
     cut: 'A cut cable',
     sides: 'The sides of a network partition',

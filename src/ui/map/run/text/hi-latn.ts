@@ -1,14 +1,14 @@
-import { plural } from '../../../text/format.ts';
 import type { LegendMessages } from './en.ts';
 
 export const hiLatn: LegendMessages = {
   close: 'Legend band kijiye',
-  customers: (p) =>
-    `${p.place} par ${plural(p.customers, 'customer')}. Pichhli requests: ${p.answered} ka jawab mila, jinmein ${p.wrong} galat; ${p.refused} mana, ${p.timedOut} timeout`,
+  relative: 'Ek rishtedaar',
+  people: (p) =>
+    `${p.place} par ${p.people} log. Pichhli requests: ${p.answered} ka jawab mila, jinmein ${p.wrong} galat; ${p.unanswered} ka jawab nahi mila`,
+  assumedDelays: 'Delay ek taraf ke hain, aur maane hue hain',
   groups: {
     replicas: 'Replicas',
-    clients:
-      'Customers. Halke rang waalon ko aakhri jawab pichhle fault ya repair se pehle mila tha',
+    clients: 'Log',
     network: 'Network',
     messages: 'Messages: kuch ko dheema karke dikhaya hai; slow motion mein sab dikhte hain',
   },
@@ -39,14 +39,13 @@ export const hiLatn: LegendMessages = {
     checks: 'Pichhle second ka ek status check',
     person: 'Phone ke maalik',
     right: 'Pichhla jawab sahi tha',
-    wrong: 'Pichhla jawab stale ya galat tha',
-    agreed: 'Pichhle jawab par replicas sehmat hain, par usmein mite hue payments nahi hain',
+    wrong: 'Pichhla jawab galat tha',
+    unanswered: 'Pichhli request ka jawab nahi mila',
     answered: 'Pichhli request ka jawab mila',
     declined: 'Jawab “nahi” mila, jaise sold out',
-    refused: 'Pichhli request mana ho gayi',
-    unknown: 'Pichhli request timeout hui: nateeja pata nahi',
     none: 'Abhi tak koi jawab nahi',
     cable: 'Do jagahon ke beech ki cable',
+    delay: 'Cable ka ek taraf ka delay: maana hua, naapa hua nahi',
     satellite: 'Satellite link; band ho toh us par cross dikhta hai',
     cut: 'Kati hui cable',
     sides: 'Network partition ke alag-alag hisse',

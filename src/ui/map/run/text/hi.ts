@@ -2,11 +2,13 @@ import type { LegendMessages } from './en.ts';
 
 export const hi: LegendMessages = {
   close: 'संकेत बंद कीजिए',
-  customers: (p) =>
-    `${p.place} पर ${p.customers} ग्राहक। पिछली रिक्वेस्ट: ${p.answered} का जवाब मिला, जिनमें ${p.wrong} ग़लत; ${p.refused} मना, ${p.timedOut} timeout`,
+  relative: 'एक रिश्तेदार',
+  people: (p) =>
+    `${p.place} पर ${p.people} लोग। पिछली रिक्वेस्ट: ${p.answered} का जवाब मिला, जिनमें ${p.wrong} ग़लत; ${p.unanswered} का जवाब नहीं मिला`,
+  assumedDelays: 'देरी एक तरफ़ की है, और मानी हुई है',
   groups: {
     replicas: 'Replicas',
-    clients: 'ग्राहक। हल्के रंग वालों को आख़िरी जवाब पिछली ख़राबी या मरम्मत से पहले मिला था',
+    clients: 'लोग',
     network: 'नेटवर्क',
     messages: 'मैसेज: कुछ को धीमा करके दिखाया है; स्लो मोशन में सब दिखते हैं',
   },
@@ -37,14 +39,13 @@ export const hi: LegendMessages = {
     checks: 'पिछले सेकंड का एक status check',
     person: 'फ़ोन के मालिक',
     right: 'पिछला जवाब सही था',
-    wrong: 'पिछला जवाब stale या ग़लत था',
-    agreed: 'पिछले जवाब पर replicas सहमत हैं, पर उसमें मिटे हुए पेमेंट नहीं हैं',
+    wrong: 'पिछला जवाब ग़लत था',
+    unanswered: 'पिछली रिक्वेस्ट का जवाब नहीं मिला',
     answered: 'पिछली रिक्वेस्ट का जवाब मिला',
     declined: 'जवाब “नहीं” मिला, जैसे सब बिक गया',
-    refused: 'पिछली रिक्वेस्ट मना हो गई',
-    unknown: 'पिछली रिक्वेस्ट timeout हुई: नतीजा पता नहीं',
     none: 'अभी तक कोई जवाब नहीं',
     cable: 'दो जगहों के बीच की केबल',
+    delay: 'केबल की एक तरफ़ की देरी: मानी हुई, नापी हुई नहीं',
     satellite: 'सैटेलाइट लिंक; बंद हो तो उस पर क्रॉस दिखता है',
     cut: 'कटी हुई केबल',
     sides: 'Network partition के अलग-अलग हिस्से',
