@@ -50,7 +50,7 @@ test('the opening and the playground request only the app’s own files', async 
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./');
   await fastForwardTo(page, 'end');
-  await page.getByRole('button', { name: 'Open the playground' }).click();
+  await page.getByRole('button', { name: 'Try it with 15 relatives' }).click();
   await waitForFreePlay(page);
   await payOnce(page);
   await readShareLink(page);

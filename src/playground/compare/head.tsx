@@ -12,6 +12,7 @@ import { useAcrossRuns } from '../../ui/compare/compared-apps.ts';
 import { comparisonHeadline, headlineInputs } from './headline.ts';
 import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 import { RESULT_FOCUS_TARGET_PROPS } from '../../ui/kit/focus.ts';
+import { OnlyReadsNote } from '../../ui/compare/only-reads.tsx';
 
 /** Maximum number of systems (runs) shown side by side, including the main one. */
 const MAX_SYSTEMS = 3;
@@ -64,7 +65,7 @@ export function ComparisonHeader(props: {
         {...RESULT_FOCUS_TARGET_PROPS}
         data-headline={isHeadline ? '' : undefined}
       >
-        {caption ?? headline ?? text.means(differences)}
+        {caption ?? headline ?? text.means(differences)} {stepCaption === null && <OnlyReadsNote />}
       </p>
       {children}
       {comparedRuns.length + 1 < MAX_SYSTEMS && (

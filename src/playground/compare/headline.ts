@@ -45,10 +45,12 @@ function paymentsClause(
 
 function requestsClause(
   words: Words,
-  { requests: text }: CompareMessages,
+  { requests: text, people }: CompareMessages,
   run: ComparedRun,
   showsLatency: boolean,
 ): string | null {
+  const { countsPeople, counts } = run.summary.snapshot;
+  if (countsPeople) return counts.asked > 0 ? people(counts) : null;
   const result = requestsResult(run);
   if (!result) return null;
   const { unserved, side, isOutage, hasDown, hasAnomalies, p50 } = result;
@@ -147,12 +149,16 @@ export function comparisonHeadline(
 ): string | null {
   if (!runs.every(isComparable)) return null;
   const { words } = shell;
-  // Compare latencies only if every run answers all of its requests.
-  const showsLatency = runs.every((run) => requestsResult(run)?.unserved.length === 0);
+  const countsPeople = runs.some(({ summary }) => summary.snapshot.countsPeople);
+  // Compare latencies only if the clauses count requests, and every run answers all of them.
+  const showsLatency =
+    !countsPeople && runs.every((run) => requestsResult(run)?.unserved.length === 0);
   const own = runs.map((run) => paymentsClause(words, text, run));
   const all = runs.map((run) => requestsClause(words, text, run, showsLatency));
   const clauses: (string | null)[] =
-    [own, all].find(differ) ?? (all.includes(null) ? null : countClauses(text, runs)) ?? all;
+    [own, all].find(differ) ??
+    (countsPeople || all.includes(null) ? null : countClauses(text, runs)) ??
+    all;
   const names = comparedRunNames(shell, runs);
   // A fault can miss its target in one of the runs, e.g. because that run lacks the targeted host.
   // The runs then differ in more than their mode, so start the headline by reporting each miss.

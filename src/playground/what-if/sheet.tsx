@@ -19,6 +19,7 @@ import { QuorumGridTab } from './r-and-w/tab.tsx';
 import { ReplicasTab } from './replicas/tab.tsx';
 import { SafeguardsTab } from './safeguards/tab.tsx';
 import { TunableTextContext } from './words.ts';
+import { OnlyReadsNote } from '../../ui/compare/only-reads.tsx';
 import './sheet.css';
 
 /**
@@ -55,6 +56,7 @@ export function WhatIfPanel() {
   const hasTabs = tabs.length > 1;
   const view = (
     <div id={id} {...(hasTabs && { role: 'tabpanel', 'aria-label': text.whatIf.tabs[selected] })}>
+      {selected !== 'more' && <OnlyReadsNote />}
       <View />
     </div>
   );

@@ -1,5 +1,5 @@
 /**
- * Renders two overlays on the map: the label of a highlighted violation, and the toast. Most toasts close by themselves
+ * Renders the label of a highlighted violation, and the toast. Most toasts close by themselves
  * unless hovered or focused.
  */
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
@@ -14,6 +14,7 @@ import { ChangelogLink } from '../navigation/manual-link.tsx';
 import { positionToast } from './position-toast.ts';
 import { useLazyNoticeText } from './use-lazy-notice.ts';
 import { announcementProps } from '../kit/announced.ts';
+import './playground-toast.css';
 
 /** Reading time in milliseconds: a fixed part plus a part per character. */
 const READING = { least: 5000, letter: 70 } as const;
@@ -36,6 +37,12 @@ const PERSISTENT: ReadonlySet<Notice['key']> = new Set([
  */
 const canAutoDismiss = ({ action, key }: Notice): boolean =>
   (action === undefined || action === 'undo' || action === 'bring-back') && !PERSISTENT.has(key);
+
+/** The number of characters that fit in the caption's room on a phone, beside a short button. */
+const MAX_BRIEF_LENGTH = 84;
+
+const isBrief = ({ action }: Notice, text: string): boolean =>
+  action !== 'bring-back' && text.length <= MAX_BRIEF_LENGTH;
 
 export function Notices() {
   const words = useMessages();
@@ -77,6 +84,7 @@ function NoticeToast({ notice, text }: { readonly notice: Notice; readonly text:
     <div
       ref={place}
       className="toast"
+      data-brief={(canAutoDismiss(notice) && isBrief(notice, text)) || undefined}
       // Do not treat a touch as hovering. The toast may move as soon as a hover ends, and a touch
       // ends its hover (`pointerleave`) just before its `click`. The tap would then miss the
       // toast's button.

@@ -73,7 +73,8 @@ const boxesOf = (selector: string): Box[] =>
 
 export function positionToast(toast: HTMLElement): void {
   Object.assign(toast.style, { translate: '', maxWidth: '' });
-  if (getComputedStyle(toast.parentElement!).position === 'static') return;
+  // The stylesheet gives some toasts a place that covers nothing, such as a row of their own.
+  if (getComputedStyle(toast.parentElement!).position !== 'fixed') return;
   const place = toast.parentElement!.getBoundingClientRect();
   const [map = place] = boxesOf('.map, .lanes');
   const isWide = matchMedia(BREAKPOINTS.wide).matches;

@@ -34,6 +34,11 @@ export function storyBannerText({ banner, settings, results, blame }: StoryMessa
   const { failed } = countFailures(counted);
   const wrong = counted.anomalies;
   const worst = (): readonly [string, ...Harm['kind'][]] => {
+    if (state.summary.snapshot.countsPeople) {
+      if (lost > 0) return [results.lost({ count: lost }), 'lost'];
+      if (failed > 2 * wrong) return [results.someFailed, 'failed'];
+      return wrong > 0 ? [results.someWrong, 'wrong', 'lost'] : [results.fine];
+    }
     if (failed > 2 * wrong)
       return [results.failed({ count: failed, downCount: counted.down }), 'failed'];
     if (lost > 0) return [results.lost({ count: lost }), 'lost'];

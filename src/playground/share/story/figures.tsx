@@ -15,6 +15,7 @@ import { TwoBalancesPicture } from '../../../ui/proof/two-balances.tsx';
 import type { ShownOutcomes } from '../../../worker/shared/metrics.ts';
 import { requestedAmountOf } from '../../../ui/wording/phone-text.ts';
 import { countFailures, countLostWrites, countOtherViolations } from './counted.ts';
+import { meterRows } from './people.ts';
 import type { StoryStepContent, StoryWording } from './step-text.ts';
 
 function Answers({
@@ -54,6 +55,29 @@ const MEASURES = [
 /** Returns true for a row that breaks down the total in the `failed` or `wrong` row above it. */
 const isSubtotal = (name: string): boolean => name !== 'failed' && name !== 'wrong';
 
+function ModesHead({
+  text,
+  label,
+  columns,
+}: Pick<StoryWording, 'text'> & {
+  readonly label: string;
+  readonly columns: readonly { name: string }[];
+}) {
+  return (
+    <thead>
+      <tr>
+        <td>{label}</td>
+        {columns.map(({ name }, index) => (
+          <th key={index} scope="col">
+            {index === 0 && <small>{text.table.own} </small>}
+            {name}
+          </th>
+        ))}
+      </tr>
+    </thead>
+  );
+}
+
 function Modes({
   text,
   label,
@@ -64,17 +88,7 @@ function Modes({
   );
   return (
     <table className="told-table">
-      <thead>
-        <tr>
-          <td>{label}</td>
-          {columns.map(({ name }, index) => (
-            <th key={index} scope="col">
-              {index === 0 && <small>{text.table.own} </small>}
-              {name}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <ModesHead text={text} label={label} columns={columns} />
       <tbody>
         {rows.map(([name, measure]) => (
           <tr key={name} data-part={isSubtotal(name) || undefined}>
@@ -91,7 +105,35 @@ function Modes({
   );
 }
 
-/** Draws the figure of a story's step, if it has one: two balances, modes or answers. */
+function MetersByMode({
+  wording,
+  label,
+  columns,
+}: { readonly wording: StoryWording } & NonNullable<StoryStepContent['meters']>) {
+  const { text, dashboard } = wording;
+  const rowsByColumn = columns.map(({ counts }) => meterRows(wording, counts));
+  return (
+    <table className="told-table">
+      <ModesHead text={text} label={label} columns={columns} />
+      <tbody>
+        {[text.people.answered, text.people.right].map((name, row) => (
+          <tr key={name}>
+            <th scope="row">{name}</th>
+            {rowsByColumn.map(({ [row]: cell }, index) => (
+              <td key={index} data-bad={(cell && cell.answered < cell.total) || undefined}>
+                {cell
+                  ? dashboard.availability.of({ answered: cell.answered, closed: cell.total })
+                  : '–'}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** Draws the figure of a story's step, if it has one. */
 export function StepFigure({
   wording,
   narrated,
@@ -99,8 +141,9 @@ export function StepFigure({
   readonly wording: StoryWording;
   readonly narrated: StoryStepContent;
 }) {
-  const { answers, balances, modes } = narrated;
+  const { answers, balances, modes, meters } = narrated;
   if (balances) return <TwoBalancesPicture text={wording.proof.overwrite!} {...balances} />;
+  if (meters) return <MetersByMode wording={wording} {...meters} />;
   if (modes) return <Modes text={wording.text} {...modes} />;
   return answers && <Answers words={wording.words} {...answers} />;
 }

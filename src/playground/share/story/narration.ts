@@ -32,7 +32,8 @@ import {
 import { sideTitle } from '../../../ui/wording/sides.ts';
 import { interventionPhrase } from '../../../ui/wording/time-phrases.ts';
 
-import { outcomeStepText } from './outcome.ts';
+import { outcomeByPeople, outcomeStepText } from './outcome.ts';
+import { comparedSummaryOf, metersFigure } from './people.ts';
 import type { Story, StoryStep } from './plan.ts';
 import { storyOutcomes, countsWholeRun, countLostWrites, countOtherViolations } from './counted.ts';
 import type { StoryPlayback } from './teller.ts';
@@ -112,8 +113,10 @@ function startOf(wording: StoryWording, { end, skippedCount, original }: Story):
   const cities = new Set(isAcrossIndia(scenario) && regions.every(Boolean) ? regions : []);
   const off = safeguardsSwitchedOff(end, end.mode);
   const isShared = walletCount === 1 && customerCount > 0;
-  const sharers =
-    customerCount > 0 ? text.customers({ customerCount }) : text.phones(named(phones));
+  const background = summary.snapshot.countsPeople
+    ? text.relatives({ relativeCount: customerCount })
+    : text.customers({ customerCount });
+  const sharers = customerCount > 0 ? background : text.phones(named(phones));
   return {
     headline: walletCount > 1 ? text.oneOf({ walletCount }) : sharers,
     lines: [
@@ -168,11 +171,12 @@ export function storyEventText(
 }
 
 function situationOf(
-  { words, text }: StoryWording,
+  wording: StoryWording,
   { end }: Story,
   { event, hitsLeader }: StoryStep,
   summary: RunSummary,
 ): StoryStepContent {
+  const { words, text } = wording;
   const { unansweredPayment: _, outcomes, expectedBalance: right, ...rest } = summary;
   const isRepaired = outcomes.window.until !== null;
   // The caption can quote one request as an `example`. Keep the example only in the step that
@@ -207,6 +211,46 @@ function situationOf(
         text.shouldBe({ balance: right.least, time: formatSimTime(summary.time) }),
     ],
     ...(isApart && { answers: { label: windowLabelNamingCrash(words, window), rows } }),
+    ...(summary.snapshot.countsPeople && { answers: metersFigure(wording, summary) }),
+  };
+}
+
+/** Returns the name of the run's mode, and of the mode to which it switched midway, if any. */
+const ownModeName = ({ words }: StoryWording, { mode, summary }: State): string =>
+  [mode, ...(summary.switchedMode ? [summary.switchedMode] : [])]
+    .map((id) => words.rules[id].technicalName)
+    .join(' → ');
+
+const wasPartitioned = ({ summary }: State): boolean =>
+  summary.periods.some(({ sides }) => sides.length > 1);
+
+/** Compares the meters of the story's run (`own`) with those of the other modes at the same moment. */
+function otherModesByPeople(
+  wording: StoryWording,
+  { end, others }: Story,
+  own: RunSummary,
+  summaries: readonly RunSummary[],
+): StoryStepContent {
+  const { compare, text } = wording;
+  const columns = others.map(({ mode }, index) => ({
+    name: modeName(wording, end, mode),
+    counts: summaries[index]!.snapshot.counts,
+  }));
+  if (own.snapshot.counts.asked === 0) return { headline: text.tooEarly, lines: [] };
+  const sentences = columns.map(({ name, counts }) =>
+    compare.under({ names: name, clause: compare.people(counts), isPhrase: false }),
+  );
+  const hasPayment = (own.snapshot.wallet?.payments.length ?? 0) > 0;
+  return {
+    headline: sentences.join(' '),
+    lines: [
+      ...others.map(({ mode }) => modeSentence(wording, end, mode)),
+      hasPayment ? wasPartitioned(end) && text.theorem : compare.onlyReads.ever,
+    ],
+    meters: {
+      label: metersFigure(wording, own).label,
+      columns: [{ name: ownModeName(wording, end), counts: own.snapshot.counts }, ...columns],
+    },
   };
 }
 
@@ -228,11 +272,6 @@ function otherModesOf(
     (other) => otherModeText(words, dashboard, end.scenario, other, metricsOf(end.summary)) ?? [],
   );
   const own = storyOutcomes(end.summary);
-  const wasPartitioned = end.summary.periods.some(({ sides }) => sides.length > 1);
-  const switchedTo = end.summary.switchedMode;
-  const ownName = [end.mode, ...(switchedTo ? [switchedTo] : [])]
-    .map((mode) => words.rules[mode].technicalName)
-    .join(' → ');
   const counted = [own, ...runs.map(({ outcomes }) => outcomes)];
   const hasOthers = counted.some((outcomes) => countOtherViolations(outcomes) > 0);
   const label = windowLabelNamingCrash(words, own.window, isWholeRun);
@@ -242,11 +281,11 @@ function otherModesOf(
     headline: sentences.join(' ') || text.tooEarly,
     lines: [
       ...runs.map(({ mode }) => modeSentence(wording, end, mode)),
-      sentences.length > 0 && wasPartitioned && text.theorem,
+      sentences.length > 0 && wasPartitioned(end) && text.theorem,
     ],
     modes: {
       label: hasLater ? text.withLater({ label }) : label,
-      columns: [{ name: ownName, outcomes: own }, ...runs],
+      columns: [{ name: ownModeName(wording, end), outcomes: own }, ...runs],
     },
   };
 }
@@ -270,13 +309,21 @@ export function narrateStep(
     const line = wording.text.earlier({ time: formatSimTime(skipped.at), event });
     return { ...step, lines: [...step.lines, line] };
   };
-  if (kind === 'outcome') return withSkipped(outcomeStepText(wording, story));
+  const { countsPeople } = story.end.summary.snapshot;
+  const compared = comparedSummaryOf(story, measured);
+  if (kind === 'outcome') {
+    if (!countsPeople) return withSkipped(outcomeStepText(wording, story));
+    return compared ? withSkipped(outcomeByPeople(wording, story, compared)) : null;
+  }
   if (kind === 'event') {
     const summary = measured[index - 1];
     return summary ? withSkipped(situationOf(wording, story, stretch, summary)) : null;
   }
   const ofOthers = measured.slice(index - 2);
-  return ofOthers.length < story.others.length ? null : otherModesOf(wording, story, ofOthers);
+  if (!compared || ofOthers.length < story.others.length) return null;
+  return countsPeople
+    ? otherModesByPeople(wording, story, compared, ofOthers)
+    : otherModesOf(wording, story, ofOthers);
 }
 
 /** Converts the whole story to the format that the demo recorder accepts. */

@@ -15,6 +15,7 @@ import { clientName, evidenceContext } from '../../../ui/wording/evidence.ts';
 import { anomalyText } from '../../../ui/wording/anomaly-text.ts';
 import { windowLabelNamingCrash } from '../../../ui/wording/outcomes.ts';
 import { requestedAmountOf } from '../../../ui/wording/phone-text.ts';
+import { countsSentence, metersFigure } from './people.ts';
 import type { Story } from './plan.ts';
 import { storyOutcomes, countsWholeRun, countFailures, countLostWrites } from './counted.ts';
 import { SETTLING_MICROS } from './harm.ts';
@@ -143,6 +144,36 @@ function anomaliesOf({ words, proof }: StoryWording, story: Story, { example }: 
   if (!split) return { lines: example ? [anomalyText(words, end.scenario, example)] : [] };
   const { headline, cause, balances } = explainDivergedBalances(proof.overwrite!, evidence, split);
   return { lines: [headline, cause], balances };
+}
+
+/**
+ * Builds the outcome of a run whose meters count people. `compared` is the run's summary at the end
+ * of its last fault.
+ */
+export function outcomeByPeople(
+  wording: StoryWording,
+  story: Story,
+  compared: RunSummary,
+): StoryStepContent {
+  const { text } = wording;
+  const { summary } = story.end;
+  if (summary.snapshot.counts.asked === 0) return { headline: text.noRequests, lines: [] };
+  const counted = storyOutcomes(summary);
+  const lostCount = countLostWrites(counted);
+  const { lines, balances, note = '' } = anomaliesOf(wording, story, counted);
+  const [first, ...later] = [
+    ...(lostCount > 0 ? [text.lost({ lostCount })] : []),
+    ...[...new Set([compared, summary])].map((moment) => countsSentence(wording, moment)),
+  ];
+  const { faults, until } = summary.outcomes.window;
+  const unrepaired = faults.length > 0 && until === null && text.unrepaired;
+  return balances
+    ? { headline: first!, lines: [...lines, later.at(-1) ?? false, unrepaired], balances, note }
+    : {
+        headline: first!,
+        lines: [...later, ...lines, unrepaired],
+        answers: metersFigure(wording, compared),
+      };
 }
 
 export function outcomeStepText(wording: StoryWording, story: Story): StoryStepContent {

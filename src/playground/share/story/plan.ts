@@ -54,6 +54,11 @@ export interface Story {
   readonly skippedCount: number;
   readonly others: readonly RunInOtherMode[];
   /**
+   * The time at which the modes are compared. Totals of requests are compared at the end. Counts of
+   * people describe only one moment, so they are compared at the end of the last step with a fault.
+   */
+  readonly comparedAt: Micros;
+  /**
    * `overwrite` is a lost write, and `split` is a balance that was wrong during a partition. The
    * outcome step illustrates either with a picture of two balances. Each is null if there is none.
    */
@@ -179,8 +184,10 @@ export function planStory(end: State, original?: Story): Story {
   // compares the modes, because the original story has just compared them.
   const others = original ? [] : othersOf(end);
   if (others.length > 0) stretches.push({ kind: 'otherModes', from: time, until: time });
+  const lastFault = stretches.findLast(({ kind, event }) => kind === 'event' && !event?.repairsAll);
   return {
     end,
+    comparedAt: summary.snapshot.countsPeople && lastFault ? lastFault.until : time,
     ...(original && { original }),
     stretches,
     skippedCount: events.length - chosen.length,
@@ -191,14 +198,19 @@ export function planStory(end: State, original?: Story): Story {
 
 /**
  * Returns the moments that a worker must summarize. First comes the end of each step that presents
- * an event. Then comes the end of the run in each of the other modes.
+ * an event. Then comes the moment of comparison in each of the other modes.
  */
-export const momentsToSummarize = ({ end, stretches, others }: Story): StoryMomentsInput => ({
+export const momentsToSummarize = ({
+  end,
+  stretches,
+  others,
+  comparedAt,
+}: Story): StoryMomentsInput => ({
   shown: end.scenario.shown,
   moments: [
     ...stretches.flatMap(({ kind, until }) =>
       kind === 'event' ? { run: end.run, at: until } : [],
     ),
-    ...others.map(({ run }) => ({ run, at: end.summary.time })),
+    ...others.map(({ run }) => ({ run, at: comparedAt })),
   ],
 });

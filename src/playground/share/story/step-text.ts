@@ -1,3 +1,5 @@
+import type { MeterCounts } from '../../../engine/internal.ts';
+import { loadCompareMessages } from '../../../ui/compare/text/load.ts';
 import { loadDashboardMessages } from '../../../ui/meters/text/load.ts';
 import type { Messages } from '../../../ui/text/en.ts';
 import { loadFaultMessages } from '../../../ui/faults/text/load.ts';
@@ -8,13 +10,14 @@ import type { ShownOutcomes } from '../../../worker/shared/metrics.ts';
 import { loadStoryNarrationText } from './text/load.ts';
 
 export async function loadStoryCatalogues(language: Language) {
-  const [text, dashboard, faults, proof] = await Promise.all([
+  const [text, dashboard, faults, proof, compare] = await Promise.all([
     loadStoryNarrationText(language),
     loadDashboardMessages(language),
     loadFaultMessages(language),
     loadProofMessages(language),
+    loadCompareMessages(language),
   ]);
-  return { text, dashboard, faults, proof };
+  return { text, dashboard, faults, proof, compare };
 }
 
 /** All the translated texts that are needed to narrate a story. */
@@ -23,8 +26,8 @@ export type StoryWording = Awaited<ReturnType<typeof loadStoryCatalogues>> & {
 };
 
 /**
- * The content of one step of a story: its sentences, and at most one figure (`answers`, `balances`
- * or `modes`). A figure's `label` says which requests it counts.
+ * The content of one step of a story: its sentences, and at most one figure (`answers`, `balances`,
+ * `modes` or `meters`). A figure's `label` says which requests it counts.
  */
 export interface StoryStepContent {
   readonly headline: string;
@@ -39,6 +42,11 @@ export interface StoryStepContent {
   readonly modes?: {
     readonly label: string;
     readonly columns: readonly { name: string; outcomes: ShownOutcomes }[];
+  };
+  /** The meters of each mode, which take the place of `modes` if the meters count people. */
+  readonly meters?: {
+    readonly label: string;
+    readonly columns: readonly { name: string; counts: MeterCounts }[];
   };
 }
 

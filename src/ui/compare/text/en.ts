@@ -1,3 +1,4 @@
+import type { MeterCounts } from '../../../engine/internal.ts';
 import { list } from '../../text/format.ts';
 import { en as rows } from '../../meters/text/en.ts';
 import { valueNounsFor, MONEY_NOUNS } from '../../text/datatypes/en.ts';
@@ -78,7 +79,7 @@ const compareMessages = (nouns: ValueNounsEn) => ({
       `${paymentOf(p)} ${p.isPlural ? 'were' : 'was'} declined for lack of money`,
     paid: (p: Payers) => `${p.names} paid`,
     lost: (p: Payers & { amount: string; byOthers: string | null }) =>
-      `the record of ${p.amount} paid by ${p.names}${p.byOthers ? ` and ${p.byOthers} by others` : ''} was lost`,
+      `${p.amount} paid by ${p.names}${p.byOthers ? ` and ${p.byOthers} by others` : ''} was lost`,
     overwrote: (p: { balance: string }) =>
       `both read the balance as ${p.balance}, so one payment overwrote the other`,
     afterTimeout: { paid: 'yet was paid', dropped: 'and was never paid' },
@@ -97,6 +98,14 @@ const compareMessages = (nouns: ValueNounsEn) => ({
       `${p.side ? `requests in ${p.side}` : 'some requests'} ${p.results}${p.hasAnomalies ? ', and some answers were wrong' : ''}`,
     answered: (p: { time: string | null; hasAnomalies: boolean; hasDown: boolean }) =>
       `${p.hasDown ? 'every working replica' : 'everyone was'} answered${p.time ? ` in about ${p.time}` : ''}${p.hasAnomalies ? ', but some answers were wrong' : ''}`,
+  },
+  /** The clause for a run whose meters count people. */
+  people: (p: MeterCounts) =>
+    `${p.answered} of ${p.asked} got an answer${p.wrong > 0 ? `, and ${p.right} of ${p.answered} answers were right` : ''}`,
+  onlyReads: {
+    ever: 'Only reads were tried, so no answer could be wrong.',
+    sinceFault: 'Only reads were tried since the fault.',
+    pay: 'Let both pay',
   },
   sharedControls: 'Each press acts on all',
   ends: 'Results',

@@ -40,7 +40,7 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
     declined: (p) => `balance kam hone se ${p.names} ka payment nahi hua`,
     paid: (p) => `${p.names} ka payment ho gaya`,
     lost: (p) =>
-      `${p.names} ke ${p.amount}${p.byOthers ? ` aur doosron ke ${p.byOthers}` : ''} ka payment confirm hua, phir record kho gaya`,
+      `${p.names} ke ${p.amount}${p.byOthers ? ` aur doosron ke ${p.byOthers}` : ''} ka payment confirm hua, phir gayab ho gaya`,
     overwrote: (p) =>
       `dono ne balance ${p.balance} hi padha, isliye ek payment ne doosre ko mita diya`,
     afterTimeout: { paid: 'par paise kat gaye', dropped: 'aur paise nahi kate' },
@@ -58,6 +58,13 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
       `${p.side ? `${p.side} ki` : 'kuch'} requests ${p.results}${p.hasAnomalies ? ', aur kuch jawab galat nikle' : ''}`,
     answered: (p) =>
       `${p.hasDown ? 'har chalu replica se' : 'sabko'} ${p.time ? `lagbhag ${p.time} mein ` : ''}jawab mila${p.hasAnomalies ? ', par kuch jawab galat nikle' : ''}`,
+  },
+  people: (p) =>
+    `${p.asked} mein se ${p.answered} ko jawab mila${p.wrong > 0 ? `, aur ${p.answered} mein se ${p.right} jawab sahi the` : ''}`,
+  onlyReads: {
+    ever: 'Abhi sirf balance dekha gaya hai, isliye koi jawab galat ho hi nahi sakta tha.',
+    sinceFault: 'Fault ke baad se sirf balance dekha gaya hai.',
+    pay: 'Dono se payment karaiye',
   },
   sharedControls: 'Ek tap, sab mein',
   ends: 'Nateeja kya raha',

@@ -37,7 +37,7 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
     declined: (p) => `बैलेंस कम होने से ${p.names} का पेमेंट नहीं हुआ`,
     paid: (p) => `${p.names} का पेमेंट हो गया`,
     lost: (p) =>
-      `${p.names} के ${p.amount}${p.byOthers ? ` और दूसरों के ${p.byOthers}` : ''} का पेमेंट कन्फ़र्म हुआ, फिर रिकॉर्ड खो गया`,
+      `${p.names} के ${p.amount}${p.byOthers ? ` और दूसरों के ${p.byOthers}` : ''} का पेमेंट कन्फ़र्म हुआ, फिर ग़ायब हो गया`,
     overwrote: (p) => `दोनों ने बैलेंस ${p.balance} ही पढ़ा, इसलिए एक पेमेंट ने दूसरे को मिटा दिया`,
     afterTimeout: { paid: 'पर पैसे कट गए', dropped: 'और पैसे नहीं कटे' },
     inTurn: 'पेमेंट बारी-बारी से हुए, और दोनों गिने गए',
@@ -54,6 +54,13 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
       `${p.side ? `${p.side} की` : 'कुछ'} रिक्वेस्ट ${p.results}${p.hasAnomalies ? ', और कुछ जवाब ग़लत थे' : ''}`,
     answered: (p) =>
       `${p.hasDown ? 'हर चालू replica से' : 'सबको'} ${p.time ? `लगभग ${p.time} में ` : ''}जवाब मिला${p.hasAnomalies ? ', पर कुछ जवाब ग़लत थे' : ''}`,
+  },
+  people: (p) =>
+    `${p.asked} में से ${p.answered} को जवाब मिला${p.wrong > 0 ? `, और ${p.answered} में से ${p.right} जवाब सही थे` : ''}`,
+  onlyReads: {
+    ever: 'अभी सिर्फ़ बैलेंस देखा गया है, इसलिए कोई जवाब ग़लत हो ही नहीं सकता था।',
+    sinceFault: 'ख़राबी के बाद से सिर्फ़ बैलेंस देखा गया है।',
+    pay: 'दोनों से पेमेंट कराइए',
   },
   sharedControls: 'एक टैप, सब में',
   ends: 'नतीजा क्या रहा',

@@ -36,6 +36,8 @@ export const en = {
     failed: (p: { count: number; downCount: number }) =>
       `${plural(p.count, 'request')} failed${p.downCount > 0 ? `, ${count(p.downCount)} at a replica that was down` : ''}`,
     wrong: (p: { count: number }) => plural(p.count, 'wrong answer'),
+    someFailed: 'some requests failed',
+    someWrong: 'some answers were wrong',
     fine: 'nothing went wrong',
   },
   title: 'What happened',
@@ -53,6 +55,14 @@ export const en = {
   },
   customers: (p: { customerCount: number }) =>
     `${plural(p.customerCount, 'customer keeps', 'customers keep')} paying from one shared wallet.`,
+  relatives: (p: { relativeCount: number }) =>
+    `${plural(p.relativeCount, 'relative keeps', 'relatives keep')} checking one shared wallet.`,
+  people: {
+    answered: 'Got an answer',
+    right: 'Answers that were right',
+    at: (p: Timed) => `The relatives at ${p.time}`,
+    counted: (p: Timed & { clause: string }) => `At ${p.time}, ${p.clause}.`,
+  },
   phones: (p: Named) => does(p, 'has one wallet', 'share one wallet'),
   alsoPhones: (p: Named) => does(p, 'uses it too', 'use it too'),
   idlePhones: (p: Named) => does(p, 'only watches', 'only watch'),

@@ -25,6 +25,8 @@ export const hiLatn: StoryMessages = {
     failed: (p) =>
       `${plural(p.count, 'request')} fail${p.downCount > 0 ? `, inmein ${count(p.downCount)} band replica par` : ''}`,
     wrong: (p) => `${count(p.count)} jawab galat`,
+    someFailed: 'kuch requests fail huin',
+    someWrong: 'kuch jawab galat mile',
     fine: 'kuch nahi bigda',
   },
   title: 'Kya hua tha',
@@ -42,6 +44,14 @@ export const hiLatn: StoryMessages = {
   },
   customers: (p) =>
     `${plural(p.customerCount, 'customer')} ek hi wallet se payment karte rehte hain.`,
+  relatives: (p) =>
+    `${count(p.relativeCount)} rishtedaar ek hi wallet ka balance dekhte rehte hain.`,
+  people: {
+    answered: 'Jawab mila',
+    right: 'Sahi jawab',
+    at: (p) => `${p.time} par rishtedaar`,
+    counted: (p) => `${p.time} par ${p.clause}.`,
+  },
   phones: (p) => `${p.names} ka ek hi wallet hai.`,
   alsoPhones: (p) => `${p.names} ka wallet bhi yahi hai.`,
   idlePhones: (p) => `Is run mein ${p.names} ki koi request nahi hai.`,

@@ -25,6 +25,8 @@ export const hi: StoryMessages = {
     failed: (p) =>
       `${count(p.count)} रिक्वेस्ट फ़ेल${p.downCount > 0 ? `, इनमें ${count(p.downCount)} बंद replica पर` : ''}`,
     wrong: (p) => `${count(p.count)} जवाब ग़लत`,
+    someFailed: 'कुछ रिक्वेस्ट फ़ेल हुईं',
+    someWrong: 'कुछ जवाब ग़लत मिले',
     fine: 'कुछ नहीं बिगड़ा',
   },
   title: 'क्या हुआ था',
@@ -41,6 +43,13 @@ export const hi: StoryMessages = {
     otherModes: 'वही रिक्वेस्ट और ख़राबियाँ, दूसरे mode में',
   },
   customers: (p) => `${count(p.customerCount)} ग्राहक एक ही वॉलेट से पेमेंट करते रहते हैं।`,
+  relatives: (p) => `${count(p.relativeCount)} रिश्तेदार एक ही वॉलेट का बैलेंस देखते रहते हैं।`,
+  people: {
+    answered: 'जवाब मिला',
+    right: 'सही जवाब',
+    at: (p) => `${p.time} पर रिश्तेदार`,
+    counted: (p) => `${p.time} पर ${p.clause}।`,
+  },
   phones: (p) => `${p.names} का एक ही वॉलेट है।`,
   alsoPhones: (p) => `${p.names} का वॉलेट भी यही है।`,
   idlePhones: (p) => `इस रन में ${p.names} की कोई रिक्वेस्ट नहीं है।`,
