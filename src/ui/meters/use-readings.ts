@@ -4,7 +4,11 @@ import type { Scenario } from '../../engine/internal.ts';
 import { useApp, useShell } from '../kit/context.ts';
 import { lookUpSystemText } from '../choices/controls.ts';
 import { useVerdicts } from './use-verdict.ts';
-import { availabilityMeterContent, consistencyMeterContent } from '../wording/meters.ts';
+import {
+  availabilityMeterContent,
+  consistencyMeterContent,
+  judgedOutcomesOf,
+} from '../wording/meters.ts';
 import type { DashboardData } from './view.ts';
 
 /**
@@ -25,10 +29,7 @@ function useCountedService(scenario: Scenario): string | undefined {
 /** Returns the contents of the Availability and Consistency meters for the run on screen. */
 export function useMeterReadings(view: DashboardData) {
   const { text, scenario, metrics } = view;
-  // A relative's answer is wrong if it lacks any payment of the run, even one that was lost before a
-  // switch of mode. The verdict below that count must therefore cover the whole run too.
-  const judged = metrics.snapshot.countsPeople ? metrics.wholeRun : metrics.live.judged;
-  const verdicts = useVerdicts(scenario, metrics, judged);
+  const verdicts = useVerdicts(scenario, metrics, judgedOutcomesOf(metrics));
   const isScripted = useApp(inLesson);
   const service = useCountedService(scenario);
   const availability = availabilityMeterContent(view);

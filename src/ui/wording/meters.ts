@@ -7,8 +7,7 @@
  *
  * The screen and the summary for screen readers both use this content, so they cannot disagree.
  */
-import { countRequests } from '../../engine/internal.ts';
-import type { MeterCounts, Mode } from '../../engine/internal.ts';
+import type { Mode, Outcomes } from '../../engine/internal.ts';
 import { displayedDataOf } from '../../app/run/focus.ts';
 import { isConsensusMode } from '../../app/run/main-service.ts';
 import { hasClientsWithOwnWorkload } from '../../app/run/traffic.ts';
@@ -65,11 +64,12 @@ const present = (notes: readonly (string | false | null | undefined)[]): string[
 const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
 
 /**
- * Returns the counts to show. If no request has finished since the latest fault or repair, they are
- * those of the time before it, and `countedFigure` says so.
+ * Returns the outcomes on which the consistency verdict rests. A relative's answer is wrong if it
+ * lacks any payment of the run, even one that was lost before a switch of mode, so the verdict below
+ * their count covers the whole run too.
  */
-const countsOf = ({ snapshot, live }: Metrics): MeterCounts =>
-  snapshot.countsPeople ? snapshot.counts : countRequests(live.now);
+export const judgedOutcomesOf = ({ snapshot, wholeRun, live }: Metrics): Outcomes =>
+  snapshot.countsPeople ? wholeRun : live.judged;
 
 function countedFigure(
   run: MeteredRun,
@@ -91,7 +91,8 @@ function countedFigure(
 
 /** Returns true if the counts include a request that a working replica did not answer. */
 function hasFailureAtWorkingReplica({ snapshot, live }: Metrics): boolean {
-  if (!snapshot.countsPeople) return live.now.answered < live.now.closed;
+  if (!snapshot.countsPeople)
+    return snapshot.counts.asked > 0 && live.now.answered < live.now.closed;
   return snapshot.people.some(
     ({ isBackground, latest }) =>
       isBackground && latest?.result === 'unanswered' && !latest.wasReplicaDown,
@@ -105,7 +106,7 @@ function hasFailureAtWorkingReplica({ snapshot, live }: Metrics): boolean {
 function availabilityVerdict({ text, metrics }: MeteredRun): GradedText {
   const { verdict } = text.availability;
   const { snapshot, live } = metrics;
-  const { asked, answered } = countsOf(metrics);
+  const { asked, answered } = snapshot.counts;
   if (hasFailureAtWorkingReplica(metrics)) return { grade: 'bad', text: verdict.failed };
   // A lesson or a system may name a time span, and is then judged on that span alone.
   if (live.now.window?.kind !== 'named') {
@@ -152,7 +153,7 @@ function availabilityNotes({ words, text, scenario, metrics }: MeteredRun): stri
 
 export function availabilityMeterContent(run: MeteredRun): MeterContent {
   const { term, gloss, notAsked } = run.text.availability;
-  const { asked, answered } = countsOf(run.metrics);
+  const { asked, answered } = run.metrics.snapshot.counts;
   const toneOfCount = answered < asked ? 'refused' : 'right';
   return {
     term,
@@ -208,7 +209,7 @@ function consistencyNotes(run: MeteredRun, verdicts: Verdicts, isScripted: boole
  * happen if the write that the answer lacks was lost before the span that the checker judged.
  */
 function consistencyVerdict({ text, metrics }: MeteredRun, { consistency }: Verdicts): GradedText {
-  const { wrong } = countsOf(metrics);
+  const { wrong } = metrics.snapshot.counts;
   const { wrongAnswers } = metrics.snapshot.past;
   if (wrong > 0)
     return consistency.grade === 'good' ? { ...consistency, grade: 'none' } : consistency;
@@ -253,7 +254,7 @@ export function consistencyMeterContent(
       statement: verdicts.brokenInvariant ?? (merges ? verdicts.convergence.text : null),
     };
   }
-  const { right, wrong } = countsOf(metrics);
+  const { right, wrong } = metrics.snapshot.counts;
   const isClean = right > 0 && verdict.grade !== 'bad' && verdicts.brokenInvariant === null;
   const toneWithoutWrong = isClean ? 'right' : 'plain';
   return {

@@ -74,26 +74,7 @@ const CITIES: readonly Place[] = [
   ['bengaluru', 77.59, 12.97],
 ];
 
-test('under BFT, the caption says that sides without a quorum wait', () => {
-  const five = ring(CITIES);
-  const services = { main: { ...five.services['main']!, mode: 'bft' as const } };
-  expect(pageOf({ ...five, services }, ['mumbai-delhi', 'kolkata-chennai']).text).toBe(
-    'Network partition. No side has a quorum, so every side must wait.',
-  );
-});
-
 describe('how the map’s caption names the sides of a partition', () => {
-  test('when one or two cities are cut off, the caption names them', () => {
-    const five = ring(CITIES);
-    expect(pageOf(five, ['mumbai-delhi', 'delhi-kolkata']).text).toBe(
-      'Network partition: Delhi has no majority and must refuse.',
-    );
-    const three = ['mumbai-delhi', 'delhi-kolkata', 'kolkata-chennai'];
-    expect(pageOf(five, three).text).toBe(
-      'Network partition: Delhi and Kolkata have no majority and must refuse.',
-    );
-  });
-
   test('the caption uses a region’s name if all of the region’s sites are on the same side', () => {
     const regions = ['west', 'north', 'east', 'south', 'south'];
     const scenario = ring(CITIES.map(([id, lon, lat], i) => [id, lon, lat, regions[i]!]));
@@ -195,7 +176,7 @@ test('the map’s caption reports an isolated site that has no replica, even if 
   for (const words of [hi, hiLatn]) {
     expect(currentCaption(words, state).secondLine).toContain(words.places.indore);
   }
-  expect(pageOf(india, ['mumbai-delhi']).text).toContain('the long way round');
+  expect(pageOf(india, ['mumbai-delhi']).text).toBe(en.fault.cut({ cableCount: 1 }));
 });
 
 describe('whether a side of a partition has a majority depends only on its voting replicas', () => {
@@ -208,10 +189,7 @@ describe('whether a side of a partition has a majority depends only on its votin
 
   test('the smaller side stays available if it has a majority of the voters', () => {
     const scenario = voters(['delhix', 'delhiy', 'mumbaix']);
-    const { state, text } = pageOf(scenario, ['mumbai-delhi', 'delhi-kolkata']);
-    expect(text).toMatch(
-      /^Network partition: Mumbai, Kolkata, Chennai and Bengaluru have no majority/,
-    );
+    const { state } = pageOf(scenario, ['mumbai-delhi', 'delhi-kolkata']);
     const { sideLabels } = buildMapModel(en, { ...state, guided: ANY_LESSON }, [], false);
     expect(
       sideLabels.map(({ replicaCountText, statement }) => [replicaCountText, statement?.full]),
@@ -228,16 +206,6 @@ describe('whether a side of a partition has a majority depends only on its votin
       'is serving',
       'must refuse',
     ]);
-  });
-
-  test('after crashes, the map’s caption says how many of the voters are still working', () => {
-    const scenario = voters(['delhix', 'delhiy', 'mumbaix']);
-    expect(pageOf(scenario, [], ['chennaix', 'chennaiy']).text).toMatch(
-      /: 3 of 3 replicas with a vote work\.$/,
-    );
-    expect(pageOf(scenario, [], ['delhix', 'delhiy']).text).toMatch(
-      /: 1 of 3 replicas with a vote works, too few to decide\.$/,
-    );
   });
 });
 

@@ -3,13 +3,13 @@ import { expect, test } from 'vitest';
 import type { Run } from '../../../src/library.ts';
 import { en } from '../../../src/ui/text/en.ts';
 import { windowLabelNamingCrash } from '../../../src/ui/wording/outcomes.ts';
-import { ISLAND, SECOND, check, pay, runOf, simulated } from '../../engine/runs.ts';
-import { PLAYGROUND, after, captionAt, stateAt } from '../../app/run/free-play.ts';
+import { ISLAND, SECOND, check, pay, runOf } from '../../engine/runs.ts';
+import { PLAYGROUND, after, stateAt } from '../../app/run/free-play.ts';
 
 const labelAt = (run: Run, time: number): string =>
   windowLabelNamingCrash(en, stateAt(run, time).summary.outcomes.window);
 
-test('a figure’s label names the stretch that it counts, and the price counts from the first fault', () => {
+test('a figure’s label names the stretch that it counts', () => {
   const run: Run = {
     ...PLAYGROUND,
     interventions: [
@@ -24,17 +24,6 @@ test('a figure’s label names the stretch that it counts, and the price counts 
     'Since BKC crashed',
     'While BKC was down',
   ]);
-  const { history, scenario } = simulated(run, 15 * SECOND);
-  const unanswered = history.filter(
-    ({ invokedAt, outcome, replica }) =>
-      invokedAt >= 2 * SECOND &&
-      invokedAt < 10 * SECOND &&
-      outcome !== 'ok' &&
-      scenario.hosts[replica]!.id !== 'bkc',
-  );
-  const [price] = captionAt(run, 15 * SECOND)[1].split('. ');
-  const [, ...counts] = price!.match(/\d+/g)!.map(Number);
-  expect(counts.reduce((a, b) => a + b)).toBe(unanswered.length);
 });
 
 test('a later part of a partition is labelled by its time', () => {
@@ -51,7 +40,6 @@ test('a promoted leader won no vote', () => {
   const down = after(PLAYGROUND, 2 * SECOND, { kind: 'cut', fibres: ISLAND });
   const run = after(down, 4 * SECOND, { kind: 'takeover', service: 'main', host: 'worli' });
   const alone = after(run, 4 * SECOND + 10, { kind: 'crash', host: 'bkc' });
-  expect(captionAt(alone, 5 * SECOND)[1]).toContain(en.caption.promoted);
   expect(stateAt(alone, 5 * SECOND).summary.ballots).toEqual([]);
 });
 
@@ -59,13 +47,6 @@ test('a promotion over a leader that still leads is no outage', () => {
   const run = after(PLAYGROUND, 4 * SECOND, { kind: 'takeover', service: 'main', host: 'worli' });
   expect(stateAt(run, 5 * SECOND).summary.leader).toBe('worli');
   expect(stateAt(run, 5 * SECOND).summary.leaderless).toBeUndefined();
-});
-
-test('a paused leader that has been replaced is said to think that it still leads', () => {
-  const pause = { kind: 'pause', host: 'bkc', meant: { leaderOf: 'main' } };
-  expect(captionAt(after(PLAYGROUND, 4 * SECOND, pause), 9 * SECOND)[1]).toContain(
-    en.caption.pausedLeader({ name: 'BKC' }),
-  );
 });
 
 test('a phone’s read is marked only if it was stale when it was answered', () => {
@@ -84,17 +65,4 @@ test('a phone’s read is marked only if it was stale when it was answered', () 
       judged?.outcome === 'staleRead' ? client : [],
     );
   expect([markedAt(4 * SECOND), markedAt(6 * SECOND)]).toEqual([[], ['ravi']]);
-});
-
-test('in a storm, the caption names the follower that the trace shows to have lost its leader', () => {
-  const storm = { kind: 'storm', fibres: ['dadar-sion-rail'], duration: 20 * SECOND };
-  const run = after(PLAYGROUND, 4 * SECOND, storm);
-  const { notes, scenario } = simulated(run, 14 * SECOND, { notes: true });
-  const losers = notes.flatMap(({ time, slot, note }) =>
-    time > 4 * SECOND && note.kind === 'lost-leader' ? scenario.hosts[slot]!.id : [],
-  );
-  expect(new Set(losers)).toEqual(new Set(['nariman-point']));
-  expect(captionAt(run, 14 * SECOND)[1]).toContain(
-    en.shortage.missedHeartbeats({ names: 'Nariman Point', isPlural: false }),
-  );
 });

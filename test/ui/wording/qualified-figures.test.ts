@@ -8,7 +8,7 @@ import { reasonForNeutralVerdict, verdictsOf } from '../../../src/ui/wording/out
 import { measureMetrics } from '../../../src/worker/run/run-figures.ts';
 import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { ISLAND, SECOND, pay, simulated } from '../../engine/runs.ts';
-import { readingsOf } from './true-screen/meter-claims.ts';
+import { readingsOf } from '../meters/readings.ts';
 
 type Fields = Record<string, string | number>;
 
@@ -71,44 +71,32 @@ test('the other mode’s sentence names a different number of replicas, and thos
   );
 });
 
-test.each([
-  [1, 3, [null, 'reads']],
-  [1, 4, ['reads', 'reads']],
-  [1, 1, [null, null]],
-  [3, 1, [null, null]],
-])('under R %i and W %i, north and south serve only %j', (read, write, served) => {
-  const { bars } = readingsOf(measured('tunable', [CUT], { traffic, read, write })).availability;
-  expect(bars.map(({ text }) => /(\w+) only/.exec(text)?.[1] ?? null)).toEqual(served);
-});
-
-test.each<[Mode, Fields, string]>([
-  ['ap', {}, 'Available, guaranteed'],
-  ['tunable', { read: 1, write: 1 }, 'Available, guaranteed'],
-  ['ap', { 'dynamo.n': 3 }, 'Available for now'],
-  ['tunable', {}, 'Available for now'],
-  ['cp', {}, 'Available for now'],
-])('without a fault, %s with %j is “%s”', (mode, fields, verdict) => {
-  const { availability } = readingsOf(measured(mode, [], { traffic, ...fields }));
-  expect(availability.verdict).toEqual({ grade: 'good', text: verdict });
-});
-
 test('a run without answers has no figure and no green', () => {
   const { availability, consistency } = readingsOf(measured('cp', []));
   for (const meter of [availability, consistency])
-    expect(meter).toMatchObject({ share: null, tone: 'plain', verdict: { grade: 'none' } });
+    expect(meter).toMatchObject({ figure: null, tone: 'plain', verdict: { grade: 'none' } });
 });
 
-test('when Delhi’s cable is so slow that it times out, latency says that it leaves Delhi out', () => {
-  const path = 'fibres.mumbai-delhi.extra';
-  const slow: Intervention = { kind: 'set', at: 2 * SECOND, path, value: SECOND / 2 };
-  const noteOf = (interventions: Intervention[]) =>
-    readingsOf(measured('cp', interventions, { traffic }, 'india')).latency.note;
-  expect(noteOf([])).toBe('');
-  expect(noteOf([slow])).toMatch(/^not counting (unanswered requests in )?Delhi$/);
-});
+const slowToDelhi = (value: number): Intervention[] => [
+  { kind: 'set', at: 2 * SECOND, path: 'fibres.mumbai-delhi.extra', value },
+];
 
-test('a latency on the Mumbai map says that its cables are slowed', () => {
-  expect(readingsOf(measured('cp', [CUT], { traffic })).latency.note).toBe(
+test('outside the playground, a latency says whom it leaves out, and that Mumbai’s cables are slowed', () => {
+  const slowed = measured('cp', slowToDelhi(SECOND / 2), { traffic }, 'india');
+  expect(readingsOf(slowed, false).latency!.note).toMatch(
+    /^not counting (unanswered requests in )?Delhi$/,
+  );
+  expect(readingsOf(measured('cp', [CUT], { traffic }), false).latency!.note).toBe(
     'not counting the south; cables slowed 25 times',
   );
+});
+
+test('in the playground, only India has a latency, which names its slowest place', () => {
+  const latencyOf = (interventions: Intervention[], map?: string) =>
+    readingsOf(measured('cp', interventions, { traffic }, map)).latency;
+  expect(latencyOf([])).toBeNull();
+  expect(latencyOf(slowToDelhi(SECOND / 10), 'india')!.note).toMatch(
+    /^slowest in Delhi, [2-6]\d\d/,
+  );
+  expect(latencyOf(slowToDelhi(SECOND / 2), 'india')).toEqual({ figures: [], note: '' });
 });

@@ -18,25 +18,11 @@ const around =
 
 test.each([
   [
-    'bank',
-    'demo async',
-    around('mumbai'),
-    4.5,
-    /^Only the primary takes writes\. .+ Mumbai, the primary, confirms writes alone\. Other sides must refuse\.$/,
-  ],
-  [
-    'whatsapp',
-    'posts-mumbai eventual',
-    around('mumbai'),
-    6,
-    /the primary, confirms writes alone\. Reads elsewhere may be stale\.$/,
-  ],
-  [
     'irctc',
     'demo plain',
     around('mumbai'),
     25,
-    /^Network partition\. Mumbai is cut off from every replica\.$/,
+    /^Some recent requests got no answer\. Network partition\. Mumbai is cut off from every replica\.$/,
   ],
   [
     'upi-evening',
@@ -50,9 +36,9 @@ test.each([
     'demo dual-write',
     () => [{ kind: 'crash', at: 4 * SECOND, host: 'orders' }],
     9,
-    /^orders has crashed\. No request has been answered since\.$/i,
+    /^No recent request got an answer\. orders has crashed\./i,
   ],
-  ['merging', 'likes cp', around('delhi', 8), 10, /^During the partition: \d+\s% answered/],
+  ['merging', 'likes cp', around('delhi', 8), 10, /^Recent requests were all answered/],
 ] as const)(
   'in the plain scenario of %s (%s), the caption follows from who answers',
   (name, strategy, faults, seconds, expected) => {

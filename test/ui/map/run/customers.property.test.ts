@@ -23,7 +23,7 @@ import {
 } from '../../../engine/runs.ts';
 import { sized } from '../../../tiers.ts';
 import { plays } from '../../wording/true-screen/cases.ts';
-import { readingsOf } from '../../wording/true-screen/meter-claims.ts';
+import { readingsOf } from '../../meters/readings.ts';
 
 const answerOf = (phone: PhoneState, shouldBe: RunSummary['expectedBalance']) =>
   phoneAnswer(en, phone, operationResultText(en, phone.lastOperation!, 'worli'), shouldBe);

@@ -27,7 +27,7 @@ const layout = fc.oneof(
 const pick = <T>(all: readonly T[], index: number): T => all[index % all.length]!;
 
 /** Each kind of fault that the page offers, with its repair. `a` and `b` choose its targets and its size. */
-function faultsOf({ hosts, fibres, cuts, sites }: Scenario, a: number, b: number) {
+export function faultsOf({ hosts, fibres, cuts, sites }: Scenario, a: number, b: number) {
   const host = pick(hosts, a).id;
   const fibre = pick(fibres, a).id;
   const site = pick(sites, a).id;

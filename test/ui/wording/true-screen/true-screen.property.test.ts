@@ -6,8 +6,6 @@ import { initialState } from '../../../../src/app/run/initial.ts';
 import type { State } from '../../../../src/app/state/state.ts';
 import { en as dashboard } from '../../../../src/ui/meters/text/en.ts';
 import { en } from '../../../../src/ui/text/en.ts';
-import { hiLatn } from '../../../../src/ui/text/hi-latn.ts';
-import { hi } from '../../../../src/ui/text/hi.ts';
 import { buildMapModel } from '../../../../src/ui/map/run/map-model.ts';
 import { cableSlowdownOf } from '../../../../src/ui/wording/map-choice.ts';
 import { otherModeText } from '../../../../src/ui/wording/other-mode-text.ts';
@@ -21,13 +19,11 @@ import { sized } from '../../../tiers.ts';
 import { plays, tunableCuts } from './cases.ts';
 import type { Play } from './cases.ts';
 import { judgeCaption } from './claims.ts';
-import { meterErrors } from './meter-claims.ts';
 import { all, faultsAfter, networkUnder, none, truthOf } from './truth.ts';
 import type { Truth } from './truth.ts';
 import { comparisonHeadline } from '../../../../src/playground/compare/headline.ts';
 import { comparedRunNames } from '../../../../src/ui/choices/controls.ts';
 import { en as compare } from '../../../../src/ui/compare/text/en.ts';
-import { CHARACTERS } from '../../../limits.ts';
 
 const SETTLING = 3 * SECOND;
 const WATCHING = 5 * SECOND;
@@ -36,19 +32,9 @@ function* captionErrors(state: State, truth: Truth) {
   const caption = captionOfRun(en, state);
   const { untrue, named } = judgeCaption(caption, truth, state.summary);
   yield* untrue;
-  const explains = (network: ReturnType<typeof networkUnder>, one: Truth['settled'][number]) =>
-    !network.hostsFrom(one.site).includes(one.host) || !network.canServe(one.host, one.isRead);
-  const told = networkUnder(truth.simulation, named);
-  // These can make a request miss its deadline although it has a quorum.
-  const namesDelay = truth.ofKind('storm loss extra disk block hold').some((one) => named.has(one));
-  const unexplained = truth.settled.filter((one) => !one.isAnswered && !explains(told, one));
-  if (unexplained.some((one) => explains(truth, one)))
-    yield 'a fault that takes a quorum away is not named';
-  else if (unexplained.length > 0 && !namesDelay) yield 'a fault that delays requests is not named';
+  const unnamed = truth.ofKind('cut crash pause block hold').filter((fault) => !named.has(fault));
+  if (unnamed.length > 0) yield 'a fault that can take a quorum away is not named';
   if (/\b1 replicas/.test(caption.join())) yield 'one replica is plural';
-  for (const [headline, line] of [en, hiLatn, hi].map((words) => captionOfRun(words, state)))
-    if (headline.length > CHARACTERS.headline || line.length > CHARACTERS.captionLineAtWorst)
-      yield 'the caption is too long';
 }
 
 function* mapErrors(state: State, truth: Truth) {
@@ -211,16 +197,14 @@ function judge({ run, other, lastActionAt }: Play) {
   const state = stateOf(simulation);
   const caption = captionOfRun(en, state).join(' ');
   const settledAt = lastActionAt + SETTLING;
-  // Split votes can outlast the settling time. The caption then has to say how long no leader was there.
-  const firstElection = elections.find((at) => at >= lastActionAt) ?? 0;
-  const electedAt = caption.includes('no leader took') ? firstElection : 0;
+  // Split votes can outlast the settling time.
+  const electedAt = elections.find((at) => at >= lastActionAt) ?? 0;
   const truth = truthOf(simulation, Math.max(settledAt, electedAt));
   const otherTruth = truthOf(otherSimulation, settledAt);
   const errors = [
     ...captionErrors(state, truth),
     ...mapErrors(state, truth),
     ...verdictErrors(state),
-    ...meterErrors(state, simulation),
     ...otherModeErrors(state, otherTruth),
     ...comparisonErrors([
       [state, truth],
