@@ -35,7 +35,6 @@ export { countInvariantBreaches } from './measure/invariants.ts';
 export { latencies, nearestRankQuantile } from './measure/latency.ts';
 export { LeadershipMeter, type LeaderlessGap } from './measure/leadership.ts';
 export { OPERATION_FLAG } from './measure/measures.ts';
-export type { AmountRange } from './measure/outcomes/balances.ts';
 export type { LastRequest } from './measure/outcomes/last-requests.ts';
 export * from './measure/outcomes/types.ts';
 export { RAFT_PROPERTIES, type RaftViolation } from './measure/raft-safety.ts';

@@ -5,18 +5,22 @@ import { describe, expect, test } from 'vitest';
 import { insertGeneratedSections } from '../../src/build/manual/files.ts';
 import { generateManualSections } from '../../src/cli/reference/index.ts';
 import { simulateRun } from '../../src/cli/report.ts';
-import { ENGINE_REVISION } from '../../src/engine/internal.ts';
+import { ENGINE_REVISION, snapshotOf } from '../../src/engine/internal.ts';
+import type { Run } from '../../src/engine/internal.ts';
 import { readRunFile } from '../../src/formats/scenario/run-file.ts';
 import { decodeLink, encodeLink } from '../../src/formats/link/link.ts';
-import { OPENING_SEED } from '../../src/app/run/first-run.ts';
-import { withTraffic } from '../../src/app/run/traffic.ts';
+import { conflictChanges } from '../../src/app/run/conflict.ts';
+import { newPlaygroundRun } from '../../src/app/traffic-choice.ts';
+import { rupees } from '../../src/ui/text/format.ts';
 import { command, root } from '../cli/command.ts';
 import { scratchFolder } from '../cli/scratch.ts';
-import { valueOf } from '../engine/runs.ts';
+import { simulated, valueOf } from '../engine/runs.ts';
 import { PAGES, blocksOf, codeSpansOf, pageAt, proseOf } from './pages.ts';
 import type { Page } from './pages.ts';
 
 const readme = pageAt('README.md');
+
+const NO_STORAGE = { getItem: () => null, setItem: () => {} };
 
 const GENERATED = generateManualSections();
 
@@ -121,25 +125,32 @@ describe('the JSON examples in the manual, each merged into a complete scenario'
   });
 });
 
-test.each(['cp', 'ap', 'tunable'] as const)(
-  'the README’s figures for %s mode match a simulated run',
-  (mode) => {
-    const row = readme.text.split('\n').find((line) => line.startsWith(`| \`${mode}\``));
-    const { run, playhead } = valueOf(decodeLink(/^ +(1\.[\w-]+)$/m.exec(readme.text)![1]!));
-    expect(run).toMatchObject(
-      withTraffic({ ...run, scenario: 'mumbai', settings: [], seed: OPENING_SEED }, 'light'),
-    );
-    const fault = simulateRun({ ...run, mode }, playhead).report.outcomes.latestFault!;
-    expect(row?.split(/ *\| */).slice(3, -1)).toEqual([
-      ...['north', 'south'].map(
-        (side) => `${fault.bySide[side]!.answered} of ${fault.bySide[side]!.closed}`,
-      ),
-      ...[fault.anomalies, fault.staleRead, fault.lostWrite].map(String),
-      `${Math.round(fault.latencyMs.p50!)} ms`,
-    ]);
-    expect(readme.text).toContain(`${fault.requests} requests`);
-  },
-);
+test('the README’s table has the screen’s own numbers, at each step of its link', () => {
+  const { run, playhead } = valueOf(decodeLink(/^ +(1\.[\w-]+)$/m.exec(readme.text)![1]!));
+  expect(run.settings).toEqual(newPlaygroundRun('mumbai', NO_STORAGE).settings);
+  const [, , raviPays, repair] = run.interventions.map(({ at }) => at - 1);
+  const keepsBoth = [...run.settings, ...conflictChanges('keep-both')] as Run['settings'];
+  const steps: [Partial<Run>, number][] = [
+    [{ mode: 'cp' }, raviPays!],
+    [{}, raviPays!],
+    [{}, repair!],
+    [{}, playhead],
+    [{ settings: keepsBoth }, playhead],
+  ];
+  const measured = steps.map(([changes, time]) => {
+    const simulation = simulated({ ...run, ...changes }, time);
+    const { counts, replicas, wallet } = snapshotOf(simulation, { service: 'main', key: 'wallet' });
+    return [
+      simulation.run.mode!.toUpperCase(),
+      `${counts.answered} of ${counts.asked}`,
+      `${counts.right} of ${counts.answered}`,
+      [...new Set(replicas.map(({ value }) => rupees(value!)))].join(' and '),
+      rupees(wallet!.trueBalance.most),
+    ];
+  });
+  const rows = readme.text.split('\n').filter((line) => /^\|.*\d of 15/.test(line));
+  expect(rows.map((row) => row.split(/ *\| */).slice(2, -1))).toEqual(measured);
+});
 
 test('the example links are of the current engine revision, so that they open without a warning', () => {
   const links = PAGES.flatMap(({ text }) => text.match(/\b1\.[\w-]{20,}/g) ?? []);

@@ -13,7 +13,6 @@ export {
 } from './model-card.ts';
 export {
   countOutcomes,
-  expectedBalanceRange,
   judgedRequestOf,
   lastRequestsOf,
   outcomesForReport,

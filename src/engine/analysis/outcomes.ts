@@ -11,8 +11,6 @@
 import { isInSubset } from '../measure/subset.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { KeySubset } from '../measure/subset.ts';
-import { BalanceTally } from '../measure/outcomes/balances.ts';
-import type { AmountRange } from '../measure/outcomes/balances.ts';
 import { RequestJudge } from '../measure/outcomes/judge.ts';
 import type { AnyRequest, RequestJudgeInput } from '../measure/outcomes/judge.ts';
 import { LastRequests } from '../measure/outcomes/last-requests.ts';
@@ -28,7 +26,7 @@ import type { TimeSpan } from './fault-timeline.ts';
 import { lastTimeInterventionsMatch } from '../scenario/same.ts';
 import type { HostSide } from '../scenario/sides.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import type { StatisticsWindow, Run, ScenarioFocus } from '../scenario/types.ts';
+import type { StatisticsWindow, Run } from '../scenario/types.ts';
 import type { Micros } from '../model.ts';
 import type { Availability } from '../measure/measures.ts';
 
@@ -91,7 +89,6 @@ const MAX_CACHED_TALLIES = 12;
 export class OutcomeCounter {
   readonly judge: RequestJudge;
   readonly includesRequest: (request: AnyRequest) => boolean;
-  readonly balances = new BalanceTally();
   readonly lastRequests = new LastRequests();
   faults: FaultTimeline;
   readonly keySubset: KeySubset | undefined;
@@ -277,24 +274,6 @@ export function lastRequestsOf(
 ): (LastRequest | null)[] {
   const { lastRequests, judge, includesRequest } = outcomeCounterFor(simulation, keySubset);
   return lastRequests.read(judge, includesRequest);
-}
-
-/**
- * Returns the range in which an account's balance should be, given its initial value and the run's
- * payments and deposits. Returns null if anything else has changed the account.
- */
-export function expectedBalanceRange(
-  simulation: Simulation,
-  { service, key }: ScenarioFocus,
-  keySubset?: KeySubset,
-): AmountRange | null {
-  const { balances, judge } = outcomeCounterFor(simulation, keySubset);
-  // The expected balance is computed from the clients' requests. A flow (an operation that calls
-  // other services) also changes accounts through its calls, which are not client requests. So a
-  // run with flows has no expected balance.
-  const change = simulation.flows ? null : balances.changeOf(judge.source, service, key);
-  const start = simulation.initialContent(service, key).data ?? 0;
-  return change && { least: start + change.least, most: start + change.most };
 }
 
 export interface OutcomesForReport {

@@ -5,7 +5,6 @@
  * A snapshot reports what has happened, and predicts nothing. It also holds no value that changes
  * merely because time passes, so that its parts stay equal between two updates of a steady run.
  */
-import type { AmountRange } from '../measure/outcomes/balances.ts';
 import type { RequestOutcome, WindowFaultKind } from '../measure/outcomes/types.ts';
 import type { Micros, OperationId, OutcomeReason } from '../model.ts';
 
@@ -128,7 +127,7 @@ export interface WalletSnapshot {
    * The opening balance minus every payment that is paid or lost. The two ends of the range differ
    * while a payment is in flight or in doubt.
    */
-  readonly trueBalance: AmountRange;
+  readonly trueBalance: { readonly least: number; readonly most: number };
   /** The receipt for the latest request of each client that the user controls. */
   readonly receipts: readonly Receipt[];
 }

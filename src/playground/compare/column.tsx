@@ -5,16 +5,18 @@ import { overriddenQuorumFields, currentMode } from '../../app/run/main-service.
 import type { PhoneState } from '../../app/state/state.ts';
 import type { CompareMessages } from '../../ui/compare/text/en.ts';
 import { personInitial, personName } from '../../ui/text/names.ts';
-import { OutcomeMark, ToolIcon } from '../../ui/kit/icons/icons.tsx';
+import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
 import { LiveMap } from '../../ui/map/run/map-wiring.tsx';
 import {
   ClientBadge,
   PhoneResultIcon,
   useDisplayedPhone,
   useLostPaymentText,
-  usePhoneAnswer,
+  useShowsPhoneCards,
   useLastResultText,
 } from '../../ui/phones/phone-parts.tsx';
+import { useReceipt } from '../../ui/phones/use-receipt.ts';
+import { receiptText } from '../../ui/wording/receipt-text.ts';
 import { useViolationMoment } from '../../ui/proof/use-moment.ts';
 import { SeekProgress } from '../../ui/kit/replaying.tsx';
 import { useActions, useApp, useScreen, useMessages } from '../../ui/kit/context.ts';
@@ -24,7 +26,6 @@ import { displayValueText } from '../../ui/kit/value-text.ts';
 import { useBreakpoint } from '../../ui/kit/use-breakpoint.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
 import { loadFlowPhone } from '../../ui/phones/phone-buttons.tsx';
-import { hasPlainWallets } from '../../ui/wording/plain-wallets.ts';
 import { hasFlows } from '../../ui/wording/has-flows.ts';
 import { FatalErrorMessage } from '../../ui/shell/trouble.tsx';
 import { Tabs } from '../../ui/kit/tabs.tsx';
@@ -168,12 +169,39 @@ function Head(props: ColumnProps & { readonly children: ReactNode }) {
 function Phones() {
   const phones = useApp((state) => state.summary.phones);
   const screen = useScreen((state) => state);
+  const Line = useShowsPhoneCards() ? ReceiptLine : PhoneLine;
   return (
     <ul className="lane-phones">
       {shownPhones(screen, phones).map((phone) => (
-        <PhoneLine key={phone.client} phone={phone} />
+        <Line key={phone.client} phone={phone} />
       ))}
     </ul>
+  );
+}
+
+/** Shows the first line of a wallet's receipt. The rest is read out, and is the line's tooltip. */
+function ReceiptLine({ phone: { client } }: { readonly phone: PhoneState }) {
+  const words = useMessages();
+  const run = useSpokenRunName();
+  const receipt = useReceipt(client);
+  const text = receipt && receiptText(words, receipt);
+  const name = personName(words, client);
+  // A check has no amount of its own, so the balance that it was told says more than "Checked".
+  const isAnsweredCheck = receipt?.amount === null && receipt.told !== null;
+  return (
+    <li>
+      <ClientBadge client={client} isAlone />
+      <span className={name === personInitial(words, client) ? 'sr-only' : 'lane-client'}>
+        {name}
+      </span>
+      {text && (
+        <output {...ANNOUNCED_PROPS} data-tone={text.tone} title={text.detail}>
+          <span className="sr-only">{`${run}, ${name}: `}</span>
+          {isAnsweredCheck ? text.detail : text.status}
+          {!isAnsweredCheck && <span className="sr-only">. {text.detail}</span>}
+        </output>
+      )}
+    </li>
   );
 }
 
@@ -184,47 +212,24 @@ function PhoneLine({ phone }: { readonly phone: PhoneState }) {
   const answer = useLastResultText(phone);
   const loss = useLostPaymentText(phone);
   const ticket = loss ?? answer;
-  const judged = usePhoneAnswer(phone);
   const name = personName(words, client);
-  const isOnBadge = name === personInitial(words, client);
   const isFlow = useApp(hasFlows);
   const flow = useLazy(isFlow ? loadFlowPhone : null);
-  // With background traffic, the balance that a client last saw soon goes out of date, and would
-  // contradict the map. In that case, show the balance only if the client's latest request was a
-  // balance check.
-  const showsBalance =
-    useApp(({ scenario }) => !(scenario.crowd?.size && hasPlainWallets(scenario))) ||
-    answer?.mark === 'checked' ||
-    answer?.mark === 'stale';
-  // A doubtful result gets no success mark. It is either a payment that was confirmed against a
-  // stale balance, or a returned balance that the consistency meter counts as wrong.
-  const isDoubtful = !loss && (judged?.tone === 'stale' || judged?.tone === 'agreed');
   return (
     <li>
       <ClientBadge client={client} isAlone />
-      <span className={showsBalance || isFlow || isOnBadge ? 'sr-only' : 'lane-client'}>
-        {name}
-      </span>
-      {isFlow
-        ? flow && <flow.PaymentFlowResult client={client} />
-        : showsBalance && (
-            <b className="lane-balance">
-              {balance === null ? '—' : displayValueText(words, displayValue, balance)}
-            </b>
-          )}
+      <span className="sr-only">{name}</span>
+      {isFlow ? (
+        flow && <flow.PaymentFlowResult client={client} />
+      ) : (
+        <b className="lane-balance">
+          {balance === null ? '—' : displayValueText(words, displayValue, balance)}
+        </b>
+      )}
       {!isFlow && ticket && (
-        <output
-          {...ANNOUNCED_PROPS}
-          data-result={loss ? 'lost' : ticket.mark}
-          data-tone={judged?.tone}
-        >
+        <output {...ANNOUNCED_PROPS} data-result={loss ? 'lost' : ticket.mark}>
           <span className="sr-only">{`${run}, ${name}: `}</span>
-          {!isDoubtful &&
-            (showsBalance ? (
-              <PhoneResultIcon phone={phone} mark={ticket.mark} />
-            ) : (
-              <OutcomeMark kind={ticket.mark} />
-            ))}
+          <PhoneResultIcon phone={phone} mark={ticket.mark} />
           {ticket.headline}
         </output>
       )}

@@ -32,7 +32,11 @@ export type Reason =
   | ({ readonly kind: 'tooFew' | 'tooFewToPay' } & Shortage)
   | { readonly kind: 'sideMisses'; readonly side: SideSnapshot }
   | { readonly kind: 'replaced'; readonly loser: string; readonly winner: string }
-  | { readonly kind: 'inDoubt'; readonly client: string; readonly amount: number }
+  | {
+      readonly kind: 'inDoubt' | 'paidUnanswered';
+      readonly client: string;
+      readonly amount: number;
+    }
   | { readonly kind: 'invitePayment'; readonly client: string };
 
 /** Returns the latest requests of the background clients or, if there are none, of the phones. */
@@ -186,6 +190,11 @@ function lossReason(snapshot: Snapshot): Reason {
 function remarkOf(snapshot: Snapshot): Reason | null {
   const doubtful = snapshot.wallet?.payments.findLast(({ fate }) => fate === 'in-doubt');
   if (doubtful) return { kind: 'inDoubt', client: doubtful.client, amount: doubtful.amount };
+  const unanswered = snapshot.wallet?.receipts.filter(({ status }) => status === 'timed-out');
+  const paid = snapshot.wallet?.payments.findLast(
+    ({ id, fate }) => fate === 'paid' && unanswered!.some((receipt) => receipt.id === id),
+  );
+  if (paid) return { kind: 'paidUnanswered', client: paid.client, amount: paid.amount };
   const small = sidesTooSmallToPay(snapshot);
   if (!small[0] || !snapshot.wallet) return null;
   return { kind: 'tooFewToPay', ...shortageOf(small, paymentQuorumOf(small[0])) };

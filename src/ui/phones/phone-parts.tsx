@@ -18,11 +18,12 @@ import {
 } from '../wording/phone-text.ts';
 import { OutcomeMark } from '../kit/icons/icons.tsx';
 import type { OutcomeMarkKind } from '../kit/icons/icons.tsx';
-import { judgedResultIcon, phoneAnswer } from '../wording/phone-answer.ts';
-import type { PhoneAnswer } from '../wording/phone-answer.ts';
 import { hostOfOperation, clientLocationOf, sideOfClient } from '../wording/client-location.ts';
 import { isPlayground } from '../../app/state/destinations.ts';
-import { inLesson, inOpening } from '../../app/player/guided.ts';
+import { inLesson } from '../../app/player/guided.ts';
+import { ANOMALY_OUTCOMES } from '../../engine/internal.ts';
+
+const WRONG_OUTCOMES = [...ANOMALY_OUTCOMES, 'agreed'];
 
 export interface PhoneProps {
   readonly phone: PhoneState;
@@ -74,35 +75,17 @@ export function useLostPaymentText(phone: PhoneState): PhoneResultText | null {
   return { mark: 'failed', headline: text.lost, detail: text.wasConfirmed, refusedBy: null };
 }
 
-/**
- * Renders the icon for a client's last result. The icon is a tick only if the answer was correct
- * and matches the expected balance that is shown on screen.
- */
+/** Renders the icon for a client's last result. An answer that was judged wrong gets no tick. */
 export function PhoneResultIcon({
-  phone,
+  phone: { judged },
   mark,
 }: {
   readonly phone: PhoneState;
   readonly mark: OutcomeMarkKind;
 }) {
-  // The guided introduction does not show the expected balance, so do not compare the answer with
-  // it there.
-  const kind = useApp((state) =>
-    judgedResultIcon(phone, mark, inOpening(state) ? undefined : state.summary.expectedBalance),
-  );
-  return <OutcomeMark kind={kind} />;
-}
-
-/**
- * Returns the client's last answer together with the checker's verdict on it, or null until the
- * client has sent a request.
- */
-export function usePhoneAnswer(phone: PhoneState): PhoneAnswer | null {
-  const words = useMessages();
-  const ticket = useLastResultText(phone);
-  const loss = useLostPaymentText(phone);
-  const shouldBe = useApp(useShallow(({ summary }) => summary.expectedBalance));
-  return ticket && phoneAnswer(words, phone, loss ?? ticket, shouldBe);
+  const isTick = mark === 'paid' || mark === 'checked';
+  const isWrong = WRONG_OUTCOMES.some((outcome) => outcome === judged?.outcome);
+  return <OutcomeMark kind={isTick && isWrong ? 'stale' : mark} />;
 }
 
 /**

@@ -78,8 +78,11 @@ function reasonText(words: Messages, state: CaptionInput, reason: Reason): strin
       loserName: personName(words, reason.loser),
       winnerName: personName(words, reason.winner),
     });
-  if (reason.kind === 'inDoubt')
-    return text.inDoubt({ clientName: personName(words, reason.client), amount: reason.amount });
+  if (reason.kind === 'inDoubt' || reason.kind === 'paidUnanswered')
+    return text[reason.kind]({
+      clientName: personName(words, reason.client),
+      amount: reason.amount,
+    });
   // The viewer of a read-only link cannot pay, so they get no invitation.
   if (reason.kind === 'invitePayment')
     return state.lock === 'none'

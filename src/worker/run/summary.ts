@@ -40,7 +40,7 @@ import {
   measuredKeyFilter,
 } from '../shared/focus.ts';
 import type { DisplayedData } from '../shared/focus.ts';
-import { measureDashboardFigures, outcomeScopeOf } from './run-figures.ts';
+import { measureDashboardFigures } from './run-figures.ts';
 import type { PhoneState, RunSummary } from '../shared/summary-types.ts';
 import { stockSalesOf } from '../shared/sold.ts';
 import { staleDurationOf } from './out-of-date.ts';
@@ -321,13 +321,7 @@ export function summarizeRun(
     ...(flows && { flows }),
     ...hostDetailsOf(simulation, focus, operations, flows),
     ...blockTreeOf(simulation, service),
-    ...faultEffectsOf(
-      simulation,
-      focus,
-      groups,
-      outcomeScopeOf(simulation, scenario).keySubset,
-      figures.faultsChangedAt,
-    ),
+    ...faultEffectsOf(simulation, focus, figures.faultsChangedAt),
     leader: leaderOf(simulation, service),
     ...(simulation.resolution !== EMPTY_RESOLUTION && { resolution: simulation.resolution }),
     ...absentTargetOf(simulation, figures.outcomes.window.since),

@@ -1,4 +1,4 @@
-import type { Micros, Simulation, AmountRange, LeaderlessGap } from '../../engine/internal.ts';
+import type { Simulation, LeaderlessGap } from '../../engine/internal.ts';
 
 /** The votes that a candidate has, and the majority that it needs. */
 export interface CandidateVotes {
@@ -78,26 +78,6 @@ export interface FaultEffects {
    * that protocol's candidates.
    */
   readonly isDeclaredRaft?: true;
-  /**
-   * The number of different values that the sides of a partition hold for the displayed key. It is
-   * set only during a partition.
-   */
-  readonly distinctValueCount?: number;
-  /** Set while most Paxos requests time out, and proposers are losing rounds to each other. */
-  readonly isContended?: true;
-  /**
-   * The balance that the displayed wallet should have after all confirmed payments. It is set only
-   * if the replicas have diverged or a payment was lost.
-   */
-  readonly expectedBalance?: AmountRange;
-  /**
-   * The user's latest payments, if their total exceeds the highest balance that any of them read.
-   */
-  readonly overspent?: {
-    readonly amounts: readonly number[];
-    readonly available: number;
-    readonly since: Micros;
-  };
 }
 
 /**

@@ -3,16 +3,19 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import sharp from 'sharp';
+import { newPlaygroundRun } from '../../../src/app/traffic-choice.ts';
 import { STARTER_SYSTEM_FILE } from '../../../src/cli/system-starter.ts';
 import type { RaftInspection } from '../../../src/engine/internal.ts';
 import { MUMBAI_CUTS } from '../../../src/engine/scenario/library/mumbai.ts';
 import { en as decide } from '../../../src/tools/test-layout/text/decide/en.ts';
+import { en as labels } from '../../../src/ui/meters/text/en.ts';
 import { en as words } from '../../../src/ui/text/en.ts';
 import { fragmentOf, openFreePlay, openRun, replayed, runOf } from '../../e2e/run-by-link.ts';
 import { control } from '../../e2e/steps/controls.ts';
-import { consistency } from '../../e2e/steps/dashboard.ts';
+import { consistency, dashboard } from '../../e2e/steps/dashboard.ts';
 import { modeRadioLabel } from '../../e2e/steps/page.ts';
 import { lineAcross } from '../../e2e/steps/strokes.ts';
+import { pay as payment } from '../../engine/runs.ts';
 import { onLayout } from '../../engine/layouts.ts';
 import { deliver, read, set, staged, write } from '../../whiteboard/model/staging.ts';
 
@@ -61,6 +64,14 @@ class Recording {
     }
   }
 
+  /** Plays until `target` has the text, and then long enough for a viewer to read it. */
+  async playUntil(target: Locator, text: RegExp): Promise<void> {
+    for (let left = 60; left > 0 && !text.test((await target.textContent())!); left--)
+      await this.play(1);
+    await this.play(12);
+    await expect(target).toContainText(text);
+  }
+
   async moveTo(to: Point, frames: number): Promise<void> {
     for (let left = frames; left > 0; left--) {
       const { x, y } = this.pointer;
@@ -96,21 +107,30 @@ test('drag, toggle and watch', async ({ page }) => {
   await page.mouse.down();
   for (const point of stroke) await recording.moveTo(point, Math.ceil(8 / stroke.length));
   await page.mouse.up();
-  await recording.play(30);
-  await expect(page.locator('.map-stage')).toContainText(/refuses/i);
+  const pay = (clientName: string, amount: number) =>
+    page.getByRole('button', { name: words.phone.payLabel({ clientName, amount }) });
+  const counts = dashboard({ page });
+  await recording.play(8);
+  await recording.press(pay('Asha', 100));
+  await recording.playUntil(counts, /9 of 15.*9 of 9.*Asha, not paid/);
   await save(page, 'partition-cp');
 
   await recording.press(modeRadioLabel({ page, words, language: 'en' }, 'ap'));
-  await recording.play(26);
-  await expect(consistency({ page })).toContainText(/not linearizable/i);
+  await recording.playUntil(counts, /15 of 15.* 6 of 15/);
+  await recording.press(pay('Ravi', 300));
+  await recording.playUntil(counts, /15 of 15.* 0 of 15.*₹600/);
   await save(page, 'partition-ap');
 
   await recording.press(control({ page }, 'repair'));
-  await recording.play(14);
-  await expect(page.locator('.run-loss').first()).toBeVisible();
+  await recording.playUntil(counts, /Asha, lost/);
   await save(page, 'repair-ap');
 
+  await recording.press(page.getByText(labels.modeRow.rules['keep-both']));
+  await recording.playUntil(counts, /15 of 15.*15 of 15.*₹600/);
+
   await page.clock.resume();
+  await page.getByRole('radio', { name: labels.modeRow.rules['last-write-wins'] }).check();
+  await expect(counts).toContainText('Asha, lost');
   await page
     .getByRole('button', { name: /See why/ })
     .first()
@@ -143,7 +163,7 @@ test('every R and W', async ({ page }) => {
 
 test('an election', async ({ page }) => {
   const at = 14_000_000;
-  const settings = [{ path: 'traffic', value: 'round' }];
+  const settings = [{ path: 'traffic', value: 'relatives' }];
   const run = runOf('cp', { settings, interventions: [{ kind: 'crash', at, host: 'bkc' }] });
   const simulation = replayed(run, at);
   const hasTwoVotes = ({ slot }: { slot: number }): boolean => {
@@ -159,8 +179,12 @@ test('an election', async ({ page }) => {
 });
 
 const DIVERGED = runOf('ap', {
-  settings: [{ path: 'traffic', value: 'round' }],
-  interventions: [{ kind: 'cut', at: 6_000_000, fibres: MUMBAI_CUTS[0]!.fibres }],
+  settings: newPlaygroundRun('mumbai', { getItem: () => null, setItem: () => {} }).settings,
+  interventions: [
+    { kind: 'cut', at: 6_000_000, fibres: MUMBAI_CUTS[0]!.fibres },
+    payment(9_000_000, 'asha', 100),
+    payment(13_000_000, 'ravi', 300),
+  ],
 });
 
 test('the recorded databases', async ({ page }) => {

@@ -80,7 +80,9 @@ test('the payments that the headline calls lost add up to what the balance is wr
   });
   const [, own, others] = /₹(\d+) paid by \w+ and ₹(\d+) by others/.exec(await headline(systems));
   const ap = simulated(systems[1]!.run, 20 * SECOND);
-  expect(ap.held(0, 'wallet').data - systems[1]!.summary.expectedBalance.most).toBe(+own + +others);
+  expect(ap.held(0, 'wallet').data - systems[1]!.summary.snapshot.wallet.trueBalance.most).toBe(
+    +own + +others,
+  );
 });
 
 test('when both pay at once, the headline sets Tunable beside AP, and says why', async () => {

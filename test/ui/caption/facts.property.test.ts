@@ -190,6 +190,11 @@ function isReasonTrue(reason: Reason, { wallet }: Snapshot, truth: Truth): boole
       return !hasPayment({ fate: 'lost' });
     case 'inDoubt':
       return hasPayment({ fate: 'in-doubt', client: reason.client, amount: reason.amount });
+    case 'paidUnanswered':
+      return (
+        hasPayment({ fate: 'paid', client: reason.client, amount: reason.amount }) &&
+        truth.finished.some(({ byHand, outcome }) => byHand && outcome === 'unknown')
+      );
     case 'invitePayment':
       return simulation.scenario.clients.some(
         ({ id, workload }) => id === reason.client && !workload,

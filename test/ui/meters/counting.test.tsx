@@ -15,7 +15,7 @@ const receiptOf = (name: string): string =>
   within(get.region(new RegExp(`^${name}’s phone`))).getByRole('status').textContent;
 
 test('cut, Asha pays, toggle, Ravi pays, repair, keep both payments', async () => {
-  const ui = await renderFreePlay();
+  const ui = await renderFreePlay({ traffic: true });
   const balances = () => ui.state().summary.snapshot.replicas.map(({ value }) => value);
   const after = (action: () => void, seconds = 3): void => {
     act(action);

@@ -1,12 +1,7 @@
 /** The playground's window follows the sides, so its counts never contradict the map or the caption. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import {
-  countOutcomes,
-  expectedBalanceRange,
-  listRequests,
-  outcomesForReport,
-} from '../../../src/engine/internal.ts';
+import { countOutcomes, listRequests, outcomesForReport } from '../../../src/engine/internal.ts';
 import type {
   Intervention,
   Mode,
@@ -158,42 +153,4 @@ test('anomalies that come to light after the repair are counted apart', () => {
   );
   expect(after.foundAfter).toBeGreaterThan(0);
   expect(after.anomalies - after.foundAfter).toBe(before.anomalies);
-});
-
-test('the expected balance is what the confirmed payments leave, and a range if some timed out', () => {
-  const paid = (simulation: Simulation, outcome: string) =>
-    simulation.history
-      .filter((one) => one.outcome === outcome && one.op.f === 'update')
-      .reduce((sum, { op }) => sum + (op.change.kind === 'pay' ? 1 : -1) * op.change.amount, 0);
-  const wallet = { service: 'main', key: 'wallet' };
-  const payments = [pay(2 * SECOND + 1, 'asha', 400), pay(3 * SECOND, 'ravi', 300)];
-  const cut = [...partition(ISLAND, 2 * SECOND, 9 * SECOND), ...payments];
-  const [ap, cp] = (['ap', 'cp'] as const).map((mode) =>
-    at(
-      run(
-        mode,
-        cut.toSorted((a, b) => a.at - b.at),
-      ),
-      8 * SECOND,
-    ),
-  );
-  const left = (simulation: Simulation) =>
-    simulation.initialContent('main', 'wallet').data - paid(simulation, 'ok');
-  expect(expectedBalanceRange(ap, wallet)).toEqual({ least: left(ap), most: left(ap) });
-  expect(paid(cp, 'unknown')).toBeGreaterThanOrEqual(400);
-  expect(expectedBalanceRange(cp, wallet)).toEqual({
-    least: left(cp) - paid(cp, 'unknown'),
-    most: left(cp),
-  });
-});
-
-test('two sides that have each paid the same amount agree, and still show what the balance should be', () => {
-  const payments = [pay(3 * SECOND, 'asha', 200), pay(4 * SECOND, 'ravi', 200)];
-  const cut: Intervention = { kind: 'cut', at: 2 * SECOND, fibres: ISLAND };
-  const shown = (interventions: Intervention[]) => {
-    const played = runOf({ scenario: 'mumbai', mode: 'ap', interventions });
-    return summarizeRun(at(played, 5 * SECOND)).expectedBalance;
-  };
-  expect(shown([cut, ...payments])).toEqual({ least: 200, most: 200 });
-  expect(shown([cut])).toBeUndefined();
 });

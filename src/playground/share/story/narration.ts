@@ -173,20 +173,16 @@ export function storyEventText(
 function situationOf(
   wording: StoryWording,
   { end }: Story,
-  { event, hitsLeader }: StoryStep,
+  { hitsLeader }: StoryStep,
   summary: RunSummary,
 ): StoryStepContent {
   const { words, text } = wording;
-  const { unansweredPayment: _, outcomes, expectedBalance: right, ...rest } = summary;
+  const { outcomes } = summary;
+  const right = summary.snapshot.wallet?.trueBalance;
   const isRepaired = outcomes.window.until !== null;
-  // The caption can quote one request as an `example`. Keep the example only in the step that
-  // contains the repair, which can change that request's result. Other steps do not need it,
-  // because the clients' replies are shown below the caption.
-  const isOwnRepair = !!event && isRepaired && outcomes.window.until >= event.at;
-  const general = isOwnRepair ? outcomes : { ...outcomes, example: null };
   const [headline, line] = captionOfRun(words, {
     ...end,
-    summary: { ...rest, outcomes: general },
+    summary,
     playhead: summary.time,
     // Pretend that the run is read-only, so that the caption does not prompt the reader to act.
     lock: 'play',

@@ -5,28 +5,12 @@ import { createRequestJudge } from '../../../../src/engine/analysis/judge-of.ts'
 import type { Intervention } from '../../../../src/engine/internal.ts';
 import { isAnomaly } from '../../../../src/engine/measure/outcomes/judge.ts';
 import { en } from '../../../../src/ui/text/en.ts';
-import { rupees } from '../../../../src/ui/text/format.ts';
 import { customerOutcomeOf } from '../../../../src/ui/map/run/customer-outcome.ts';
-import { judgedResultIcon, phoneAnswer } from '../../../../src/ui/wording/phone-answer.ts';
-import { operationResultText } from '../../../../src/ui/wording/phone-text.ts';
-import type { PhoneState, RunSummary } from '../../../../src/worker/shared/summary-types.ts';
+import { receiptText } from '../../../../src/ui/wording/receipt-text.ts';
 import { summarizeRun } from '../../../../src/worker/run/summary.ts';
-import {
-  ISLAND,
-  SECOND,
-  check,
-  ms,
-  partition,
-  pay,
-  runOf,
-  simulated,
-} from '../../../engine/runs.ts';
+import { SECOND, check, ms, pay, simulated } from '../../../engine/runs.ts';
 import { sized } from '../../../tiers.ts';
 import { plays } from '../../wording/true-screen/cases.ts';
-import { readingsOf } from '../../meters/readings.ts';
-
-const answerOf = (phone: PhoneState, shouldBe: RunSummary['expectedBalance']) =>
-  phoneAnswer(en, phone, operationResultText(en, phone.lastOperation!, 'worli'), shouldBe);
 
 const DRAWN = {
   correct: ['right', 'declined'],
@@ -35,11 +19,11 @@ const DRAWN = {
   timedOut: ['unanswered'],
 } as Readonly<Record<string, readonly string[]>>;
 
-/** A right answer loses its tick once the wallet has changed. */
 const TONES = {
-  right: ['right', 'plain', 'agreed'],
-  declined: ['right', 'plain', 'agreed'],
-  wrong: ['stale', 'agreed'],
+  right: ['right', 'plain'],
+  declined: ['plain'],
+  wrong: ['stale'],
+  lost: ['refused'],
   unanswered: ['refused'],
 } as Readonly<Record<string, readonly string[]>>;
 
@@ -72,73 +56,14 @@ test('the customers and the phones agree with each other and with the engine’s
             drawnAs(index),
           );
         }
-        for (const phone of summary.phones.filter(({ lastOperation }) => lastOperation?.outcome)) {
-          const { expectedBalance } = summary;
-          const { tone } = answerOf(phone, expectedBalance);
-          expect(TONES[drawnAs(phone.lastOperation!.client)]).toContain(tone);
-          if (tone !== 'right' || !expectedBalance) continue;
-          expect(phone.balance).toBeGreaterThanOrEqual(expectedBalance.least);
-          expect(phone.balance).toBeLessThanOrEqual(expectedBalance.most);
+        for (const receipt of summary.snapshot.wallet!.receipts) {
+          if (receipt.status === 'waiting') continue;
+          const client = scenario.clients.findIndex(({ id }) => id === receipt.client);
+          const drawn = receipt.isLost ? 'lost' : drawnAs(client);
+          expect(TONES[drawn]).toContain(receiptText(en, receipt).tone);
         }
       }
     }),
     { numRuns: sized(12, 150) },
   );
-});
-
-function phonesAt(time: number) {
-  const interventions = [
-    ...partition(ISLAND, SECOND, 8 * SECOND),
-    check(2 * SECOND, 'ravi'),
-    pay(3 * SECOND, 'asha', 100),
-    pay(5 * SECOND, 'ravi', 30),
-    check(14 * SECOND, 'ravi'),
-  ].toSorted((a, b) => a.at - b.at);
-  return summarizeRun(simulated(runOf({ mode: 'ap', interventions }), time * SECOND));
-}
-
-test('Ravi’s phone follows a partition: right, overtaken, paid from a stale balance, then agreed', () => {
-  const { answer } = en.phone;
-  const shouldBe = answer.shouldBe({ balance: rupees(470) });
-  const shown = [2.5, 4, 6, 15].map((time) => {
-    const { phones, expectedBalance } = phonesAt(time);
-    return answerOf(phones[1]!, expectedBalance);
-  });
-  expect(shown).toEqual([
-    { tone: 'right', headline: rupees(600), detail: answer.right },
-    { tone: 'plain', headline: rupees(600), detail: answer.wasRight },
-    {
-      tone: 'stale',
-      headline: rupees(570),
-      detail: `${en.outcome.paid}. ${en.outcome.stale}: ${shouldBe}`,
-    },
-    { tone: 'agreed', headline: rupees(570), detail: `${answer.agreed}: ${shouldBe}` },
-  ]);
-});
-
-test('a ticket keeps its tick only while its answer is right and uncontradicted', () => {
-  const marks = [2.5, 4, 6, 15].map((time) => {
-    const { phones, expectedBalance } = phonesAt(time);
-    return judgedResultIcon(phones[1]!, time === 6 ? 'paid' : 'checked', expectedBalance);
-  });
-  expect(marks).toEqual(['checked', 'stale', 'stale', 'agreed']);
-  expect(judgedResultIcon(phonesAt(6).phones[1]!, 'paid', undefined)).toBe('stale');
-});
-
-test('after a double debit the phone and the meter both say that the balance is wrong', () => {
-  const simulation = simulated(
-    runOf({ mode: 'cp', interventions: [check(2 * SECOND, 'ravi')] }),
-    3 * SECOND,
-  );
-  const { scenario } = simulation;
-  const summary = { ...summarizeRun(simulation), expectedBalance: { least: 700, most: 700 } };
-  const phone = summary.phones[1]!;
-  expect(answerOf(phone, summary.expectedBalance)).toMatchObject({
-    tone: 'agreed',
-    detail: expect.stringContaining(rupees(700)),
-  });
-  expect(readingsOf({ scenario, summary, mode: 'cp' }).consistency).toMatchObject({
-    shouldBe: expect.stringContaining(rupees(700)),
-    verdict: { grade: 'none' },
-  });
 });

@@ -44,15 +44,6 @@ export const en = {
       nothingShown: 'No balance was shown.',
       cannotTell: 'Not told whether it paid.',
     },
-    answer: {
-      right: 'Right',
-      wasRight: 'Right at the time',
-      wrong: 'Not linearizable',
-      agreed: 'Agreed',
-      shouldBe: (p: { balance: string }) => `should be ${p.balance}`,
-      shouldHaveBeen: (p: { balance: string }) => `should have been ${p.balance}`,
-      separator: '. ',
-    },
   },
   outcome: {
     paying: (p: { amount: number }) => `Paying ${rupees(p.amount)} …`,

@@ -43,15 +43,6 @@ export const hiLatn: AnswerMessages = {
       nothingShown: 'Balance nahi dikha.',
       cannotTell: 'Pata nahi, paise kate ya nahi.',
     },
-    answer: {
-      right: 'Sahi hai',
-      wasRight: 'Tab sahi tha',
-      wrong: 'Linearizable nahi',
-      agreed: 'Sab sehmat',
-      shouldBe: (p) => `${p.balance} hona chahiye`,
-      shouldHaveBeen: (p) => `${p.balance} hona tha`,
-      separator: '. ',
-    },
   },
   outcome: {
     paying: (p) => `Pay ${rupees(p.amount)} …`,

@@ -41,15 +41,6 @@ export const hi: AnswerMessages = {
       nothingShown: 'बैलेंस नहीं दिखा।',
       cannotTell: 'पता नहीं, पैसे कटे या नहीं।',
     },
-    answer: {
-      right: 'सही है',
-      wasRight: 'तब सही था',
-      wrong: 'Linearizable नहीं',
-      agreed: 'सब सहमत',
-      shouldBe: (p) => `${p.balance} होना चाहिए`,
-      shouldHaveBeen: (p) => `${p.balance} होना था`,
-      separator: '। ',
-    },
   },
   outcome: {
     paying: (p) => `${rupees(p.amount)} का पेमेंट …`,

@@ -93,6 +93,7 @@ export const en = {
     keptAll: 'Every payment was kept, and together they exceed the balance.',
     inDoubt: (p: Payment) =>
       `${p.clientName}’s ${rupees(p.amount)} is in doubt: it may still take effect.`,
+    paidUnanswered: (p: Payment) => `${p.clientName} got no answer, yet paid ${rupees(p.amount)}.`,
     invitePayment: (p: { clientName: string }) =>
       `Let ${p.clientName} pay, and watch the other side.`,
   },

@@ -74,6 +74,7 @@ export const hiLatn: CaptionMessages = {
     erased: 'Jo confirm hua tha, woh ab kisi replica par nahi hai.',
     keptAll: 'Har payment rakha gaya, aur unka jod balance se zyada hai.',
     inDoubt: (p) => `${p.clientName} ke ${rupees(p.amount)} atke hain: ab bhi kat sakte hain.`,
+    paidUnanswered: (p) => `Jawab nahi mila, par ${p.clientName} ke ${rupees(p.amount)} kat gaye.`,
     invitePayment: (p) => `${p.clientName} ke phone se pay kijiye, aur doosri side dekhiye.`,
   },
   miss: {

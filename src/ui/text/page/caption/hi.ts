@@ -73,6 +73,7 @@ export const hi: CaptionMessages = {
     erased: 'जो कन्फ़र्म हुआ था, वह अब किसी replica पर नहीं है।',
     keptAll: 'हर पेमेंट रखा गया, और उनका जोड़ बैलेंस से ज़्यादा है।',
     inDoubt: (p) => `${p.clientName} के ${rupees(p.amount)} अटके हैं: अब भी कट सकते हैं।`,
+    paidUnanswered: (p) => `जवाब नहीं मिला, पर ${p.clientName} के ${rupees(p.amount)} कट गए।`,
     invitePayment: (p) => `${p.clientName} के फ़ोन से पेमेंट कीजिए, और दूसरा हिस्सा देखिए।`,
   },
   miss: {
