@@ -40,7 +40,7 @@ export interface AppHarnessOptions extends EngineOptions {
   /** What the history entry holds beside the fragment, which a reload keeps. */
   readonly ownRunId?: number | null | undefined;
   /**
-   * If true, runs outside the opening start with light background traffic, as they do for real visitors. Off by
+   * If true, runs outside the opening start with the relatives, as they do for real visitors. Off by
    * default.
    */
   readonly traffic?: boolean;

@@ -5,7 +5,7 @@
  * Each run is described by one clause. The clauses are about the user's own payments if those
  * differ, and otherwise about all requests. Runs with the same clause share a sentence.
  */
-import { isSafeguardBug } from '../../engine/internal.ts';
+import { isSafeguardBug, mumbai } from '../../engine/internal.ts';
 import { enabledBugs } from '../../app/run/fault-status.ts';
 import type { State } from '../../app/state/state.ts';
 import { list, rupees, shortDuration, count } from '../../ui/text/format.ts';
@@ -150,9 +150,12 @@ export function comparisonHeadline(
   if (!runs.every(isComparable)) return null;
   const { words } = shell;
   const countsPeople = runs.some(({ summary }) => summary.snapshot.countsPeople);
-  // Compare latencies only if the clauses count requests, and every run answers all of them.
+  // Compare latencies only if the clauses count requests, and every run answers all of them. The
+  // Mumbai map has slowed cables, so its latencies would mislead.
   const showsLatency =
-    !countsPeople && runs.every((run) => requestsResult(run)?.unserved.length === 0);
+    !countsPeople &&
+    runs.every(({ run }) => run.scenario !== mumbai.name) &&
+    runs.every((run) => requestsResult(run)?.unserved.length === 0);
   const own = runs.map((run) => paymentsClause(words, text, run));
   const all = runs.map((run) => requestsClause(words, text, run, showsLatency));
   const clauses: (string | null)[] =

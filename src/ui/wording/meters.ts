@@ -175,7 +175,7 @@ function explanationOf(run: MeteredRun, isScripted: boolean): string | null {
   const { merges, isRegister } = displayedDataOf(scenario);
   if (metrics.oversold) return words.verdict.paidFrom(metrics.oversold);
   if (isOverdrawn(scenario, metrics)) return text.belowZero;
-  if (merges) return isConsensusMode(mode) ? text.ordered : text.merging;
+  if (merges && !isRegister) return isConsensusMode(mode) ? text.ordered : text.merging;
   if (!isRegister) return text.unchecked;
   const reason = reasonForNeutralVerdict(metrics, judged);
   if (reason) return text.reasons[reason];

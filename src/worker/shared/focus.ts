@@ -47,7 +47,10 @@ export interface DisplayedData {
   readonly isBehindFlows: boolean;
   /** True if the value is the sum of its writes, so that each host's contribution can be shown. */
   readonly isSumOfWrites: boolean;
-  /** True if the value is checked for linearizability: it is neither a CRDT nor a log of changes. */
+  /**
+   * True if each answer is checked as if there were one copy of the value. That leaves out logs of
+   * changes, and all CRDTs except the merging wallet.
+   */
   readonly isRegister: boolean;
   /**
    * Selects the invariant to check. `moneyCreated`: no money is created. `reconciliation`: account balances agree with
@@ -125,7 +128,7 @@ function focusFor(services: Scenario['services'], service: string, key: Key): Di
     isBehindFlows,
     isSumOfWrites: SUMS.test(kind ?? ''),
     hasFrontServices: isBehindFlows || kind === 'ledger' || kind === 'clearing',
-    isRegister: join === 'last-writer' && !LOGGED.test(kind ?? ''),
+    isRegister: (join === 'last-writer' || isMergingWallet) && !LOGGED.test(kind ?? ''),
     invariant: isBehindFlows ? 'reconciliation' : kind && AUDITS[kind],
   };
 }

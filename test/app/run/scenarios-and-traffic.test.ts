@@ -3,7 +3,7 @@ import { decodeLink } from '../../../src/formats/link/link.ts';
 import { freshPlay } from '../app-harness.ts';
 import type { AppHarness } from '../app-harness.ts';
 import { chosenSettings } from '../chosen-settings.ts';
-import { STANDARD_PLAYGROUND_SETTINGS } from '../../../src/app/run/initial.ts';
+import { QUIET_SETTINGS } from '../chosen-settings.ts';
 
 const india = (harness: AppHarness): void => {
   harness.app.actions.openScenario('india');
@@ -26,7 +26,7 @@ describe('opening another scenario', () => {
     until(({ scenario }) => scenario.name === 'mumbai');
     expect(state().run).toMatchObject({
       scenario: 'mumbai',
-      settings: STANDARD_PLAYGROUND_SETTINGS,
+      settings: QUIET_SETTINGS,
       interventions: [],
     });
   });

@@ -9,9 +9,11 @@ import { trafficChanges } from '../../../src/app/run/traffic.ts';
 import { applySettingChanges } from '../../../src/app/run/tuning.ts';
 import { fragmentOf, openAppHarness } from '../app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from '../app-harness.ts';
+import { QUIET_SETTINGS } from '../chosen-settings.ts';
 import { simulated } from '../../engine/runs.ts';
 import { stepIdOf } from '../guided.ts';
 
+const RELATIVES = [...STANDARD_PLAYGROUND_SETTINGS, { path: 'traffic', value: 'relatives' }];
 const LIGHT = [...STANDARD_PLAYGROUND_SETTINGS, { path: 'traffic', value: 'round' }];
 
 function playground(
@@ -31,11 +33,15 @@ function watch({ frame }: AppHarness, screenMs: number, frameMs = 50): void {
 }
 
 describe('the default background traffic of a newly opened scenario', () => {
-  it.each(['mumbai', 'india'])('the scenario %s starts with light traffic', (scenarioName) => {
-    const { state } = playground(scenarioName);
-    expect(state().run).toMatchObject({ scenario: scenarioName, settings: LIGHT });
-    expect(state().scenario.crowd?.size).toBe(15);
-  });
+  it.each(['mumbai', 'india'])(
+    'the scenario %s starts with the relatives and ₹1,000',
+    (scenarioName) => {
+      const { state } = playground(scenarioName);
+      expect(state().run).toMatchObject({ scenario: scenarioName, settings: RELATIVES });
+      expect(state().scenario.services['main']!.initial).toEqual({ wallet: 1000 });
+      expect(state().scenario.crowd?.size).toBe(15);
+    },
+  );
 
   it('no traffic is added to the opening or to a scenario with scripted clients', () => {
     const { app, state, until } = openAppHarness({ traffic: true });
@@ -53,7 +59,7 @@ describe('the default background traffic of a newly opened scenario', () => {
     until(({ scenario }) => scenario.crowd?.size === 200);
     app.actions.undo();
     until(({ scenario }) => scenario.crowd?.size === 15);
-    expect(state().notice?.parameters).toEqual({ kind: 'traffic' });
+    expect(state().notice?.parameters).toEqual({ kind: 'run' });
     app.actions.setTraffic('heavy');
     until(({ scenario }) => scenario.crowd?.size === 200);
     app.actions.restart();
@@ -78,8 +84,60 @@ describe('the default background traffic of a newly opened scenario', () => {
     app.actions.setTraffic('off');
     app.actions.openScenario('india');
     until(({ scenario }) => scenario.name === 'india');
-    expect(state().run.settings).toEqual(STANDARD_PLAYGROUND_SETTINGS);
-    expect(playground('india', { traffic: true, saved }).state().run.settings).toEqual(LIGHT);
+    expect(state().run.settings).toEqual(QUIET_SETTINGS);
+    expect(playground('india', { traffic: true, saved }).state().run.settings).toEqual(RELATIVES);
+  });
+});
+
+describe('a change of traffic after a payment', () => {
+  function afterPayment(): AppHarness {
+    const harness = playground();
+    harness.app.actions.setSpeed(1);
+    harness.app.actions.setMode('ap');
+    harness.until(({ mode, isSeeking }) => mode === 'ap' && !isSeeking);
+    harness.app.actions.pay('asha', 500);
+    harness.until(({ summary }) => summary.phones[0]!.balance === 500);
+    return harness;
+  }
+
+  it('replays the payment from the same wallet if nobody else pays', () => {
+    const { app, state, until } = afterPayment();
+    app.actions.setTraffic('off');
+    until(({ scenario, isSeeking }) => scenario.crowd?.size === 0 && !isSeeking);
+    expect([state().summary.phones[0]!.balance, state().notice]).toEqual([500, null]);
+    app.actions.undo();
+    expect(state().notice?.parameters).toEqual({ kind: 'traffic' });
+  });
+
+  it.each([
+    ['light', 10_000],
+    ['heavy', 90_000],
+  ] as const)(
+    'starts a new run in the same mode at the level %s, and keeps the old one',
+    (level, balance) => {
+      const { app, state, until } = afterPayment();
+      const before = state().run;
+      app.actions.setTraffic(level);
+      until(({ scenario }) => scenario.crowd?.balance === balance);
+      expect(state()).toMatchObject({
+        run: { mode: 'ap', interventions: [] },
+        notice: { key: 'newWallet', parameters: { balance }, action: 'bring-back' },
+      });
+      app.actions.bringBackRun();
+      until(({ run }) => run.interventions.length > 0);
+      expect(state().run).toEqual(before);
+    },
+  );
+
+  it('starts a new run on the way back, where the payment would be declined', () => {
+    const { app, state, until } = playground();
+    app.actions.setTraffic('light');
+    until(({ scenario, isSeeking }) => scenario.crowd?.balance === 10_000 && !isSeeking);
+    app.actions.pay('asha', 6000);
+    until(({ run }) => run.interventions.length > 0);
+    app.actions.setTraffic('relatives');
+    until(({ scenario }) => scenario.crowd?.balance === 1000);
+    expect(state()).toMatchObject({ run: { interventions: [] }, notice: { key: 'newWallet' } });
   });
 });
 
@@ -106,7 +164,7 @@ describe('a run created without background client traffic', () => {
     before.app.stop();
     const { state, until } = openAppHarness({ traffic: true, saved: before.saved });
     until(({ summary }) => summary.traceHash !== '');
-    expect(state().run.settings).toEqual(STANDARD_PLAYGROUND_SETTINGS);
+    expect(state().run.settings).toEqual(QUIET_SETTINGS);
     expect(state().summary.operations).toEqual([]);
   });
 });
@@ -206,10 +264,9 @@ describe.each(['mumbai', 'india'])(
       const { app, state, until } = harness;
       app.actions.setSpeed(1);
       app.actions.setMode(mode);
-      // Between two background payments, which would be lost as well.
       until((now) => now.mode === mode && now.playhead > 2_400_000);
       const phones = state().summary.phones.slice(0, 2);
-      app.actions.payTogether(phones.map(({ client }) => ({ client, amount: 6000 })));
+      app.actions.payTogether(phones.map(({ client }) => ({ client, amount: 600 })));
       watch(harness, 1500);
       const { operations, outcomes } = state().summary;
       const own = operations.filter(({ byHand }) => byHand).map(({ outcome }) => outcome!);

@@ -52,6 +52,7 @@ const CONTROLS = {
   writes: ['barMenu', inBar(({ app }) => app.writes)],
   undo: ['barMenu', inBar(({ bar }) => bar.undo)],
   compare: ['barMenu', inBar(({ bar }) => bar.beside)],
+  startAgain: ['barMenu', inBar(({ bar }) => bar.again)],
   speed: ['barMenu', inBar(({ speed }) => new RegExp(`^${speed.label}`))],
   settings: ['barMenu', button(({ mode }) => mode.settings)],
   bothPay: ['barMenu', inBar(({ bar }) => bar.bothPay)],

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { SECOND } from '../../../engine/internal.ts';
-import type { Availability, OutcomesInSecond } from '../../../engine/internal.ts';
+import type { Availability, OutcomesInSecond, Scenario } from '../../../engine/internal.ts';
 import { displayedDataOf } from '../../../app/run/focus.ts';
 import { metricsOf, selectedOutcomes } from '../../../worker/shared/metrics.ts';
 import type { Metrics } from '../../../app/state/state.ts';
@@ -24,6 +24,12 @@ import type { LiveTextContext } from '../../../ui/wording/live.ts';
 import { NumberButton, QuietButton } from '../../../ui/kit/buttons.tsx';
 import { LatencyNote } from '../../../ui/meters/latency-note.tsx';
 
+/** Returns true if the data merges and its answers are not checked, so that lag is shown instead of anomalies. */
+function chartsLag(scenario: Scenario): boolean {
+  const { merges, isRegister } = displayedDataOf(scenario);
+  return merges && !isRegister;
+}
+
 const ROWS = 30;
 
 const endOf = ({ at }: OutcomesInSecond): number => at - (at % SECOND) + SECOND;
@@ -45,11 +51,7 @@ function cellsOf(
   const behind = sample?.behindByService?.[displayedDataOf(scenario).service] ?? sample?.behind;
   return [
     availability.join(', ') || ratio(second),
-    count(
-      displayedDataOf(scenario).merges
-        ? (behind ?? 0)
-        : anomalySeries[Math.floor(second.at / SECOND)]!,
-    ),
+    count(chartsLag(scenario) ? (behind ?? 0) : anomalySeries[Math.floor(second.at / SECOND)]!),
     second.p50 === null ? '–' : shortDuration(second.p50),
   ];
 }
@@ -108,9 +110,7 @@ function Seconds({ text }: { readonly text: DashboardMessages }) {
         headers={[
           text.table.time,
           availability.term,
-          displayedDataOf(scenario).merges
-            ? laggingChartTitle(text, scenario)
-            : consistency.runningTotal,
+          chartsLag(scenario) ? laggingChartTitle(text, scenario) : consistency.runningTotal,
           `${latency.term} ${latency.p50}`,
         ]}
         rows={metrics.series

@@ -64,7 +64,7 @@ export const en = {
     'unknown-entity': 'There is nothing of that name here.',
     busy: 'One payment at a time: this phone still waits for its answer.',
     passesDown: 'Messages still pass a site whose replica is down.',
-    replayed: 'The whole run was replayed in this mode, with the same faults and requests.',
+    replayed: 'The same faults and requests were replayed in this mode.',
     adopted: 'This is now your run.',
     unfinished: 'You have an unfinished lesson.',
     restored: 'The run is back where you left it.',
