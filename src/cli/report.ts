@@ -298,7 +298,9 @@ function consistencyOf(
 function uncheckedOf({
   history,
   scenario,
+  requests,
 }: Simulation): Pick<RunReport['consistency'], 'unchecked'> {
+  const { wallets } = requests.measurer.world;
   const keys: string[] = [];
   let operations = 0;
   for (const [service, settings] of Object.entries(scenario.services)) {
@@ -308,7 +310,7 @@ function uncheckedOf({
       if (own === service) used.set(op.key, (used.get(op.key) ?? 0) + 1);
     }
     for (const [key, count] of used) {
-      if (isRegisterKey(settings, key)) continue;
+      if (isRegisterKey(settings, key) || wallets?.get(service, key)) continue;
       keys.push(`${service}/${key}`);
       operations += count;
     }

@@ -34,9 +34,10 @@ const MAX_OPERATIONS = 64;
 
 /** Finds the cycle of ordering constraints that explains a violation of linearizability. */
 export function explainViolation(
-  { kind, operations, blame }: Violation,
+  { kind, operations, blame, merged }: Violation,
   operationOf: (id: OperationId) => OperationRecord | undefined,
 ): ViolationExplanation {
+  if (merged) return explainMissedPayment(blame, merged);
   let members = operations.flatMap((id) => operationOf(id) ?? []);
   let found = kind === 'thin-air' ? null : findContradictionInOperations(members, blame);
   while (!found) {
@@ -50,6 +51,27 @@ export function explainViolation(
     found = findContradictionInOperations(members, blame);
   }
   return found;
+}
+
+/**
+ * Builds the cycle for a violation on a merging wallet. The blamed operation must come before the
+ * payment that it missed. It must also come after that payment, either because the witness ended
+ * before it began, or because that payment missed it in turn.
+ */
+function explainMissedPayment(
+  blame: OperationId,
+  { missed, witness }: NonNullable<Violation['merged']>,
+): ViolationExplanation {
+  const after = [{ from: 1, to: 0, why: witness === null ? 'overwrite' : 'real-time' }] as const;
+  if (witness === null || witness === missed) {
+    const before = [{ from: 0, to: 1, why: 'overwrite' }] as const;
+    return { operations: [blame, missed], contradiction: { after, before } };
+  }
+  const before = [
+    { from: 0, to: 2, why: 'overwrite' },
+    { from: 2, to: 1, why: 'reads-from' },
+  ] as const;
+  return { operations: [blame, witness, missed], contradiction: { after, before } };
 }
 
 /**

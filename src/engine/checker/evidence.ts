@@ -185,24 +185,26 @@ export function orderViolation(
 }
 
 /**
- * Builds the violation for an answer about a merging wallet that misses the payment `missed`.
- * `version` is the latest payment in the answer. `witness` ended before the request began, and is
- * either the missed payment itself or an answer that showed it.
+ * Builds the violation for an answer about a merging wallet. `version` is the latest payment in the
+ * answer. `isSameBalance` is true if the operation and the missed payment started from equal balances.
  */
-export function missedPaymentViolation(
+export function mergedValueViolation(
   event: HistoryEvent,
   version: VersionId,
-  missed: VersionId,
-  witness: OperationId,
+  merged: NonNullable<Violation['merged']>,
+  isSameBalance: boolean,
 ): Violation {
-  return violation(
-    event,
-    witness === missed ? 'stale' : 'backwards',
-    [version, missed],
-    [
-      [version, event.operation, 'reads-from'],
-      [missed, witness, 'reads-from'],
-      [witness, event.operation, 'real-time'],
-    ],
-  );
+  const { missed, witness } = merged;
+  if (witness === null) {
+    const concurrent = isSameBalance
+      ? forkViolation(event, version, missed, event.operation)
+      : violation(event, 'order', [version, missed], [[event.operation, missed, 'overwrite']]);
+    return { ...concurrent, merged };
+  }
+  const edges: EvidenceEdge[] = [
+    [missed, witness, 'reads-from'],
+    [witness, event.operation, 'real-time'],
+  ];
+  const kind = witness === missed ? 'stale' : 'backwards';
+  return { ...violation(event, kind, [version, missed], edges), merged };
 }

@@ -41,6 +41,17 @@ export interface Violation {
    * wrong version. Such a violation has the kind `thin-air`.
    */
   readonly wrongValue?: WrongValue;
+  /**
+   * Set if the key is a merging wallet. Its version ids name only the latest payment in a balance,
+   * so a proof cannot be derived from them. `missed` is a payment that the blamed operation did not
+   * see, and `rightBalance` is the balance that it should have shown. `witness` is an operation that
+   * ended earlier and proves the missed payment. It is null if the two payments missed each other.
+   */
+  readonly merged?: {
+    readonly missed: OperationId;
+    readonly witness: OperationId | null;
+    readonly rightBalance: number;
+  };
 }
 
 export interface WrongValue {

@@ -32,7 +32,7 @@ export function measureKeySubset(measurer: Measurer, now: Micros, subset: KeySub
   const all = measurer.measures(now);
   const watched = measurer.attached();
   const { history } = watched;
-  const { merges } = measurer.world;
+  const { merges, wallets } = measurer.world;
   const world = worldOf(measurer.world, subset);
   const marks: number[] = [];
   const own = history.records.filter((record, at) => {
@@ -50,8 +50,8 @@ export function measureKeySubset(measurer: Measurer, now: Micros, subset: KeySub
     (record) =>
       hasReadResult(record) &&
       record.finishedAt > now - FRESHNESS_WINDOW &&
-      // Skip CRDT keys, for which staleness is not defined.
-      merges?.(record.service, record.op.key) !== true,
+      // Staleness is not defined for a CRDT, unless it is a merging wallet.
+      (!merges?.(record.service, record.op.key) || wallets?.get(record.service, record.op.key)),
   );
   const concerns = (id: OperationId): boolean => {
     const operation = history.operation(id);

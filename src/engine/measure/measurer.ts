@@ -7,7 +7,6 @@
  * The measurer is cloned together with its simulation, so every stateful part must be copied in
  * `clone`. Replicas are identified by their "slot", an index over the replicas of all services.
  */
-import { LinearizabilityChecker, verdictSinceSwitch } from '../checker/linearizability.ts';
 import { SessionChecker } from '../checker/sessions.ts';
 import type { Staleness } from '../checker/staleness.ts';
 import { findValueViolation } from '../checker/values.ts';
@@ -51,6 +50,7 @@ import { MeterSampler } from './sampler.ts';
 import { ReachabilityPeriodMeter } from './series.ts';
 import { BatchedSessionChecker } from './session-rounds.ts';
 import { StaleReadTracker } from './stale-reads.ts';
+import { ViolationRecorder } from './violations.ts';
 import { ledgerViolationOf } from './wallet/ledger-violation.ts';
 import { WalletTracker } from './wallet/tracker.ts';
 import type { LiveRunState, IndexedScenario } from './world.ts';
@@ -67,7 +67,6 @@ export class Measurer implements CloneableObserver {
   wallets: WalletTracker;
   private readonly replicasByService: ReadonlyMap<string, readonly Slot[]>;
   private runState: LiveRunState | null = null;
-  private checker = new LinearizabilityChecker();
   private sessions: BatchedSessionChecker;
   private trafficMeter = new TrafficMeter();
   private availability = new AvailabilityMeter();
@@ -84,17 +83,10 @@ export class Measurer implements CloneableObserver {
   private sampler = new MeterSampler();
   private series: ReachabilityPeriodMeter;
   private marks = new OperationFlags();
-  private violations = new ChunkedList<FoundViolation>();
+  private violations = new ViolationRecorder((violation) => this.causeOf(violation));
   private staleReads = new StaleReadTracker();
   private freshness = new FreshnessMeter();
   private reachability: ReplicaReachability;
-  private epoch: Measures['epoch'] = { since: 0, switched: false, verdict: 'ok', violations: 0 };
-  /**
-   * For each service that has switched its protocol, a checker for the operations that began after
-   * its last switch.
-   */
-  private checkersSinceSwitch = new Map<string, LinearizabilityChecker>();
-  private switchTimes: ReadonlyMap<string, Micros> = new Map();
 
   constructor(
     world: IndexedScenario,
@@ -130,9 +122,7 @@ export class Measurer implements CloneableObserver {
       this.missedWrites?.clone() ?? null,
       this.crdtMeter?.clone() ?? null,
     );
-    copy.checker = this.checker.clone();
     copy.wallets = this.wallets.clone();
-    copy.switchTimes = this.switchTimes;
     copy.sessions = copy.batched(sessions.clone((a, b) => copy.compareVersions(a, b)));
     copy.trafficMeter = this.trafficMeter.clone();
     copy.availability = this.availability.clone();
@@ -140,13 +130,10 @@ export class Measurer implements CloneableObserver {
     copy.sampler = this.sampler.clone();
     copy.series = this.series.clone();
     copy.marks = this.marks.clone();
-    copy.violations = this.violations.clone();
+    copy.violations = this.violations.clone((violation) => copy.causeOf(violation));
     copy.staleReads = this.staleReads.clone();
     copy.freshness = this.freshness.clone();
     copy.reachability = this.reachability.clone();
-    copy.epoch = this.epoch;
-    for (const [name, checker] of this.checkersSinceSwitch)
-      copy.checkersSinceSwitch.set(name, checker.clone());
     return copy;
   }
 
@@ -213,7 +200,7 @@ export class Measurer implements CloneableObserver {
   }
 
   get foundViolations(): ReadonlyChunkedList<FoundViolation> {
-    return this.violations;
+    return this.violations.found;
   }
 
   get foundLostWrites(): ReadonlyChunkedList<LostWrite> {
@@ -234,10 +221,7 @@ export class Measurer implements CloneableObserver {
     return {
       ...this.availability.measures(this.world.sites),
       ...this.series.measures(),
-      verdict: this.checker.verdict(),
-      violations: this.violations.items,
-      underRule: verdictSinceSwitch(this.checker, [...this.checkersSinceSwitch.values()]),
-      epoch: this.epoch,
+      ...this.violations.measures(),
       staleReads: this.trafficMeter.stale.reads,
       stale: this.trafficMeter.stale,
       latency: this.trafficMeter.latency(),
@@ -308,21 +292,19 @@ export class Measurer implements CloneableObserver {
   private trackConvergence(now: Micros, slot: Slot, isFirstAfterBoot: boolean): void {
     const { replicas } = this.attached();
     this.convergence.advanceTo(now, replicas);
-    const before = this.convergence.convergedAt;
-    this.convergence.afterReplicaStep(now, replicas[slot]!, isFirstAfterBoot);
-    this.startEpoch(before);
+    this.updateConvergence(() =>
+      this.convergence.afterReplicaStep(now, replicas[slot]!, isFirstAfterBoot),
+    );
   }
 
   responded(now: Micros, slot: Slot, id: OperationId, reply: Reply): void {
     this.activeMissedWrites?.responded(now, slot, id);
-    if (reply.outcome === 'ok') this.wallets.commits.onDecided(id, reply.seen);
+    if (reply.outcome === 'ok') this.wallets.commits.onConfirmed(id, reply.seen);
   }
 
   noted(now: Micros, slot: Slot, note: VersionNote): void {
     this.missedWrites?.noted(now, slot, note, this.attached());
-    const { commits } = this.wallets;
-    if (note.kind === 'committed') commits.onLogCommitted(slot, note.index as number);
-    else if (note.kind === 'paxos-chosen') commits.onDecided(note.version as VersionId);
+    this.wallets.commits.onNote(slot, note);
   }
 
   intervening({ kind, host }: { readonly kind: string; readonly host?: number }): void {
@@ -332,39 +314,27 @@ export class Measurer implements CloneableObserver {
   crashed(now: Micros, slot: Slot): void {
     this.reachability.clearCache();
     this.missedWrites?.crashed(now, slot, this.attached());
-    const before = this.convergence.convergedAt;
-    this.convergence.onCrash(now, slot);
-    this.startEpoch(before);
+    this.updateConvergence(() => this.convergence.onCrash(now, slot));
   }
 
   restarted(now: Micros, slot: Slot): void {
     this.reachability.clearCache();
-    const watched = this.attached();
-    this.missedWrites?.restarted(now, slot, watched);
-    const before = this.convergence.convergedAt;
-    this.convergence.restarted(now, watched.replicas);
-    this.startEpoch(before);
+    this.missedWrites?.restarted(now, slot, this.attached());
+    this.updateConvergence(() => this.convergence.restarted(now, this.attached().replicas));
   }
 
   cutChanged(now: Micros, fibre: number, cut: boolean): void {
     this.reachability.cutChanged(fibre, cut);
-    this.series.onConnectivityChange(now, this.reachability.cutLinks);
-    this.missedWrites?.cutChanged(
-      now,
-      this.reachability.componentOfSite,
-      this.reachability.cutLinks,
-    );
-    const before = this.convergence.convergedAt;
-    this.convergence.cutChanged(now, cut, this.attached().replicas);
-    this.startEpoch(before);
+    const { componentOfSite, cutLinks } = this.reachability;
+    this.series.onConnectivityChange(now, cutLinks);
+    this.missedWrites?.cutChanged(now, componentOfSite, cutLinks);
+    this.updateConvergence(() => this.convergence.cutChanged(now, cut, this.attached().replicas));
   }
 
   pairChanged(now: Micros, fault: PairFault, pair: HostPair, on: boolean): void {
     this.reachability.pairChanged(fault, pair, on);
     this.missedWrites?.pairChanged(now, fault, pair, on);
-    const before = this.convergence.convergedAt;
-    this.convergence.cutChanged(now, on, this.attached().replicas);
-    this.startEpoch(before);
+    this.updateConvergence(() => this.convergence.cutChanged(now, on, this.attached().replicas));
   }
 
   /**
@@ -374,17 +344,13 @@ export class Measurer implements CloneableObserver {
   paused(now: Micros, slot: Slot): void {
     this.reachability.clearCache();
     this.missedWrites?.paused(now, slot, this.attached());
-    const before = this.convergence.convergedAt;
-    this.convergence.onCrash(now, slot);
-    this.startEpoch(before);
+    this.updateConvergence(() => this.convergence.onCrash(now, slot));
   }
 
   resumed(now: Micros, slot: Slot): void {
     this.reachability.clearCache();
     this.missedWrites?.resumed(now, slot, this.attached());
-    const before = this.convergence.convergedAt;
-    this.convergence.restarted(now, this.attached().replicas);
-    this.startEpoch(before);
+    this.updateConvergence(() => this.convergence.restarted(now, this.attached().replicas));
   }
 
   switching(service: number): void {
@@ -396,11 +362,9 @@ export class Measurer implements CloneableObserver {
    * separately.
    */
   switched(now: Micros, service: number, protocol: ProtocolInfo | null): void {
-    this.epoch = { since: now, switched: true, verdict: 'ok', violations: 0 };
+    this.violations.startEpoch(now, true);
     if (protocol === null) return;
-    const { name } = this.world.services[service]!;
-    this.checkersSinceSwitch.set(name, new LinearizabilityChecker(true));
-    this.switchTimes = new Map([...this.switchTimes, [name, now]]);
+    this.violations.onProtocolSwitch(now, this.world.services[service]!.name);
     this.wallets.commits.onProtocolSwitch(service);
     this.activeMissedWrites = this.missedWrites;
     this.missedWrites?.switched(now, service, protocol.agreesBy, this.attached());
@@ -429,19 +393,11 @@ export class Measurer implements CloneableObserver {
 
   /** Reports what the wallet audit has found about an answer, if the key is a merging wallet. */
   private checkMergingWallet(event: HistoryEvent, record: OperationRecord): void {
-    const { audit } = this.wallets;
-    const account = audit.accountOf(event.service, event.key);
-    if (!account) return;
-    const { history } = this.attached();
-    const staleness = this.staleReads.answeredByLedger(event, record, account.ledger!);
-    this.recordStaleness(record, staleness);
-    const finding = audit.findingOf(record.id);
-    if (!finding) return;
-    const switchedAt = this.switchTimes.get(event.service) ?? 0;
-    const isInherited = history.operation(finding.payment!)!.invokedAt < switchedAt;
-    this.checker.markViolated();
-    if (!isInherited) this.checkersSinceSwitch.get(event.service)?.markViolated();
-    this.recordViolation(ledgerViolationOf(event, finding, account, history), isInherited);
+    const ledger = this.wallets.audit.accountOf(event.service, event.key)?.ledger;
+    if (!ledger) return;
+    this.recordStaleness(record, this.staleReads.answeredByLedger(event, record, ledger));
+    const found = ledgerViolationOf(event, this.wallets.audit, this.attached().history);
+    if (found) this.violations.addForMergingWallet(found.violation, found.payment);
   }
 
   private checkRegister(event: HistoryEvent, record: OperationRecord): void {
@@ -463,33 +419,13 @@ export class Measurer implements CloneableObserver {
   private checkOrder(event: HistoryEvent, record: OperationRecord): boolean {
     this.sessions.push(event, record);
     const wrongValue = findValueViolation(event, this.world.valueRules, this.attached().history);
-    const inWholeRun = this.checker.push(event, wrongValue);
-    const later =
-      this.checkersSinceSwitch.size > 0 ? this.checkersSinceSwitch.get(event.service) : undefined;
-    const sinceSwitch = later ? later.push(event, wrongValue) : inWholeRun;
-    // `underRule` is the violation, if any, under the current protocol, that is, since the last
-    // protocol switch. If the whole run is linearizable, so is any later part of it, so ignore
-    // `sinceSwitch` in that case.
-    const underRule = this.checker.verdict() === 'ok' ? null : sinceSwitch;
-    // The whole-run checker and the checker since the last protocol switch can each miss a
-    // violation that the other finds. Report either, but prefer the second (`underRule`).
-    const violation = underRule ?? inWholeRun;
-    if (!violation) return false;
-    this.wallets.audit.onViolation(violation, record);
-    this.recordViolation(violation, !underRule);
-    return true;
+    const violation = this.violations.check(event, wrongValue);
+    if (violation) this.wallets.audit.onViolation(violation, record);
+    return violation !== null;
   }
 
-  /** `isInherited` is true if the violation depends on operations from before a protocol switch. */
-  private recordViolation(violation: Violation, isInherited: boolean): void {
-    const cause = this.missedWrites?.causeOf(violation, this.attached()) ?? BUG;
-    // Add the cause to `violation` in place. The checker no longer needs that object, and in V8
-    // this is faster than copying it with a spread.
-    const found = Object.assign(violation, { cause });
-    this.violations.push(isInherited ? { ...found, inherited: true } : found);
-    if (isInherited) return;
-    const { since, switched, violations } = this.epoch;
-    this.epoch = { since, switched, verdict: 'violated', violations: violations + 1 };
+  private causeOf(violation: Violation): ViolationCause {
+    return this.missedWrites?.causeOf(violation, this.attached()) ?? BUG;
   }
 
   private mark({ id }: OperationRecord, marks: number): void {
@@ -507,14 +443,15 @@ export class Measurer implements CloneableObserver {
   }
 
   /**
-   * Starts a new epoch, a period with its own linearizability verdict, if the replicas have just
-   * converged after a heal, restart or resume. `before` is the previous value of
-   * `convergence.convergedAt`.
+   * Passes an event to the convergence meter. If the replicas have then just converged after a heal,
+   * restart or resume, starts a new epoch, a period with its own linearizability verdict.
    */
-  private startEpoch(before: Micros | null): void {
+  private updateConvergence(update: () => void): void {
+    const before = this.convergence.convergedAt;
+    update();
     const now = this.convergence.convergedAt;
     if (now === null || now === before || !this.convergence.hasEverHealed) return;
-    this.epoch = { since: now, switched: false, verdict: 'ok', violations: 0 };
+    this.violations.startEpoch(now, false);
   }
 
   reachedFrom(slot: Slot): readonly ReplicaView[] {

@@ -32,8 +32,8 @@ export interface IndexedScenario {
   /** For each client, the slot (index in `slots`) of the replica to which it sends its requests. */
   readonly clientSlots: readonly Slot[];
   /**
-   * Returns true for a key whose concurrent writes are merged: a CRDT or a ledger. Such keys are
-   * not checked for linearizability. The field is null if the scenario has none.
+   * Returns true for a key whose concurrent writes are merged: a CRDT or a ledger. The
+   * linearizability checker skips such keys. The field is null if the scenario has none.
    */
   readonly merges: ((service: string, key: Key) => boolean) | null;
   /** Returns the displayed value of a CRDT. The field is absent if the scenario has no CRDT. */

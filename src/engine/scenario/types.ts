@@ -18,7 +18,7 @@ export type { KeySettings, LatencySpec, ConsistencyLevelName, Mode };
  * The engine's revision number, which is raised whenever the outcome of an existing run changes.
  * See "Raising the revision" in ../README.md.
  */
-export const ENGINE_REVISION = 12;
+export const ENGINE_REVISION = 13;
 
 /**
  * The kinds of message that can have their own latency. Replication acks (`copy-reply`) default to the latency of

@@ -17,7 +17,7 @@ import type { Simulation } from '../simulation/simulation.ts';
 import type { PaymentFate } from './types.ts';
 
 interface WalletTraces {
-  /** The payments that are not paid yet, and that still have a trace. */
+  /** The requests that may still be applied, and the unpaid payments that are part of a value. */
   readonly undecided: ReadonlySet<OperationId>;
   /** The wallet's values in all replicas and messages. */
   readonly values: readonly Value[];
@@ -86,13 +86,33 @@ export class PaymentFates {
 
   private isErased({ id, outcome }: OperationRecord): boolean {
     const { ledger, contents } = this.account;
-    if (manualLossesOf(this.simulation).has(id)) return true;
+    const loss = manualLossesOf(this.simulation).get(id);
+    if (loss) return !this.mayReturn(loss);
     // The count of lost writes covers only the confirmed payments to a plain wallet. While a client
     // waits, its payment may yet be confirmed, so leave that payment to the count too.
     if (outcome === null || (outcome === 'ok' && !ledger)) return false;
     const { traces } = this;
     if (!traces || traces.undecided.has(id)) return false;
     return !traces.values.some((value) => contents.includes(value, id));
+  }
+
+  /**
+   * Returns true if a lost payment could still come back. It does if a payment that read it before
+   * the loss is stored afterwards. The count of lost writes waits for such a payment only as long as
+   * the client does, and then retracts the loss if need be. A receipt must not do that.
+   */
+  private mayReturn({ version, at }: LostWrite): boolean {
+    const { simulation, account } = this;
+    if (account.unanswered.length === 0 || !this.traces) return false;
+    const { undecided, values } = this.traces;
+    const isEarlierPayment = (id: OperationId): boolean => {
+      const request = simulation.operation(id);
+      return request?.op.f === 'update' && request.invokedAt <= at && !account.isPaid(id);
+    };
+    return (
+      [...undecided].some(isEarlierPayment) &&
+      values.some((value) => account.contents.includes(value, version))
+    );
   }
 
   /** It is null if a replica runs a protocol that does not report its work in progress. */

@@ -141,7 +141,9 @@ function arrivalsOf({ scenario, run, now }: Simulation, client: number): Micros[
 
 function outcomesById(simulation: Simulation): Map<number, Recounted['outcome']> {
   const { violations, lostWrites, marks } = simulation.measures();
-  const blamed = new Set(violations.map(({ blame }) => blame));
+  // snapshot.property.test.ts recounts the findings of the wallet audit, from the amounts.
+  const { audit } = simulation.requests.measurer.wallets;
+  const blamed = new Set(violations.map(({ blame }) => blame).filter((id) => !audit.isExcused(id)));
   const lost = lostWrites.filter(({ version, replacedBy, cause }) => {
     const write = simulation.operation(version)!;
     let winner = simulation.operation(replacedBy);
@@ -165,10 +167,11 @@ function outcomesById(simulation: Simulation): Map<number, Recounted['outcome']>
     if (outcome === 'failed' && !blamed.has(id)) return 'refused';
     if (gone.has(id)) return 'lostWrite';
     if (marks[at]! & OPERATION_FLAG.stale) return 'staleRead';
-    if (blamed.has(id)) return 'otherAnomaly';
+    if (blamed.has(id) || audit.isAnomaly(id)) return 'otherAnomaly';
     // lacking.property.test.ts recounts what an answer lacks, from the amounts.
     const lacked = simulation.requests.measurer.lackedBy(id);
     if (lacked) return lacked.surviving > 0 ? 'otherAnomaly' : 'agreed';
+    if (audit.findingOf(id)) return 'agreed';
     return isRegisterKey(simulation.scenario.services[service]!, op.key) ? 'correct' : 'unchecked';
   };
   return new Map(simulation.history.map((one, at) => [one.id, outcomeOf(one, at)]));

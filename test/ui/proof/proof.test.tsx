@@ -17,6 +17,14 @@ import { textWidth } from '../../../src/ui/map/render/text-width.ts';
 import { en as recordsEn } from '../../../src/ui/text/history-io/en.ts';
 import { hi as recordsHi } from '../../../src/ui/text/history-io/hi.ts';
 import { MeasureHarness } from '../../engine/measure/harness.ts';
+import {
+  KEEP_BOTH,
+  RELATIVES,
+  cutSouth,
+  mumbaiRun,
+  pay,
+  repair,
+} from '../../engine/snapshot/wallet-runs.ts';
 import { read } from '../../tools/histories/formats/history-files.ts';
 import { EN, HI, HI_LATN, ms, runOf, simulated } from '../shell/runs.ts';
 import type { ProofCatalogues } from '../shell/runs.ts';
@@ -81,6 +89,22 @@ const proofOf = (
 };
 
 describe('the diagram that proves a linearizability violation in a simulated run', () => {
+  it('proves every wrong answer of a merging wallet, and names the balance on the receipt', () => {
+    const actions = [cutSouth(3), pay(4, 'asha', 100), pay(5, 'ravi', 300), repair(7)];
+    const simulation = simulated(mumbaiRun('ap', actions, [RELATIVES, KEEP_BOTH]), ms(9000));
+    const { violations } = simulation.measures();
+    expect(violations.length).toBeGreaterThan(30);
+    for (const violation of violations) {
+      const { diagram, operations, orderSentences } = proofOf(EN, simulation, violation);
+      expect(orderSentences).not.toBeNull();
+      expect(operations.map(({ id }) => id)).toEqual([violation.blame, violation.cause.missed]);
+      expectNoOverlap(diagram);
+    }
+    const ravi = simulation.manualOperations[1]!;
+    const ofRavi = violations.find(({ blame }) => blame === ravi.id)!;
+    expect(proofOf(EN, simulation, ofRavi).validResultsText).toContain('₹600');
+  });
+
   it.each([
     ['mumbai-island-cut', 'ap', 1],
     ['mumbai-island-cut', 'tunable', 4],

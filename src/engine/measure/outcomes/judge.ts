@@ -209,14 +209,13 @@ export class RequestJudge {
     if (this.violations.has(id)) return 'otherAnomaly';
     if (outcome === 'failed') return 'refused';
     const { audit } = measurer.wallets;
-    const finding = audit.findingOf(id);
-    if (finding && finding.kind !== 'missed-erased') return 'otherAnomaly';
+    if (audit.isAnomaly(id)) return 'otherAnomaly';
     const lacked = measurer.lackedBy(id);
     // `lacked` summarises the confirmed writes that the answer does not include. If all of them are
     // lost, the outcome is `agreed`, which is not an anomaly. If any survives, the answer is stale.
     // Stale reads returned above, so the request must be an update that was based on a stale value.
     if (lacked) return lacked.surviving > 0 ? 'otherAnomaly' : 'agreed';
-    if (finding) return 'agreed';
+    if (audit.findingOf(id)) return 'agreed';
     const { merges, wallets } = measurer.world;
     return merges?.(service, op.key) && !wallets?.get(service, op.key) ? 'unchecked' : 'correct';
   }

@@ -98,6 +98,12 @@ export class WalletAudit {
     return this.excused.get(answer) === true;
   }
 
+  /** Returns true if the audit found the answer wrong, and not only because of erased payments. */
+  isAnomaly(answer: OperationId): boolean {
+    const finding = this.findings.get(answer);
+    return finding !== undefined && finding.kind !== 'missed-erased';
+  }
+
   isWrong(answer: OperationId): boolean {
     return this.findings.get(answer) !== undefined || this.excused.get(answer) === false;
   }
@@ -153,7 +159,7 @@ export class WalletAudit {
     const rivals = isConfirmed ? this.rivalsOf(account, answer) : NO_PAYMENTS;
     const finding = this.findingFor(account, answer, missed, rivals);
     if (finding) this.findings.set(id, finding);
-    if (finding && finding.kind !== 'missed-erased') account.hasAnomaly = true;
+    if (this.isAnomaly(id)) account.hasAnomaly = true;
     return true;
   }
 

@@ -9,6 +9,7 @@
 import { OperationMap } from '../../history/by-operation.ts';
 import type { ReplicaView, Slot } from '../../kernel/ports.ts';
 import type { Key, OperationId, Value } from '../../model.ts';
+import type { VersionNote } from '../missed-writes.ts';
 import type { IndexedScenario, LiveRunState } from '../world.ts';
 import type { WalletAccount } from './account.ts';
 import type { WalletAudit } from './audit.ts';
@@ -42,8 +43,14 @@ export class PaymentCommits {
     return this.rejected.get(payment) === true;
   }
 
+  /** Handles an annotation by which Raft or Paxos reports a decision. */
+  onNote(slot: Slot, note: VersionNote): void {
+    if (note.kind === 'committed') this.onLogCommitted(slot, note.index as number);
+    else if (note.kind === 'paxos-chosen') this.onDecided(note.version as OperationId);
+  }
+
   /** Handles a leader's commit of its log up to `index`. The leader has applied those entries. */
-  onLogCommitted(slot: Slot, index: number): void {
+  private onLogCommitted(slot: Slot, index: number): void {
     const { protocol, state, service } = this.watched.replicas[slot]!;
     const log = state && protocol.log?.(state);
     if (!log) return;
@@ -66,8 +73,16 @@ export class PaymentCommits {
     this.examinedUpTo[service] = 0;
   }
 
-  /** Handles the choice of a payment by Paxos, or a replica's confirmation of it. */
-  onDecided(id: OperationId, base?: Value): void {
+  /**
+   * Handles a replica's confirmation of a request. If the client has stopped waiting, the
+   * confirmation proves nothing: the payment may have been overwritten meanwhile, unseen by anybody.
+   */
+  onConfirmed(id: OperationId, base: Value | undefined): void {
+    if (this.watched.history.operation(id)?.outcome === null) this.onDecided(id, base);
+  }
+
+  /** Handles a payment that is confirmed, or that Paxos has chosen. */
+  private onDecided(id: OperationId, base?: Value): void {
     const payment = this.watched.history.operation(id);
     if (payment?.op.f !== 'update') return;
     const account = this.audit.accountOf(payment.service, payment.op.key);

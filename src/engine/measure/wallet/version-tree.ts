@@ -102,10 +102,9 @@ export class VersionTree implements BalanceContents {
    */
   private find({ id, data }: Value, base: Value | undefined): VersionNode | undefined {
     if (id === INITIAL_VERSION_ID) return ROOT;
-    let node = this.nodes.get(id);
-    while (node && (node.data !== data || (base && node.parent!.id !== base.id)))
-      node = node.otherAttempt;
-    return node;
+    for (let node = this.nodes.get(id); node; node = node.otherAttempt)
+      if (node.data === data && (!base || node.parent!.id === base.id)) return node;
+    return undefined;
   }
 
   /**

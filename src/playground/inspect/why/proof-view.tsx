@@ -51,8 +51,15 @@ export function ProofView() {
 
 function ProofWithText({ text }: InspectViewProps) {
   const strings = usePanelChunk(loadProofMessages);
-  const merges = useApp(({ scenario }) => displayedDataOf(scenario).merges);
-  return merges ? <CrdtRunExplanation /> : strings && <Explanation text={text} strings={strings} />;
+  const isUnchecked = useApp(({ scenario }) => {
+    const { merges, isRegister } = displayedDataOf(scenario);
+    return merges && !isRegister;
+  });
+  return isUnchecked ? (
+    <CrdtRunExplanation />
+  ) : (
+    strings && <Explanation text={text} strings={strings} />
+  );
 }
 
 function Explanation({ text, strings }: InspectViewProps & Pick<EvidenceProps, 'strings'>) {

@@ -84,13 +84,16 @@ export function anomaliesOf({ simulation, audit }: MonitoredSimulation, measures
   for (const { version } of measures.lostWrites)
     add(version, 'lost-write', promised('nothing-lost'));
   const { measurer } = simulation.requests;
+  const wallets = measurer.wallets.audit;
   for (const { id, service } of simulation.history) {
     const breaksQuorums = fresh.has(service) && measurer.missedNewerWrite(id);
     if (measurer.staleness(id))
       add(id, 'stale-read', ordered(id) ?? (breaksQuorums ? 'quorum-reads-are-fresh' : null));
-    else if (measurer.lackedBy(id)?.surviving) add(id, 'violation', ordered(id));
+    else if (measurer.lackedBy(id)?.surviving || wallets.isAnomaly(id))
+      add(id, 'violation', ordered(id));
   }
-  for (const { blame } of measures.violations) add(blame, 'violation', ordered(blame));
+  for (const { blame } of measures.violations)
+    if (!wallets.isExcused(blame)) add(blame, 'violation', ordered(blame));
   for (const id of findDiscrepancies(simulation, { kind: 'overdraft' }).operations)
     add(id, 'overdraft', promised('not-below-zero'));
   if (audit?.money()?.made)

@@ -156,7 +156,8 @@ function shortestExplanation(
   const misled = operations.get(reader ?? -1);
   const direct = [misled, operations.get(missed ?? -1), operations.get(misled?.seen?.id ?? -1)];
   const members = [...new Set(direct.filter((operation) => operation !== undefined))];
-  const found = misled ? findContradictionInOperations(members, misled.id) : null;
+  const found =
+    misled && !violation.merged ? findContradictionInOperations(members, misled.id) : null;
   return found ?? explainViolation(violation, (id) => operations.get(id));
 }
 

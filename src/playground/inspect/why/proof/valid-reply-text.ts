@@ -17,6 +17,8 @@ export function validReplyText(
   if (!blamed) return null;
   const b = clientName(evidence, blamed);
   if (violation.kind === 'fork') return text.fineIfNo({ clientName: b });
+  if (violation.merged)
+    return text.fineIf({ clientName: b, validBalance: violation.merged.rightBalance });
   const fine = findExpectedUpdate(evidence.operations, violation);
   const rupees = fine && balanceOfVersion(evidence, fine.id);
   return rupees === null ? null : text.fineIf({ clientName: b, validBalance: rupees });
