@@ -23,7 +23,7 @@ test('in presenter view, stepping back stops at the run’s start, and stepping 
   expect(step(-1)).toBe(state().summary.phones[1]!.lastOperation!.finishedAt);
   expect(new Set(numbers()).size).toBe(2);
   expect(step(1)).toBe(null);
-  expect(numbers()).toEqual([300, 300, 300, 300, 300]);
+  expect(numbers()).toEqual([700, 700, 700, 700, 700]);
   while (step(-1) !== null) expect(state().playhead).toBeGreaterThan(0);
   expect(state()).toMatchObject({ playhead: 0, summary: { cutPositions: {} } });
   expect(step(1)).toBe(state().run.interventions[0]!.at);

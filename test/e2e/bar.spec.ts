@@ -33,7 +33,7 @@ for (const [width, height, tallest] of sample(
     }) => {
       await page.setViewportSize({ width, height });
       const visit = await on.freePlay(page, { traffic: true, language });
-      await expect(await reach(visit, 'traffic')).toHaveValue('light');
+      await expect(await reach(visit, 'traffic')).toHaveValue('relatives');
       await expect(page.getByRole('slider')).toBeVisible();
       expect(await misplaced(page)).toEqual([]);
       await (await reach(visit, 'traffic')).selectOption('off');

@@ -46,7 +46,7 @@ test('one press shows two modes at once, with large maps and numbers, and a thir
   page,
 }) => {
   const visit = await on.freePlay(page, { traffic: true });
-  await expect(await reach(visit, 'traffic')).toHaveValue('light');
+  await expect(await reach(visit, 'traffic')).toHaveValue('relatives');
   await page.keyboard.press('1');
   // Records each different picture of the columns that a frame shows.
   await page.evaluate(() => {
@@ -61,7 +61,9 @@ test('one press shows two modes at once, with large maps and numbers, and a thir
     look();
   });
   await beside(visit);
-  await expect(page.getByText(/^Under CP, requests in the south .* Under AP, /)).toBeVisible();
+  await expect(
+    page.getByText(/^Under CP, 9 of 15 got an answer. Under AP, 15 of 15/),
+  ).toBeVisible();
   await page.keyboard.press(' ');
   expect(await page.evaluate(() => [...window.columnsSeen][0])).toMatch(/^\d+x(\d+) \d+x\1$/);
   for (const height of await heightsOf(page.locator('.lane .map-stage')))
@@ -86,7 +88,7 @@ test('one press shows two modes at once, with large maps and numbers, and a thir
   await page.getByRole('button', { name: says.close }).click();
   await beside(visit);
   const results = page.getByRole('list', { name: says.ends });
-  await expect(row(results, 'latency')).toHaveCount(2);
+  await expect(row(results, 'consistency')).toHaveCount(2);
   await expect(results).toBeInViewport({ ratio: 1 });
   expect(await layoutDefects(page)).toEqual([]);
   await system(page, 1, 2).getByRole('tab', { name: says.tabs.writes }).click();
@@ -110,7 +112,7 @@ test('in the side-by-side view, a partition and a payment apply to all compared 
       system(page, n, 2).getByRole('button', { name: /, cut\. Show actions$/ }),
     ).toHaveCount(ISLAND.length);
   }
-  await pay(visit, 'asha', 400).click();
+  await pay(visit, 'asha', 100).click();
   await expect(system(page, 2, 2).getByText(words.outcome.paid)).toBeVisible();
   // The payment may fail or stay pending; it just must not be acknowledged.
   const refused = new RegExp(`${words.outcome.failed}|${words.outcome.pending}`);
@@ -122,7 +124,7 @@ test('in the side-by-side view, a partition and a payment apply to all compared 
   const expectFigures = async (): Promise<void> => {
     const cp = system(page, 1, 2);
     const ap = system(page, 2, 2);
-    await expect(ap.getByRole('figure')).toContainText('Asha pays ₹400: confirmed, then lost');
+    await expect(ap.getByRole('figure')).toContainText('Asha pays ₹100: confirmed, then lost');
     await expect(ap.getByText(words.outcome.lost)).toBeVisible();
     await expect(row(ap, 'consistency')).toContainText('1 payment erased');
     await expect(row(cp, 'availability')).toContainText('South 0 of 1');
@@ -147,16 +149,13 @@ test('in presenter view, the side-by-side comparison has large type for its head
   const visit = await compared(page);
   await on.present(visit);
   await expect(page.locator('html[data-room]')).toHaveCount(1);
-  await pay(visit, 'asha', 400).click();
+  await pay(visit, 'asha', 100).click();
 
-  const headline = page.getByText(/Under AP, everyone was answered in about/);
+  const headline = page.getByText(/^Under CP and AP, everyone was answered/);
   await expect(headline).toBeVisible();
-  const p50 = row(system(page, 2, 2), 'latency').locator('b');
-  await expect(headline).toContainText((await p50.textContent()) ?? 'no figure');
   const sizeOf = (one: Locator) =>
     one.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
   expect(await sizeOf(headline)).toBeGreaterThanOrEqual(26);
-  expect(await sizeOf(p50)).toBeGreaterThanOrEqual(24);
   for (const place of ['Worli', 'BKC', 'Andheri', 'Vashi']) {
     expect(
       await sizeOf(system(page, 2, 2).locator('svg text', { hasText: place })),
@@ -164,7 +163,6 @@ test('in presenter view, the side-by-side comparison has large type for its head
   }
 
   await page.keyboard.press('1');
-  // The amount depends on the balance that is left.
   await page.getByRole('button', { name: /^Ravi: pay/ }).click();
   await expect(system(page, 2, 2).getByText(visit.words.outcome.paid)).toHaveCount(2);
   const faults = async () => [
@@ -192,7 +190,7 @@ test('the side-by-side comparison fits at 640 x 360 (a landscape phone, or 200% 
 }) => {
   await page.setViewportSize({ width: 640, height: 360 });
   const visit = await compared(page);
-  await pay(visit, 'asha', 400).click();
+  await pay(visit, 'asha', 100).click();
   const ends = page.getByRole('list', { name: says.ends }).getByRole('listitem');
   await expect(ends.filter({ hasText: '1 of 1' })).toHaveCount(2);
   const parts = [
@@ -201,7 +199,6 @@ test('the side-by-side comparison fits at 640 x 360 (a landscape phone, or 200% 
     ends.nth(0),
     ends.nth(1),
     on.button(visit, says.close),
-    // Match the label without the amount, which varies with the remaining balance.
     page.getByRole('button', { name: /^Ravi: pay/ }),
   ];
   for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.98 });
@@ -265,7 +262,7 @@ test('on a small screen, a swipe or a button switches between two compared runs 
   await expect(second.locator('.map-stage')).toBeInViewport({ ratio: 0.9 });
   await page.getByRole('button', { name: /^CP Raft\s*, System 1 of 2$/ }).click();
   await expect(first.locator('.map-stage')).toBeInViewport({ ratio: 0.9 });
-  await pay(visit, 'asha', 400).click();
+  await pay(visit, 'asha', 100).click();
   await expect(
     page.getByRole('list', { name: says.ends }).getByText('1 of 1 request answered'),
   ).toHaveCount(2);

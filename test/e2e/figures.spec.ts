@@ -293,7 +293,7 @@ for (const width of [680, 1000]) {
       'Settings',
       'Faults',
       'See why',
-      'Asha: pay ₹400',
+      'Asha: pay ₹100',
       'Ravi: pay ₹300',
     ])
       await expect(page.getByRole('button', { name, exact: true })).toBeVisible();

@@ -45,7 +45,7 @@ test('@touch on the India map, dragging across network links partitions Delhi @p
   await on.freePlay(page);
   await activate({ page }, 'india');
   await expect(sign(page, 'mumbai')).toHaveAccessibleName(
-    /^Mumbai: ₹600, 3 replicas\. Mumbai 1: ₹600/,
+    /^Mumbai: ₹1,000, 3 replicas\. Mumbai 1: ₹1,000/,
   );
   await expect(page.locator('.map-sign')).toHaveCount(3);
   await expect(page.locator('.map-person')).toHaveCount(2);

@@ -41,7 +41,7 @@ test('a link shared from one browser opens in another with the same playback pos
   await sender.keyboard.press('1');
   await expect(sender.locator('.toast, [data-cut], .map-chip').first()).toBeVisible();
   await sender
-    .getByRole('button', { name: /^Asha.*pay ₹400|^Pay ₹400/i })
+    .getByRole('button', { name: /^Asha.*pay ₹100|^Pay ₹100/i })
     .first()
     .click();
   await expect(sender.locator('.wallet-phone[data-client=asha] output')).toContainText('Paid');

@@ -78,7 +78,7 @@ test.describe('on a 360x640 touch screen', () => {
   }) => {
     const visit = await cutFree(page);
     await expect(async () => {
-      await on.payButton(visit, 'asha', 400).click();
+      await on.payButton(visit, 'asha', 100).click();
       await expect(on.ticket(visit, 'asha')).toContainText(REFUSED, { timeout: 4000 });
     }).toPass();
     await expect(availability(visit, words.groups.north)).toContainText('–');

@@ -1,10 +1,11 @@
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import { sign } from './steps/elements.ts';
+import { reach } from './steps/controls.ts';
 import * as on from './steps/page.ts';
 import { draw, lineAcross, mouse } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
 
-test('after Skip, AP and one drag, the sides’ boards differ within six seconds of the run', async ({
+test('with paying strangers, AP and one drag, the sides’ boards differ within six seconds of the run', async ({
   page,
 }) => {
   const visit = await on.freePlay(page, { traffic: true });
@@ -14,6 +15,9 @@ test('after Skip, AP and one drag, the sides’ boards differ within six seconds
   const balanceAt = async (host: string): Promise<string> =>
     /₹[\d,]*\d/.exec((await sign(page, host).getAttribute('aria-label')) ?? '')![0];
 
+  await (await reach(visit, 'traffic')).selectOption('light');
+  await page.keyboard.press('Escape');
+  await on.button(visit, visit.words.buttons.dismiss).click();
   await on.modeRadioLabel(visit, 'ap').click();
   await expect(on.modeRadio(visit, 'ap')).toBeChecked();
   // The map takes no stroke while it replays.

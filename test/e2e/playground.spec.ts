@@ -75,14 +75,14 @@ const asha = words.people.asha;
 const ravi = words.people.ravi;
 const ASHA_50 = [asha, pays({ amount: 50 }), words.outcome.paid];
 const RAVI_300 = [ravi, pays({ amount: 300 }), words.outcome.paid];
-const RAVI_CHECKS = [ravi, words.operations.check, words.outcome.sees({ valueSeen: 250 })];
+const RAVI_CHECKS = [ravi, words.operations.check, words.outcome.sees({ valueSeen: 650 })];
 
 /** Client Asha pays ₹50, and the network is partitioned. Asha then tries to pay ₹400; Ravi pays ₹300 and reads. */
 async function crisis(visit: Visit): Promise<void> {
   await atSpeed(visit, 1);
   await (await reach(visit, 'amount')).selectOption('50');
   await on.payButton(visit, 'asha', 50).click();
-  await expect(on.ticket(visit, 'asha')).toContainText(on.paidLeaving(visit, 550));
+  await expect(on.ticket(visit, 'asha')).toContainText(on.paidLeaving(visit, 950));
   await (await reach(visit, 'amount')).selectOption('400');
   await press(visit, 'Escape');
   await press(visit, '1');
@@ -93,7 +93,7 @@ async function crisis(visit: Visit): Promise<void> {
     new RegExp(`^(${words.outcome.failed}|${words.outcome.pending})`),
   );
   await press(visit, 'w');
-  await expect(on.ticket(visit, 'ravi')).toContainText(on.paidLeaving(visit, 250));
+  await expect(on.ticket(visit, 'ravi')).toContainText(on.paidLeaving(visit, 650));
   await activate({ ...visit, person: 'ravi' }, 'check');
   await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.checked);
 }
@@ -109,7 +109,7 @@ test('the playground starts with its main controls alone, and each number lists 
   await expect(page.locator('.map-stage')).toBeVisible();
   for (const person of ['asha', 'ravi'] as const) {
     await expect(on.phone(visit, person)).toBeVisible();
-    await expect(await reach({ ...visit, person }, 'balance')).toHaveText('₹600');
+    await expect(await reach({ ...visit, person }, 'balance')).toHaveText('₹1,000');
     await press(visit, 'Escape');
   }
   await expect(consistency(visit)).toHaveText(words.outcomes.verdict.noAnswers);
@@ -154,8 +154,8 @@ test('switching the consistency mode replays the same faults and payments @every
   const before = await about(visit);
   await press(visit, 'm');
   await expect(on.modeRadio(visit, 'ap')).toBeChecked();
-  await expect(on.ticket(visit, 'asha')).toContainText(on.paidLeaving(visit, 150));
-  await expect(on.ticket(visit, 'ravi')).toContainText('₹250');
+  await expect(on.ticket(visit, 'asha')).toContainText(on.paidLeaving(visit, 550));
+  await expect(on.ticket(visit, 'ravi')).toContainText('₹650');
   await expect(on.caption(visit)).toContainText(
     words.caption.overspent({ payments: '₹400 + ₹300', available: 550 }),
   );
@@ -214,8 +214,7 @@ test('Undo, Redo, Repair and Start again update the run’s list of user actions
     expect((await about(visit)).acts).toHaveLength(2);
   });
   await test.step('Start again clears all actions and can be undone', async () => {
-    await activate({ page }, 'timeline');
-    await on.button(visit, words.bar.again).click();
+    await activate(visit, 'startAgain');
     await expect(control(visit, 'repair')).toBeHidden();
     expect((await about(visit)).acts).toEqual([]);
     await activate(visit, 'undo');
@@ -230,7 +229,7 @@ test('switching the consistency mode updates the URL and can be undone like any 
   await press(visit, '1');
   await expectCut(visit, ISLAND);
   // Record the Pay button's position: it must not move when the mode's text changes.
-  const pay = on.payButton(visit, 'asha', 400);
+  const pay = on.payButton(visit, 'asha', 100);
   const at = await pay.boundingBox();
   await expect(async () => {
     await pay.click();
@@ -260,7 +259,7 @@ test('switching the consistency mode updates the URL and can be undone like any 
   await expect(on.ticket(visit, 'asha')).toBeVisible();
   await activate(visit, 'undo');
   await expect(page.locator('.toast')).toContainText(
-    words.undone.amount({ clientName: asha, amount: 400 }),
+    words.undone.amount({ clientName: asha, amount: 100 }),
   );
   await press(visit, 'Shift+U');
   await expect(on.ticket(visit, 'asha')).toBeVisible();

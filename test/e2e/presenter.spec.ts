@@ -258,6 +258,9 @@ for (const viewport of sample(
         await expect(page.locator('html')).toHaveAttribute('lang', id);
         const visit = { page, words: CATALOGUES[id], language: id };
         await page.keyboard.press('PageDown');
+        await expect(presenterView(page)).toHaveCount(1);
+        await expect(page.locator('.room-leave')).toBeVisible();
+        await page.keyboard.press('PageDown');
         await expect(on.button(visit, visit.words.buttons.next)).toBeVisible();
         const bar = page.locator('footer').getByRole('button').filter({ visible: true });
         for (const button of await bar.all()) {

@@ -55,7 +55,7 @@ const CONTENT =
 async function openPlayground(page: Page): Promise<void> {
   await openFreePlay(page, `./#${fragmentOf(PARTITION, 12_000_000)}`);
   await closeBanner(page);
-  await page.locator('.other-mode-sentence:not(:empty)').waitFor({ state: 'attached' });
+  await page.locator('.dashboard .meter').first().waitFor();
 }
 
 async function openSystem(page: Page): Promise<void> {

@@ -1,5 +1,6 @@
+import type { Page } from '@playwright/test';
 import { en as hands } from '../../src/ui/faults/text/en.ts';
-import { activate } from './steps/controls.ts';
+import { activate, control, reach } from './steps/controls.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 import { sample } from '../tiers.ts';
@@ -75,3 +76,48 @@ for (const [width, height] of sample(
       });
     await expect.poll(covered).toEqual([]);
   });
+
+/** Returns the map and the controls that the toast covers. It may cover the words of the caption. */
+const coveredByToast = (page: Page): Promise<string[]> =>
+  page.locator('.toast').evaluate((toast) => {
+    const box = toast.getBoundingClientRect();
+    const parts = '.map, [role=slider], :is(a, button, label, select):not(.toast *, .caption *)';
+    return [...document.querySelectorAll(parts)]
+      .filter((part) => {
+        const { left, right, top, bottom } = part.getBoundingClientRect();
+        const width = Math.min(right, box.right) - Math.max(left, box.left);
+        const height = Math.min(bottom, box.bottom) - Math.max(top, box.top);
+        return part.checkVisibility() && width > 1 && height > 1;
+      })
+      .map((part) => part.outerHTML.slice(0, 80));
+  });
+
+test('in the playground, no toast covers the map or a control, and a brief one moves nothing', async ({
+  page,
+}) => {
+  const visit = await on.freePlay(page, { traffic: true });
+  const toast = page.locator('.toast');
+  const expectClear = async (): Promise<void> => {
+    const map = await page.locator('.map').boundingBox();
+    await page.keyboard.press('0');
+    await expect(toast).toContainText(visit.words.notices.nothingBroken({ hasStorm: false }));
+    await expect.poll(() => coveredByToast(page)).toEqual([]);
+    expect(await page.locator('.map').boundingBox()).toEqual(map);
+    await (await reach(visit, 'traffic')).selectOption('light');
+    await page.keyboard.press('Escape');
+    await expect(toast).toContainText('A new run has started');
+    await page.keyboard.press('1');
+    await expect(control(visit, 'repair')).toBeEnabled();
+    await (await reach(visit, 'traffic')).selectOption('relatives');
+    await page.keyboard.press('Escape');
+    await expect(toast).toContainText(visit.words.buttons.bringBack);
+    await expect.poll(() => coveredByToast(page)).toEqual([]);
+    await on.button(visit, visit.words.buttons.dismiss).click();
+  };
+  await test.step('on a laptop', expectClear);
+  await page.setViewportSize({ width: 360, height: 640 });
+  await test.step('on a phone', expectClear);
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await on.present(visit);
+  await test.step('in presenter view', expectClear);
+});

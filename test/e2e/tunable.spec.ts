@@ -96,7 +96,7 @@ test('the election timeout, the leader’s crash and the timeline are each at mo
   await page.getByRole('tab', { name: text.whatIf.tabs.more }).click();
   await page.getByLabel(text.elections.timeout).selectOption('400000');
   await page.keyboard.press('Escape');
-  await expect(page.locator(':is(.other-mode-tools > button, .what-if-tool):focus')).toHaveCount(1);
+  await expect(page.locator('.what-if-tool:focus')).toHaveCount(1);
   await on.button({ page }, words.map.faults).click();
   await on.button({ page }, 'Crash the leader').click();
   await activate({ page }, 'timeline');

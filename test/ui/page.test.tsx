@@ -72,14 +72,16 @@ describe('the app outside the opening', () => {
     const ui = await renderFreePlay();
     press('1');
     ui.until(({ summary }) => summary.groups.length === 2);
-    press('q');
-    ui.untilAnswered(1);
-    press('w');
-    ui.untilAnswered(2);
+    for (const [index, client] of ['asha', 'ravi'].entries()) {
+      act(() => ui.actions.pay(client, 600));
+      ui.untilAnswered(index + 1);
+    }
     ui.settle();
     fireEvent.click(get.radio(/^AP/));
     ui.settleAfter(({ summary, rewinding }) => !rewinding && summary.violations.length > 0);
-    expect(document.querySelector('.caption')).toHaveTextContent('₹400 + ₹300 was paid from ₹600.');
+    expect(document.querySelector('.caption')).toHaveTextContent(
+      '₹600 + ₹600 was paid from ₹1,000.',
+    );
     expect(get.radio(/^AP/)).toBeChecked();
     act(() => ui.actions.openPanel('measures'));
     click('1 anomaly', await screen.findByRole('region', { name: 'Totals' }));
@@ -88,7 +90,7 @@ describe('the app outside the opening', () => {
     );
     click('See why', get.region('Selected request'));
     const why = await findInspect();
-    expect(why).toHaveTextContent('₹700 was paid from ₹600.');
+    expect(why).toHaveTextContent('₹1,200 was paid from ₹1,000.');
     expect(why).toHaveTextContent(
       /was lost in the cut [\w -]+ cable, so the replica in Andheri answered/,
     );
@@ -132,15 +134,15 @@ describe('the app outside the opening', () => {
     ui.untilAnswered(1);
     ui.settle();
     const asha = get.region(/Asha/);
-    expect(asha).toHaveTextContent('₹550 left');
-    click('Asha was told ₹550. Show the operations behind it.');
+    expect(asha).toHaveTextContent('₹950 left');
+    click('Asha was told ₹950. Show the operations behind it.');
     expect(await listedRequests(ui)).toEqual([expect.stringContaining('pay ₹50')]);
   });
 
   it('shows when a client last learned its balance: “at start”, “just now” or some seconds ago', async () => {
     const ui = await renderFreePlay();
-    expect(openPhone('Ravi')).toHaveTextContent('₹600at start');
-    click('Asha: pay ₹400');
+    expect(openPhone('Ravi')).toHaveTextContent('₹1,000at start');
+    click('Asha: pay ₹100');
     ui.untilAnswered(1);
     const asha = openPhone('Asha');
     const ravi = get.region(/Ravi/);
@@ -148,7 +150,7 @@ describe('the app outside the opening', () => {
     ui.settleAfter(({ summary }) => summary.time > (summary.phones[0]?.repliedAt ?? 0) + 2_100_000);
     expect(asha).toHaveTextContent(/\d+ s ago/);
     // Client Ravi has sent no request, so his displayed balance is still the old one.
-    expect(within(ravi).getByTitle(/^stale for \d+\ss/)).toHaveTextContent('₹600at start');
+    expect(within(ravi).getByTitle(/^stale for \d+\ss/)).toHaveTextContent('₹1,000at start');
   });
 
   it('ignores single-key shortcuts when they are disabled', async () => {

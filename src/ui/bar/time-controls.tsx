@@ -53,7 +53,7 @@ export function TimelinePanelButton() {
         aria-expanded={isOpen}
         onClick={() => openPanel(isOpen ? null : 'time')}
       >
-        <ToolIcon kind="again" />
+        <ToolIcon kind="end" />
         {catalogues.text.title}
       </ToolButton>
     )

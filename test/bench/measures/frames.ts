@@ -29,13 +29,12 @@ async function measurePlayback(
   built: BuiltPage,
   [run, ...comparedRuns]: readonly [Run, ...Run[]],
   ready: string,
-  after = ready,
 ): Promise<PageProfile> {
   const link = { run, playhead: FROM, playing: true, comparedRuns };
   const page = await openLink(built, link, COUNT_COMMITS);
   await waitFor(page, `${HASH} !== '' && ${ready}`, 'the run');
   // A slow machine plays slower than real time, and must still be measured through the partition.
-  const seen = await watch(page, SECONDS, `${IS_HEALED} && ${after}`);
+  const seen = await watch(page, SECONDS, `${IS_HEALED} && ${ready}`);
   await page.close();
   return seen;
 }

@@ -80,7 +80,7 @@ export function textsOnScreen(page: Page, parts: string): Promise<string[]> {
         visibility === 'hidden' ||
         opacity === '0' ||
         clipPath === 'inset(50%)';
-      return isHidden || node.matches('title, .meter-why, .other-mode-tools, [data-slide=omit]')
+      return isHidden || node.matches('title, .meter-why, [data-slide=omit]')
         ? []
         : [...node.childNodes].flatMap(read);
     };

@@ -3,14 +3,11 @@ import { expect, test } from 'vitest';
 import { en as says } from '../../../src/ui/compare/text/en.ts';
 import { en as mistakes } from '../../../src/ui/text/bugs/en.ts';
 import { en as room } from '../../../src/course/teach/presenter/text/en.ts';
-import { shortDuration } from '../../../src/ui/text/format.ts';
-import { countLiveOutcomes } from '../../../src/engine/internal.ts';
 import { builtIn } from '../../../src/library.ts';
 import { quorumLevelsOfMode } from '../../../src/ui/wording/caption-text.ts';
-import { sharePercentText } from '../../../src/ui/wording/figures.ts';
 import { renderApp } from '../../ui/shell/render-app.tsx';
 import type { RenderedApp } from '../../ui/shell/render-app.tsx';
-import { runOf, simulated } from '../../ui/shell/runs.ts';
+import { runOf } from '../../ui/shell/runs.ts';
 import { change, click, find, get, press } from '../../ui/shell/user.ts';
 
 async function compared(options: Parameters<typeof renderApp>[0] = {}): Promise<RenderedApp> {
@@ -22,6 +19,7 @@ async function compared(options: Parameters<typeof renderApp>[0] = {}): Promise<
 
 async function openComparison(ui: RenderedApp, count = 3): Promise<void> {
   ui.settle();
+  click(ui.words.bar.others);
   click(ui.words.bar.beside);
   await screen.findByRole('region', { name: says.title });
   ui.settle();
@@ -37,7 +35,7 @@ async function openComparison(ui: RenderedApp, count = 3): Promise<void> {
 const system = (systemNumber: number, systemCount = 3) =>
   within(get.region(says.system({ systemNumber, systemCount })));
 
-const row = (n: number, name: 'availability' | 'consistency' | 'latency') =>
+const row = (n: number, name: 'availability' | 'consistency') =>
   system(n).getByRole('region', { name: new RegExp(`^${says.rows[name].term}`) });
 
 test.each([
@@ -57,16 +55,25 @@ test('“Both pay at once” is in the bar, and shows that Tunable loses a payme
   const start = ui.state().playhead;
   click(ui.words.bar.bothPay);
   ui.settleAfter(({ playhead }) => playhead > start + 1_500_000);
-  await screen.findByText(/^Under CP, .* was declined.* Under AP and Tunable, both read/);
+  await screen.findByText(/^Under CP, the payments took turns.* Under AP and Tunable, both read/);
   expect(system(1).queryByText(/lost$/, { selector: 'output' })).toBeNull();
   system(3).getByText(/lost$/, { selector: 'output' });
+});
+
+test('a comparison keeps the amounts on the pay buttons, however little is left', async () => {
+  const ui = await renderApp({ free: true });
+  ui.until(({ playhead }) => playhead > 1_500_000);
+  act(() => ui.actions.pay('asha', 800));
+  ui.untilAnswered(1);
+  await openComparison(ui, 2);
+  expect(get.button('Ravi: pay ₹300')).toBeVisible();
 });
 
 test('when both pay at once after a repair, headline and verdicts are about that race', async () => {
   const ui = await compared({ traffic: true });
   press('1');
   ui.until(({ playhead }) => playhead > 5_500_000);
-  click('Asha: pay ₹400');
+  click('Asha: pay ₹100');
   ui.until(({ playhead }) => playhead > 7_000_000);
   press('0');
   ui.until(({ playhead }) => playhead > 10_000_000);
@@ -77,7 +84,7 @@ test('when both pay at once after a repair, headline and verdicts are about that
   expect(row(3, 'consistency')).toHaveTextContent('Not linearizable');
 });
 
-test('a comparison during a partition shows each mode’s availability, consistency and latency', async () => {
+test('a comparison during a partition counts each mode’s people, and offers to let both pay', async () => {
   const ui = await renderApp({ free: true, traffic: true });
   ui.until(({ playhead }) => playhead > 2_500_000);
   press('1');
@@ -85,24 +92,23 @@ test('a comparison during a partition shows each mode’s availability, consiste
   act(() => ui.actions.play(false));
   await openComparison(ui);
   screen.getByText(
-    /^Under CP.*requests in the south were refused.*Under AP, everyone was answered/,
+    /^Under CP and Tunable, 9 of 15 got an answer\. Under AP, 15 of 15 got an answer\./,
   );
   system(1).getByText('Raft');
   system(2).getByText('N 5, R 1, W 1');
   system(3).getByText('N 5, R 3, W 3');
-  const { app } = ui.harness;
-  for (const [index, { store }] of [app, ...app.comparedApps()].entries()) {
-    const n = index + 1;
-    const { live } = countLiveOutcomes(simulated(store.getState().run, ui.state().playhead));
-    expect(row(n, 'availability')).toHaveTextContent(n === 2 ? /South 100 %/ : /South 0 %/);
-    expect(row(n, 'consistency')).toHaveTextContent(n === 2 ? 'Not linearizable' : 'Linearizable');
-    const { right, agreed, anomalous } = live.now.answers;
-    expect(row(n, 'consistency').querySelector('.meter-figure').textContent.trim()).toBe(
-      sharePercentText((right + agreed) / (right + agreed + anomalous)),
-    );
-    expect(row(n, 'latency')).toHaveTextContent('cables slowed 25 times');
-    expect(row(n, 'latency').querySelector('b').textContent).toBe(shortDuration(live.now.p50!));
-  }
+  expect([1, 2, 3].map((n) => row(n, 'availability').textContent)).toEqual(
+    ['9', '15', '9'].map((answered) => expect.stringMatching(`\\D${answered}\\s*of 15`)),
+  );
+  await screen.findByText(says.onlyReads.sinceFault);
+  click(says.onlyReads.pay);
+  ui.until(({ playhead }) => playhead > 12_000_000);
+  expect(ui.state().run.interventions.slice(1)).toMatchObject([
+    { client: 'asha', request: { change: { amount: 100 } } },
+    { client: 'ravi', request: { change: { amount: 300 } } },
+  ]);
+  expect(screen.queryByText(says.onlyReads.sinceFault)).toBeNull();
+  expect(row(2, 'consistency')).toHaveTextContent(/\D0\s*of 15.*Not linearizable/);
 });
 
 test('the comparison view calls blind writes that lost a race overwritten, and their run linearizable', async () => {
@@ -122,9 +128,9 @@ test('a partition or payment that the user triggers applies to all compared runs
   const start = ui.state().playhead;
   press('1');
   ui.until(({ playhead }) => playhead > start + 1_500_000);
-  click('Asha: pay ₹400');
+  click('Asha: pay ₹100');
   ui.until(({ summary }) => summary.operations.length > 0);
-  click('Asha: pay ₹400');
+  click('Asha: pay ₹100');
   await screen.findByText(/^One payment at a time: Asha still waits in system 1/);
   ui.until(({ summary }) => (summary.operations[0]?.outcome ?? null) !== null);
   click('Ravi: pay ₹300');
@@ -184,7 +190,7 @@ test('with background traffic, each of three runs is redrawn about twice a secon
   expect(Math.min(...redraws)).toBeGreaterThan(seconds);
   expect(Math.max(...redraws)).toBeLessThanOrEqual(2.5 * seconds);
   expect(commits).toBeLessThanOrEqual(apps.length * 2.5 * seconds);
-  screen.getByText(/Under AP, everyone was answered in about 3 ms/);
+  screen.getByText(/everyone was answered/);
 });
 
 test('each run in a side-by-side comparison has its own mode selector and dialogs', async () => {

@@ -67,6 +67,7 @@ it('the side-by-side view adds the opposite of the mode in force, even if the ru
   const ui = await renderApp({ free: true });
   ui.until(({ summary }) => summary.time > 500_000);
   await switchTo(ui, 'AP');
+  click(ui.words.bar.others);
   click(ui.words.bar.beside);
   await screen.findByRole('region', { name: lanes.title });
   ui.settle();

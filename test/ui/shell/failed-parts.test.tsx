@@ -82,6 +82,7 @@ test.each(['pages', 'sheets'] as const)(
 test('an error in side by side leads back to one run', async () => {
   const loadComparisonStage = async () => ({ ComparisonView: Part, text: {} as never });
   const ui = await renderWith([{ provides: { loadComparisonStage } }, ...FEATURES]);
+  click(ui.words.bar.others);
   click(ui.words.bar.beside);
   await ui.eventually(() => expect(screen.getByRole('alert')).toBeVisible());
   expect(ui.state().comparedRuns).toEqual([]);
@@ -97,6 +98,6 @@ test('an error in a system’s column costs that column, and the playground is w
   act(() => ui.actions.openScenario('mumbai'));
   ui.untilScenario('mumbai');
   await screen.findByRole('region', { name: ui.words.app.column });
-  expect(get.button(ui.words.bar.beside)).toBeVisible();
+  expect(get.button(ui.words.mode.settings)).toBeVisible();
   expect(screen.queryByText(ui.words.trouble.part)).toBeNull();
 });

@@ -23,7 +23,7 @@ async function open(run: Partial<Run>, time: number, size: 'wide' | 'compact' = 
   act(() => ui.actions.showRun(whole, time));
   ui.until(({ summary }) => summary.time >= time);
   act(() => ui.actions.play(false));
-  if (size === 'compact') openBarMenu();
+  openBarMenu();
   expect(screen.queryByRole('grid')).toBeNull();
   click(ui.words.app.writes);
   return ui;
@@ -135,6 +135,7 @@ test('on the projector Check stands beside Pay', async () => {
 test('the Writes button hides the grid again', async () => {
   const ui = await open({ mode: 'ap' }, 11 * SECOND);
   await ui.eventually(grid);
+  openBarMenu();
   fireEvent.click(screen.getByRole('button', { name: ui.words.app.writes, pressed: true }));
   expect(screen.queryByRole('grid')).toBeNull();
 });

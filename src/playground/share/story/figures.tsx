@@ -19,10 +19,12 @@ import { meterRows } from './people.ts';
 import type { StoryStepContent, StoryWording } from './step-text.ts';
 
 function Answers({
-  words,
+  wording,
   label,
   rows,
-}: Pick<StoryWording, 'words'> & NonNullable<StoryStepContent['answers']>) {
+  areMeters,
+}: { readonly wording: StoryWording } & NonNullable<StoryStepContent['answers']>) {
+  const shareText = areMeters ? wording.dashboard.availability.of : wording.words.outcomes.answered;
   return (
     <table className="told-table">
       <caption>{label}</caption>
@@ -34,7 +36,7 @@ function Answers({
               <i style={{ '--share': `${(100 * answered) / total}%` } as CSSProperties} />
             </td>
             <td data-bad={2 * answered < total || undefined}>
-              {words.outcomes.answered({ answered, closed: total })}
+              {shareText({ answered, closed: total })}
             </td>
           </tr>
         ))}
@@ -145,7 +147,7 @@ export function StepFigure({
   if (balances) return <TwoBalancesPicture text={wording.proof.overwrite!} {...balances} />;
   if (meters) return <MetersByMode wording={wording} {...meters} />;
   if (modes) return <Modes text={wording.text} {...modes} />;
-  return answers && <Answers words={wording.words} {...answers} />;
+  return answers && <Answers wording={wording} {...answers} />;
 }
 
 /** Shows a client's latest request and the reply to it. */

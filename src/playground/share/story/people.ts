@@ -22,6 +22,7 @@ export const metersFigure = (
 ): NonNullable<StoryStepContent['answers']> => ({
   label: wording.text.people.at({ time: formatSimTime(time) }),
   rows: meterRows(wording, snapshot.counts),
+  areMeters: true,
 });
 
 export const countsSentence = ({ compare, text }: StoryWording, { time, snapshot }: RunSummary) =>

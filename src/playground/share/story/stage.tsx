@@ -46,13 +46,15 @@ function useStep(): Props | null {
 
 /**
  * Gives the map a simplified look while a story plays, if the map shows a single city. On a map of
- * several cities, the simplified look would hide each side's replica count.
+ * several cities, the simplified look would hide each side's replica count. It also hides the
+ * background clients, so it is not used if the story counts them.
  */
 function useStoryMap(story: Story | undefined): void {
   const { screen, words } = useShell();
   const leaderName = words.map.leader;
   useLayoutEffect(() => {
-    if (!story || isAcrossIndia(story.end.scenario)) return undefined;
+    if (!story || isAcrossIndia(story.end.scenario) || story.end.summary.snapshot.countsPeople)
+      return undefined;
     screen.setState({ storyMap: { clients: activeClientIds(story.end), leaderName } });
     return () => screen.setState({ storyMap: null });
   }, [screen, story, leaderName]);

@@ -35,6 +35,8 @@ export interface StoryStepContent {
   readonly answers?: {
     readonly label: string;
     readonly rows: readonly { name: string; answered: number; total: number }[];
+    /** True if the rows are the two meters, and not the answered requests of places or sides. */
+    readonly areMeters?: boolean;
   };
   readonly balances?: TwoBalancesData;
   /** A sentence that is shown below the figure. */

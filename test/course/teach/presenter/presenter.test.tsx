@@ -237,6 +237,9 @@ it('PageDown does not enter presenter view if the timeline has focus, Ctrl is he
 it('presenter view advances with the Next button and exits on browser Back', async () => {
   const ui = await renderApp({ free: true });
   await enter(ui);
+  expect(screen.queryByRole('button', { name: 'Next' })).toBeNull();
+  click('Other controls');
+  fireEvent.click(await find.button('Step with Next'));
   const next = get.button('Next');
   fireEvent.click(next);
   ui.settle();
@@ -273,4 +276,27 @@ it('starting the opening from presenter view closes a comparison', async () => {
   await enter(ui);
   walk(ui);
   expect(ui.state()).toMatchObject({ guided: { step: { id: 'end' } }, comparedRuns: [] });
+});
+
+it('one Escape closes a menu, and only the next one ends presenter view', async () => {
+  await enter(await renderApp({ free: true }));
+  click('Other controls');
+  press('Escape');
+  expect(get.button('Other controls')).toHaveAttribute('aria-expanded', 'false');
+  expect(get.button('Stop presenting')).toBeVisible();
+  press('Escape');
+  expect(screen.queryByRole('button', { name: 'Stop presenting' })).toBeNull();
+});
+
+it('an Escape that the browser takes to leave full screen closes only the menu', async () => {
+  await enter(await renderApp({ free: true }));
+  Object.defineProperty(document, 'fullscreenElement', { value: null, configurable: true });
+  onTestFinished(() => void Reflect.deleteProperty(document, 'fullscreenElement'));
+  const leaveFullScreen = () => fireEvent(document.documentElement, new Event('fullscreenchange'));
+  click('Other controls');
+  leaveFullScreen();
+  expect(get.button('Other controls')).toHaveAttribute('aria-expanded', 'false');
+  expect(get.button('Stop presenting')).toBeVisible();
+  leaveFullScreen();
+  expect(screen.queryByRole('button', { name: 'Stop presenting' })).toBeNull();
 });

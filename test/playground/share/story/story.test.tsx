@@ -21,7 +21,7 @@ import {
 } from '../../../engine/runs.ts';
 import { renderAt, renderRun } from '../../../ui/shell/render-app.tsx';
 import type { RenderedApp } from '../../../ui/shell/render-app.tsx';
-import { change, click, find, get } from '../../../ui/shell/user.ts';
+import { change, click, find, get, textsByRole } from '../../../ui/shell/user.ts';
 import { renderLessonApp } from '../../../course/learn/render-lesson.ts';
 
 const [cut, heal] = partition(ISLAND, 2 * SECOND, 6 * SECOND);
@@ -85,6 +85,21 @@ it('tells a received link up to its lost payment, and then tells it in the other
   });
   click(ui.words.bar.others);
   await begin(ui);
+});
+
+it('counts the relatives as the meters do, and compares the modes while the cables are cut', async () => {
+  const ui = await receive({
+    run: { ...lossy, settings: [{ path: 'traffic', value: 'relatives' }] },
+  });
+  const story = await begin(ui);
+  const cellsOf = (name: string) => textsByRole('cell', get.row(new RegExp(`^${name}`)));
+  expect(story).toHaveTextContent(text.relatives({ relativeCount: 15 }));
+  await next(ui);
+  await ui.eventually(() => expect(cellsOf(text.people.answered)).toEqual(['15 of 15']));
+  expect(cellsOf(text.people.right)).toEqual(['0 of 15']);
+  for (let step = 0; step < 3; step++) await next(ui);
+  await ui.eventually(() => expect(cellsOf(text.people.answered)).toEqual(['15 of 15', '9 of 15']));
+  expect(cellsOf(text.people.right)).toEqual(['0 of 15', '9 of 9']);
 });
 
 it('shows a refused payment in its own step alone', async () => {
