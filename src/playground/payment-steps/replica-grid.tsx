@@ -19,7 +19,7 @@ export function ReplicaGrid(props: {
   readonly payment: PaymentProgress;
 }) {
   const { text } = props;
-  const { operation, replicas, isDeclined } = props.payment;
+  const { operation, replicas, stops, isDeclined } = props.payment;
   const words = useMessages();
   const hasLog = useApp((state) => isConsensusMode(currentMode(state)));
   const inCharge = useApp(({ summary, scenario }) =>
@@ -27,14 +27,15 @@ export function ReplicaGrid(props: {
   );
   const downHosts = useApp(({ summary }) => summary.downHosts);
   const amount = rupees(requestedAmountOf(operation));
-  const isCommitted = replicas.some(({ knows }) => knows === 'committed');
+  // The payment stays committed even if the only replica that knew it has crashed.
+  const isCommitted = stops.some(({ names }) => names.includes('committed'));
   const held = hasLog ? (isCommitted ? 'unaware' : 'held') : 'stored';
   const rows = replicas.map(({ host, knows }): LogGridRow => {
     const known = knows === 'committed' && isDeclined ? 'declined' : knows;
     const status = text.knows[known === 'held' ? held : known];
     const own = host === inCharge && (hasLog ? 'leader' : 'coordinator');
     const role = downHosts.includes(host) ? 'down' : own;
-    const shape = knows === 'held' && hasLog ? 'waiting' : 'confirmed';
+    const shape = knows === 'held' && hasLog && !isCommitted ? 'waiting' : 'confirmed';
     return {
       head: (
         <>

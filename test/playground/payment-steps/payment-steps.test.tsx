@@ -54,6 +54,19 @@ test('one button crashes the leader at the stop and plays on, with the table, un
   expect(screen.getByText(/was never paid/)).toBeVisible();
 });
 
+test('a committed payment stays committed after the only replica that knew it has crashed', async () => {
+  const ui = await stepping();
+  for (const count of [2, 3]) {
+    click(text.next);
+    atStop(ui, count);
+  }
+  expect(currentStop()).toBe(text.stops.committed);
+  click(text.crashLeader);
+  ui.until(({ summary }) => summary.downHosts.length > 0);
+  expect(cellsSaying(text.knows.held)).toEqual([]);
+  expect(cellsSaying(text.knows.unaware).length).toBeGreaterThanOrEqual(3);
+});
+
 test('after a lost answer, Next stop reaches the timeout without slow motion', async () => {
   const ui = await stepping();
   act(() => ui.actions.intervene({ kind: 'crash', host: 'nariman-point' }));
@@ -104,7 +117,7 @@ test('the table stays while a payment is in doubt, and goes once a repair has de
 test('a payment that the balance does not cover is declined, not committed', async () => {
   const ui = await renderFreePlay();
   feature.onStart!(ui.shell);
-  act(() => ui.actions.pay('ravi', 500));
+  act(() => ui.actions.pay('ravi', 950));
   ui.until(({ summary }) => summary.phones[1]!.lastOperation?.outcome === 'ok');
   openPhone('Asha');
   click(ui.words.phone.stepByStep);

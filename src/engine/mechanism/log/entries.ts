@@ -72,7 +72,9 @@ export function logEntrySequenceOf(
   const committedState = (entry: LogEntry, index: number): LogCellState => {
     const request = requestOf(entry);
     if (!request) return surviving(index - 1)?.term === entry.term ? 'no-op' : 'elected';
-    return request.outcome ? COMMITTED[request.outcome] : 'waiting';
+    // The user may stop the run between the commit of their payment and its reply.
+    if (!request.outcome) return request.byHand ? 'applied' : 'waiting';
+    return COMMITTED[request.outcome];
   };
   const surviving = (index: number) => longest.map(({ log }) => entryAt(log, index)).find(Boolean);
 

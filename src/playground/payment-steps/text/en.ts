@@ -47,7 +47,7 @@ export const en = {
   knows: {
     nothing: 'does not have it',
     held: 'has it, not committed',
-    unaware: 'has it; will hear later',
+    unaware: 'committed, not told yet',
     declined: 'knows it is declined',
     stored: 'has it',
     committed: 'knows it is committed',

@@ -43,7 +43,7 @@ export const hiLatn: PaymentStepsText = {
   knows: {
     nothing: 'abhi nahi pahuncha',
     held: 'mila, commit baaki',
-    unaware: 'commit ka abhi pata nahi',
+    unaware: 'commit hua, isko pata nahi',
     declined: 'decline ka pata hai',
     stored: 'mil gaya',
     committed: 'commit ka pata hai',

@@ -41,7 +41,7 @@ export const hi: PaymentStepsText = {
   knows: {
     nothing: 'अभी नहीं पहुँचा',
     held: 'मिला, commit बाक़ी',
-    unaware: 'मिला, commit का पता नहीं',
+    unaware: 'commit हुआ, इसे पता नहीं',
     declined: 'नामंज़ूरी का पता है',
     stored: 'मिल गया',
     committed: 'commit का पता है',
