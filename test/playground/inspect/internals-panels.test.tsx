@@ -34,8 +34,8 @@ describe('the event log panel', () => {
     const panel = await inspect(ui, 'Messages');
     const events = lines(panel);
     const at = (part: string): number => events.findIndex((line) => line.includes(part));
-    expect(at('Ravi is told: Paid, ₹300 left.')).toBeGreaterThanOrEqual(0);
-    expect(at('Nariman Point refuses Asha’s payment of ₹400')).toBeGreaterThan(at('Ravi is told'));
+    expect(at('Ravi is told: Paid, ₹700 left.')).toBeGreaterThanOrEqual(0);
+    expect(at('Nariman Point refuses Asha’s payment of ₹100')).toBeGreaterThan(at('Ravi is told'));
     expect(at('Cut: the Mahim causeway cable')).toBeGreaterThan(at('Nariman Point refuses'));
     expect(at('is elected leader with 3 of 5 votes')).toBeGreaterThan(at('Cut: '));
     for (const line of events) expect(line).toMatch(/^\d+\.\d{3}\u00a0s/);
@@ -147,12 +147,15 @@ describe('the replica inspector', () => {
     crisis(ui);
     const panel = await inspect(ui, 'Replicas');
     const versions = get.table('Stored versions', panel);
-    expect(versions).toHaveTextContent('wallet₹200Asha’s payment of ₹400');
+    expect(versions).toHaveTextContent('wallet₹900Asha’s payment of ₹100');
     const notes = get.table('Hints for unreachable replicas', panel);
     expect(within(notes).getAllByRole('row')).toHaveLength(4);
     const others = get.table(/Is it in sync/, panel);
-    expect(get.row(/^Worli/, others)).toHaveTextContent('alivethe same');
-    expect(get.row(/^Andheri/, others)).toHaveTextContent('downdifferent');
+    expect(get.row(/^Worli/, others)).toHaveTextContent('the same');
+    expect(get.row(/^Andheri/, others)).toHaveTextContent('different');
+    const beliefs = get.table(/What it believes/, panel);
+    expect(get.row(/^Worli/, beliefs)).toHaveTextContent('alive');
+    expect(get.row(/^Andheri/, beliefs)).toHaveTextContent('down');
   });
 
   it('replaces the Raft tables with Dynamo tables after a mode change', async () => {

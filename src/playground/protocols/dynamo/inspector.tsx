@@ -33,8 +33,9 @@ export function DynamoInspector({ inspectorContext, inspection }: ProtocolInspec
       {inside && <PaxosProposerTable inspectorContext={inspectorContext} inspection={inside} />}
       {inside && <Versions inspectorContext={inspectorContext} inspection={inside} />}
       {inside && <Hints inspectorContext={inspectorContext} inspection={inside} />}
+      {inside && <Beliefs inspectorContext={inspectorContext} inspection={inside} />}
       <AllReplicas inspectorContext={inspectorContext} />
-      {inside && <Peers inspectorContext={inspectorContext} inspection={inside} />}
+      {inside && <Roots inspectorContext={inspectorContext} inspection={inside} />}
     </>
   );
 }
@@ -132,6 +133,7 @@ function AllReplicas({ inspectorContext }: { readonly inspectorContext: Inspecto
     <>
       <TitledTable
         caption={inspector.allReplicas}
+        description={inspector.allReplicasMean}
         headers={[inspector.which, ...compared]}
         rows={insides.map((inside, replica) => ({
           id: replica,
@@ -156,34 +158,24 @@ function AllReplicas({ inspectorContext }: { readonly inspectorContext: Inspecto
   );
 }
 
-function Peers({ inspectorContext, inspection }: DynamoSectionProps) {
+/** Shows which of the other replicas this replica believes to be alive. */
+function Beliefs({ inspectorContext, inspection }: DynamoSectionProps) {
   const { inspector } = inspectorContext.textContext.inspectorText;
   const { replicas } = inspectorContext.inspection;
-  const rows = inspection.roots.map(({ peer, root }) => {
-    const other = dynamoOf(replicas[peer]?.inspection);
-    const theirs = other?.roots.find((entry) => entry.peer === inspectorContext.selectedReplica);
-    const same = theirs === undefined ? 'unknown' : theirs.root === root ? 'same' : 'different';
-    const belief = inspection.suspected.includes(peer) ? 'down' : 'alive';
-    return { peer, same, belief } as const;
-  });
   return (
     <>
       <TitledTable
-        caption={inspector.compare}
-        description={inspector.compareMeans}
-        headers={[inspector.other, inspector.belief, inspector.root]}
-        rows={rows.map(({ peer, same, belief }) => ({
-          id: peer,
-          cells: [
-            inspectorContext.nameOf(peer),
+        caption={inspector.beliefs}
+        headers={[inspector.other, inspector.belief]}
+        rows={inspection.roots.map(({ peer }) => {
+          const belief = inspection.suspected.includes(peer) ? 'down' : 'alive';
+          const mark = (
             <span key="belief" className={`inside-mark inside-${belief}`}>
               {inspector.believes[belief]}
-            </span>,
-            <span key="root" className={`inside-mark inside-${same}`}>
-              {inspector.roots[same]}
-            </span>,
-          ],
-        }))}
+            </span>
+          );
+          return { id: peer, cells: [inspectorContext.nameOf(peer), mark] };
+        })}
       />
       <FactTable
         caption={inspector.state}
@@ -192,5 +184,31 @@ function Peers({ inspectorContext, inspection }: DynamoSectionProps) {
         ]}
       />
     </>
+  );
+}
+
+/** Compares this replica's data with that of each other replica, which only the simulator can do. */
+function Roots({ inspectorContext, inspection }: DynamoSectionProps) {
+  const { inspector } = inspectorContext.textContext.inspectorText;
+  const { replicas } = inspectorContext.inspection;
+  return (
+    <TitledTable
+      caption={inspector.compare}
+      description={inspector.compareMeans}
+      headers={[inspector.other, inspector.root]}
+      rows={inspection.roots.map(({ peer, root }) => {
+        const other = dynamoOf(replicas[peer]?.inspection);
+        const theirs = other?.roots.find(
+          (entry) => entry.peer === inspectorContext.selectedReplica,
+        );
+        const same = theirs === undefined ? 'unknown' : theirs.root === root ? 'same' : 'different';
+        const mark = (
+          <span key="root" className={`inside-mark inside-${same}`}>
+            {inspector.roots[same]}
+          </span>
+        );
+        return { id: peer, cells: [inspectorContext.nameOf(peer), mark] };
+      })}
+    />
   );
 }

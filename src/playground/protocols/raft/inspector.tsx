@@ -59,19 +59,10 @@ export function RaftInspector({ inspectorContext, inspection }: ProtocolInspecto
       {inside && (
         <Entries
           inspectorContext={inspectorContext}
-          cells={rows[inspectorContext.selectedReplica] ?? []}
+          // A replica cannot know that an entry conflicts with another log, so pass only its own.
+          cells={alignedLogs([inside], from, to)[0] ?? []}
         />
       )}
-      {inside && <h3>{inspector.logs}</h3>}
-      <p className="second">{inspector.logsMean}</p>
-      <Logs inspectorContext={inspectorContext} rows={rows} firstIndex={from} />
-      <p className="logs-legend">
-        {(Object.keys(SHAPES) as CellState[]).map((state) => (
-          <LogLegendEntry key={state} shape={SHAPES[state]}>
-            {inspector.states[state]}
-          </LogLegendEntry>
-        ))}
-      </p>
       {inside && <h3>{inspector.state}</h3>}
       {inside && (
         <FactTable caption={inspector.state} facts={stateFacts(inspectorContext, inside)} />
@@ -86,6 +77,16 @@ export function RaftInspector({ inspectorContext, inspection }: ProtocolInspecto
           }))}
         />
       )}
+      {inside && <h3>{inspector.logs}</h3>}
+      <p className="second">{inspector.logsMean}</p>
+      <Logs inspectorContext={inspectorContext} rows={rows} firstIndex={from} />
+      <p className="logs-legend">
+        {(Object.keys(SHAPES) as CellState[]).map((state) => (
+          <LogLegendEntry key={state} shape={SHAPES[state]}>
+            {inspector.states[state]}
+          </LogLegendEntry>
+        ))}
+      </p>
     </>
   );
 }

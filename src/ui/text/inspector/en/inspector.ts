@@ -67,6 +67,8 @@ export const inspector = {
   root: 'Merkle root',
   roots: { same: 'the same', different: 'different', unknown: 'down, not comparable' },
   allReplicas: 'All replicas, side by side',
+  allReplicasMean: 'From here on, only you see this. No replica can look into another.',
+  beliefs: 'What it believes about the others',
 };
 
 export type InspectorWords = typeof inspector;

@@ -68,4 +68,7 @@ export const inspector: InspectorWords = {
   root: 'Merkle root',
   roots: { same: 'wahi', different: 'alag', unknown: 'band, mila nahi sakte' },
   allReplicas: 'Saare replicas, saath-saath',
+  allReplicasMean:
+    'Yahan se aage ka hissa sirf aapko dikhta hai. Koi replica doosre ke andar nahi dekh sakta.',
+  beliefs: 'Baaki replicas ke baare mein iska andaaza',
 };

@@ -66,4 +66,6 @@ export const inspector: InspectorWords = {
   root: 'Merkle root',
   roots: { same: 'वही', different: 'अलग', unknown: 'बंद, मिला नहीं सकते' },
   allReplicas: 'सारे replica, साथ-साथ',
+  allReplicasMean: 'यहाँ से आगे का हिस्सा सिर्फ़ आपको दिखता है। कोई replica दूसरे के अंदर नहीं देख सकता।',
+  beliefs: 'बाक़ी replicas के बारे में इसका अंदाज़ा',
 };
