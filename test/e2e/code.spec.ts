@@ -164,7 +164,6 @@ for (const name of sample(['gossip', 'primary-backup', 'abd'] as const, (one) =>
     await expect(hash).toHaveAttribute('value', new RegExp(`^(?!${expected}).`));
     await page.getByRole('slider').press('End');
     await expect(hash).toHaveAttribute('value', expected);
-    await expect(page.getByText('must refuse')).toBeHidden();
   });
 }
 

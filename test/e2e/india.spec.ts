@@ -32,7 +32,7 @@ test('on the map of five cities, a cut leaves three replicas answering their cus
   await expect(sign(page, 'chennai')).toBeVisible();
   await expect(page.locator('.map-customer')).toHaveCount(15);
   await draw(mouse(page), await lineAcross(page, indiaFiveCities.cuts[0]!.fibres));
-  await expect(sign(page, 'chennai')).toHaveAccessibleName(/Refuses/);
+  await expect(sign(page, 'chennai')).toHaveAccessibleName(/refuses/);
   await expect(page.locator('[data-node=chennai] .map-clients-unanswered').first()).toBeVisible();
   await page.locator('[data-node=delhi] .map-customer:has(.map-clients-right)').last().click();
   await expect(page.getByText(/^Customer \d+$/).first()).toBeVisible();

@@ -118,12 +118,7 @@ test('the page draws boards, pins and labels in the boxes that are computed with
         height: map.clientHeight,
         overlays: all('[data-map-overlay]'),
       };
-      const parts = [
-        '.map-board-casing',
-        '.map-person :is(.map-person-pin, .map-figure)',
-        '.map-chip',
-        '.map-flag-title text',
-      ];
+      const parts = ['.map-board-casing', '.map-person-pin', '.map-chip', '.map-flag-title text'];
       return { frame, drawn: parts.flatMap(all) };
     });
   await openRun(page, run, 5e6);

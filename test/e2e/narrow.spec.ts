@@ -126,9 +126,9 @@ test.describe('on a 360x640 touch screen', () => {
         await expectHash(page, replayed({ ...run, mode }, 10_000_000).traceHash());
         await expect(page.locator('[data-meter=availability] li')).toHaveCount(sides);
         await expect(async () => {
-          // Every lane is high enough to read.
+          // The one lane is high enough to read.
           const lanes = await page.locator('.run-lane').all();
-          expect(lanes, mode).toHaveLength(sides);
+          expect(lanes, mode).toHaveLength(1);
           for (const { top, bottom } of await Promise.all(lanes.map(boxOf)))
             expect(bottom - top, mode).toBeGreaterThanOrEqual(8);
           const stage = await boxOf(page.locator('.map-stage'));

@@ -28,8 +28,6 @@ import { en as page } from '../../src/ui/text/en.ts';
 import { anomalyText } from '../../src/ui/wording/anomaly-text.ts';
 import { verdictsOf } from '../../src/ui/wording/outcomes.ts';
 import { measureMetrics } from '../../src/worker/run/run-figures.ts';
-import { findUnresponsiveHosts } from '../../src/worker/run/unanswered.ts';
-import { displayedDataOf } from '../../src/worker/shared/focus.ts';
 import { ISLAND, SECOND, partition, pay, runOf, simulated } from '../engine/runs.ts';
 import { sample } from '../tiers.ts';
 import { WORDS, screenDisagreements, textDisagreements } from './scoreboard-check.ts';
@@ -168,14 +166,6 @@ describe('a figure agrees with what stands beside it', { timeout: 60_000 }, () =
       metrics.outcomes,
     );
     expect(convergence.text).toBe(said);
-  });
-
-  test('a database that is closed for a copy is marked as refusing, until it opens', () => {
-    const markAt = (step) => {
-      const { simulation, scenario } = stepOf('migration', 'stop-and-copy', step);
-      return findUnresponsiveHosts(simulation, displayedDataOf(scenario)).unansweredByHost?.mumbai;
-    };
-    expect([1, 2, 3].map(markAt)).toEqual([undefined, 'refuses', undefined]);
   });
 
   test.each(['again', 'same-id'])('the queue of “%s” has all of availability’s requests', (id) => {

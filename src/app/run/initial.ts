@@ -171,7 +171,6 @@ export function initialSummary(scenario: Scenario): RunSummary {
     }),
     leader: null,
     meters: emptyMeters(scenario),
-    quorumProgress: null,
   };
 }
 

@@ -59,9 +59,7 @@ export function FigurePicture(props: {
  * how many writes the side lost when the partition healed.
  */
 const nameOnly = (side: SideLabelModel): SideLabelModel =>
-  side.writesOutcome
-    ? side
-    : { ...side, replicaCountText: '', shortCountText: '', statement: null, widestStatement: null };
+  side.writesOutcome ? side : { ...side, replicaCountText: '', shortCountText: '' };
 
 function FigureMap({
   figure,

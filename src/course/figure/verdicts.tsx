@@ -31,9 +31,11 @@ export function FigureVerdicts({ text }: { readonly text: FigureMessages }) {
       : null;
   });
   const grade = outcomeGrade(outcomes);
-  // CAP's availability requires every working replica to answer. So a replica that would refuse
-  // requests counts as a violation, even if no client has contacted it yet.
-  const isRefusing = useApp(({ summary }) => Object.keys(summary.refusedByHost ?? {}).length > 0);
+  // CAP's availability requires every working replica to answer. So a side with too few replicas for
+  // a write counts as a violation, even if no client has contacted it yet.
+  const isRefusing = useApp(({ summary }) =>
+    summary.snapshot.sides.some(({ working, writeQuorum }) => working > 0 && working < writeQuorum),
+  );
   const availability: GradedText =
     grade === 'good' && !isRefusing
       ? { grade, text: text.available }

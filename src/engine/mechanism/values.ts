@@ -45,7 +45,7 @@ export interface PartitionSideValue {
   readonly change: number;
   readonly writes: number;
   readonly counts: ResultCounts;
-  /** True if the side's latest requests all failed or timed out. */
+  /** True if the side's latest finished request failed or timed out. */
   readonly isUnavailable: boolean;
   /** True if `request` was accepted, and later declined by the service that holds the account. */
   readonly isDeclinedLater: boolean;
@@ -79,9 +79,6 @@ const netChangeOf = (requests: readonly OperationRecord[]): number =>
     if (outcome !== 'ok' || op.f !== 'update') return sum;
     return sum + (op.change.kind === 'pay' ? -1 : 1) * amountOf(op.change);
   }, 0);
-
-/** How many of a side's latest requests decide whether that side is unavailable. */
-const RECENT = 5;
 
 interface HeldValue extends Value {
   /** The version's timestamp. It is defined only under last-write-wins. */
@@ -183,7 +180,7 @@ function partitionOf(
     hasMovedOn: isMerged && [...now.values()].some((value) => writtenAt(value) >= until),
     sides: sides.map(({ name, hosts }) => {
       const own = during.filter((request) => hosts.includes(contactedHostOf(simulation, request)));
-      const recent = own.filter(({ outcome }) => outcome).slice(-RECENT);
+      const finished = own.findLast(({ outcome }) => outcome);
       const latest = own.findLast(({ byHand }) => byHand);
       const lastWrite = own.findLast(isConfirmedWrite);
       return {
@@ -201,7 +198,7 @@ function partitionOf(
         change: netChangeOf(own),
         writes: own.filter(isConfirmedWrite).length,
         counts: count(own),
-        isUnavailable: recent.length > 0 && recent.every(isUnanswered),
+        isUnavailable: finished !== undefined && isUnanswered(finished),
         isDeclinedLater: declined.some(({ id }) => id === latest?.id),
         request: latest ? { ...toShownRequest(simulation, latest), service } : null,
       };

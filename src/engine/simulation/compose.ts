@@ -1,5 +1,6 @@
 /** The composition root: builds a simulation from the kernel, network, protocols, clients and metrics. */
 import { EventLog } from '../event-log/event-log.ts';
+import { ReplicaContacts } from '../event-log/contacts.ts';
 import { CustomProtocolEventTimes } from '../event-log/declared-moments.ts';
 import { ProtocolEventTimes } from '../event-log/moments.ts';
 import { WriteRecorder } from '../event-log/write-recorder.ts';
@@ -59,6 +60,7 @@ export function composeSimulation(
             new EventLog(world),
             hasUserCode ? new CustomProtocolEventTimes() : new ProtocolEventTimes(),
             new WriteRecorder(world),
+            new ReplicaContacts(),
             ...(parts.Leadership ? [new parts.Leadership(world, () => kernel.replicas)] : []),
           ]
         : []),

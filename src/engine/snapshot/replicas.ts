@@ -1,4 +1,7 @@
 /** Builds the parts of a snapshot that describe the replicas, and the sides that they are on. */
+import { ReplicaContacts } from '../event-log/contacts.ts';
+import { SECOND } from '../model.ts';
+import type { RaftInspection } from '../protocol/raft/inspect.ts';
 import { majorityThreshold } from '../quorum.ts';
 import { modePreset } from '../scenario/presets.ts';
 import { serviceQuorumSizesOf } from '../scenario/quorum-sizes.ts';
@@ -7,24 +10,82 @@ import type { ScenarioFocus } from '../scenario/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { ReplicaSnapshot, SideSnapshot } from './types.ts';
 
+/** With more replicas than this, nobody could read when each of them heard from each of the others. */
+const MAX_LISTED_REPLICAS = 9;
+
+/**
+ * Returns what a replica with a log is waiting for. A follower without a leader holds requests while
+ * it asks around for a majority. A leader waits for copies of an entry.
+ *
+ * The waits of background requests are mostly left out. A leader always has some of their entries in
+ * flight, and a replica that refuses holds each of them for a moment before it refuses again.
+ */
+function waitingOf(
+  { manualOperations }: Simulation,
+  { gathering, entries, commitIndex, match }: RaftInspection,
+  refuses: boolean,
+  voters: readonly number[],
+): ReplicaSnapshot['waiting'] {
+  const open = manualOperations.filter(({ outcome }) => outcome === null).map(({ id }) => id);
+  if (gathering && gathering.have < gathering.need) {
+    const { have, need, requests } = gathering;
+    return !refuses || requests.some((id) => open.includes(id)) ? { have, need } : null;
+  }
+  const entry = entries.find(({ id, index }) => index > commitIndex && open.includes(id));
+  if (!entry || match.length === 0) return null;
+  const copies = match.filter(
+    ({ replica, index }) => index >= entry.index && voters.includes(replica),
+  );
+  const need = majorityThreshold(voters.length);
+  return copies.length + 1 < need ? { have: copies.length + 1, need } : null;
+}
+
 /** Returns the replicas of the service on display. */
 export function replicasOf(
   simulation: Simulation,
   { service, key }: ScenarioFocus,
 ): ReplicaSnapshot[] {
-  const { scenario, replicas } = simulation;
+  const { scenario, replicas, now } = simulation;
   const serviceIndex = Object.keys(scenario.services).indexOf(service);
+  const { hosts } = scenario.services[service]!;
   const hasLeader = modePreset(simulation.mode(service)).agreesBy === 'log';
+  const storingHosts = simulation.replicaHosts(service, key);
+  const listedHosts = hosts.length <= MAX_LISTED_REPLICAS ? hosts : [];
+  const { heardAt, refusing } = simulation.observer(ReplicaContacts) ?? new ReplicaContacts();
   return replicas
     .filter((replica) => replica.service === serviceIndex)
-    .map(({ slot, host, up, paused }) => {
+    .map(({ slot, id, up, paused }) => {
+      const host = hosts[id]!;
       const role = simulation.facts(slot)?.role === 'leader' ? 'leader' : 'follower';
       const runningStatus = paused ? 'paused' : 'up';
+      const isWorking = up && !paused;
+      const refuses = isWorking && refusing.has(slot);
+      const inside = hasLeader ? simulation.inside(slot) : undefined;
+      const log = inside?.protocol === 'raft' ? (inside as RaftInspection) : undefined;
+      const votersOf = () =>
+        (simulation.deciders(service, key, [host]).at(-1) ?? hosts).map((voter) =>
+          hosts.indexOf(voter),
+        );
+      // A host that does not store the key may still hold a hint for it.
+      const held = storingHosts.includes(host)
+        ? simulation.held(slot, key)
+        : simulation.hinted(slot, key);
       return {
-        host: scenario.hosts[host]!.id,
+        host,
         status: up ? runningStatus : 'crashed',
-        value: simulation.held(slot, key)?.data ?? null,
+        value: held?.data ?? null,
         role: up && hasLeader ? role : null,
+        refuses,
+        waiting: log && isWorking ? waitingOf(simulation, log, refuses, votersOf()) : null,
+        uncommittedWrites:
+          log?.entries.filter(({ kind, index }) => kind === 'command' && index > log.commitIndex)
+            .length ?? 0,
+        lastHeard: listedHosts.flatMap((other, sender) => {
+          const at = heardAt[slot]?.[sender] ?? null;
+          return sender === id
+            ? []
+            : { host: other, at: at !== null && now - at < SECOND ? 'now' : at };
+        }),
       };
     });
 }

@@ -42,6 +42,20 @@ export interface ReplicaSnapshot {
   readonly value: number | null;
   /** The role that the replica believes it has. It is null in a protocol without a leader. */
   readonly role: 'leader' | 'follower' | null;
+  /** True if the replica has refused a request since the latest repair, and has answered none since. */
+  readonly refuses: boolean;
+  /**
+   * While a replica with a log holds a request back, the number of replicas that it has heard from,
+   * including itself, and the number that it needs. Otherwise null.
+   */
+  readonly waiting: { readonly have: number; readonly need: number } | null;
+  /** The number of clients' writes in the replica's log that it does not know to be committed. */
+  readonly uncommittedWrites: number;
+  /**
+   * When the replica last heard from each of the others: `now` within the last second, and null if
+   * it never has. The list is empty if the service has more than nine replicas.
+   */
+  readonly lastHeard: readonly { readonly host: string; readonly at: Micros | 'now' | null }[];
 }
 
 /** A set of hosts that no cut separates. Without a partition, the snapshot has one side. */

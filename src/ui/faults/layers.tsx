@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import type { State } from '../../app/state/state.ts';
 import type { ReplicaFrame, App, Frame } from '../../app/state/app.ts';
 import type { FaultMessages } from './text/en.ts';
@@ -16,6 +17,7 @@ import {
   hostFaultTexts,
 } from './map-marks.tsx';
 import { MessageFaultTool } from './message-tool.tsx';
+import { ReplicaReport } from './replica-report.tsx';
 import { StormTool } from './storm-tool.tsx';
 import { cableMenuActions, clientMoveActions, replicaMenuActions } from './tap-actions.ts';
 import { faultTextContext } from '../wording/fault-text-context.ts';
@@ -34,6 +36,7 @@ interface FaultLayers extends MapLayers {
   readonly clientActions: (client: string) => readonly MapAction[];
   readonly clientMenuLabel: (client: string) => string;
   readonly hostMenuLabel: (host: string) => string;
+  readonly hostReport: (host: string) => ReactNode;
   readonly cableMenuLabel: (fibre: string) => string;
 }
 
@@ -109,6 +112,7 @@ export function faultMapLayers(props: {
     clientActions: (client) => clientMoveActions(menuContext, client),
     clientMenuLabel: (client) => text.phone.menu({ clientName: personName(words, client) }),
     hostMenuLabel: (host) => text.menu({ targetName: context.hostName(host) }),
+    hostReport: (host) => <ReplicaReport host={host} text={text.report} />,
     cableMenuLabel: (fibre) => text.menu({ targetName: context.cableName(fibre) }),
   };
 }

@@ -95,11 +95,6 @@ function Side(props: {
   const { labels, side, start, colour, isRepaired } = props;
   const { words, text, scenario, noun } = labels;
   const { change, writes, counts, shares, clockOffset } = side;
-  // Mark a side as soon as it has no quorum, without waiting for a request to fail there. The map
-  // does the same.
-  const lacksQuorum = useApp(({ summary }) =>
-    side.hosts.every((host) => summary.refusedByHost?.[host] === 'all'),
-  );
   const showsRefusals = useValueHeldDuringSeek(
     useApp((state) => isControlRevealed(state, 'refusals')),
   );
@@ -107,10 +102,7 @@ function Side(props: {
   // picture does not give the answer away.
   const isHidden = side.request?.result === 'atRisk' && !showsRefusals;
   const request = isHidden ? { ...side.request, result: 'ok' as const } : side.request;
-  // Some sides can confirm writes without a quorum, such as an offline card terminal. So a side
-  // that lacks a quorum counts as refusing only if it has confirmed no writes.
-  const isRefusing = lacksQuorum && showsRefusals === true && writes === 0;
-  const isWithheld = (side.isUnavailable || isRefusing) && !isRepaired && shares.length === 0;
+  const isWithheld = side.isUnavailable && !isRepaired && shares.length === 0;
   // Count the requests for each kind of problem. Omit a count of 1 if that one request is the
   // user's, because the user's request has its own note.
   const problems = resultCountTexts(

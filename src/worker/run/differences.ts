@@ -8,9 +8,9 @@ import type {
   ComparedRunState,
   BranchDifferences,
 } from '../shared/messages.ts';
-import { countOutcomes, playedInterventions } from '../../engine/internal.ts';
+import { countOutcomes, partitionSidesOf, playedInterventions } from '../../engine/internal.ts';
 import type { OperationId, OperationRecord, Simulation } from '../../engine/internal.ts';
-import { currentPartitionSides } from '../shared/groups.ts';
+import { displayedDataOf } from '../shared/focus.ts';
 import { displayedKeyOf } from './picture.ts';
 
 /** A history up to some time, and the acknowledged writes lost by then. */
@@ -82,10 +82,11 @@ function isDiverged(simulation: Simulation): boolean {
   const healed = playedInterventions(scenario, run).flatMap((intervention) =>
     intervention.kind === 'heal' && intervention.at <= now ? intervention.fibres : [],
   );
-  const sides = currentPartitionSides(simulation, cut.length > 0 ? cut : healed, scenario, {
-    ignoresStaleness: true,
-  });
-  return sides.length > 1 && sides.some(({ ability }) => ability === 'answers-alone');
+  const { service, key } = displayedDataOf(scenario);
+  const writing = partitionSidesOf(scenario, cut.length > 0 ? cut : healed).filter(({ hosts }) =>
+    simulation.abilities(service, key, hosts)?.some(({ read, write }) => read && write),
+  );
+  return writing.length > 1;
 }
 
 function comparedStateOf(simulation: Simulation): ComparedRunState {

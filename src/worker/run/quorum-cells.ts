@@ -14,7 +14,6 @@ import { displayedDataOf } from '../shared/focus.ts';
 import { selectedOutcomes, availabilityOfReads, medianLatenciesIn } from '../shared/metrics.ts';
 import type { DashboardFigures, ShownOutcomes } from '../shared/metrics.ts';
 import { reachabilityOf } from './reach.ts';
-import { predictRefusals } from './refusing.ts';
 import { measureMetrics } from './run-figures.ts';
 
 export interface QuorumCellsInput {
@@ -54,13 +53,17 @@ export interface QuorumCell extends Pick<
 }
 
 function servedIn(simulation: Simulation): Served {
-  const focus = displayedDataOf(simulation.scenario);
+  const { service, key, settings } = displayedDataOf(simulation.scenario);
   const reach = reachabilityOf(simulation);
-  const { refusedByHost = {} } = predictRefusals(simulation, focus, reach);
-  const working = focus.settings.hosts.filter((host) => !reach.down.includes(host));
+  const working = settings.hosts.filter((host) => !reach.down.includes(host));
+  const abilityOf = (host: string) => {
+    const peers = reach.peersOf(host, settings.hosts);
+    return simulation.abilities(service, key, peers)?.[peers.indexOf(host)];
+  };
+  const readers = working.filter((host) => abilityOf(host)?.read);
   return {
-    readers: working.filter((host) => refusedByHost[host] !== 'all'),
-    payers: working.filter((host) => !refusedByHost[host]),
+    readers,
+    payers: readers.filter((host) => abilityOf(host)?.write),
     workingCount: working.length,
   };
 }

@@ -15,11 +15,6 @@ export interface Reachability {
   readonly sideOfSite: readonly number[];
   readonly sideOf: (host: string) => number;
   /**
-   * Returns the hosts in `among` that are running and whose messages reach `host`, including `host`
-   * itself.
-   */
-  readonly heardBy: (host: string, among: readonly string[]) => string[];
-  /**
    * Returns the hosts in `among` that can exchange messages with `host` in both directions. Only
    * these count towards a quorum, which needs a round trip.
    */
@@ -48,7 +43,6 @@ export function reachabilityOf({
     down: [...new Set(down)],
     sideOfSite,
     sideOf,
-    heardBy: (host, among) => among.filter((other) => arrives(other, host)),
     peersOf: (host, among) => among.filter((other) => arrives(other, host) && arrives(host, other)),
   };
 }

@@ -1,7 +1,6 @@
 /**
- * Computes the `FaultEffects`: the current effects of the active faults, such as which hosts cannot
- * answer, whether an election is running, and whether the sides of a partition disagree. The
- * captions and the map's labels are all built from this one result.
+ * Computes the `FaultEffects`: the current effects of the active faults, such as which hosts are
+ * down, whether an election is running, and whether the sides of a partition disagree.
  */
 
 import type { ClientSettings, Micros, Simulation } from '../../engine/internal.ts';
@@ -14,36 +13,8 @@ import {
   currentElection,
   leaderlessGapOf,
 } from './election.ts';
-import { countVoters } from '../shared/groups.ts';
 import { reachabilityOf } from './reach.ts';
 import type { Reachability } from './reach.ts';
-import { predictRefusals } from './refusing.ts';
-import { findHostsMissingHeartbeats, findUnresponsiveHosts } from './unanswered.ts';
-
-/**
- * Works out which hosts cannot answer, from the quorums that they can still reach and from the
- * outcomes of the latest requests.
- */
-function quorumsIn(
-  simulation: Simulation,
-  focus: DisplayedData,
-  reach: Reachability,
-  since: Micros,
-) {
-  const { service, key, settings } = focus;
-  const predicted = predictRefusals(simulation, focus, reach);
-  const measured = findUnresponsiveHosts(simulation, focus, since).unansweredByHost;
-  const votersReached = (host: string): number => {
-    const peers = reach.peersOf(host, settings.hosts);
-    return countVoters(simulation.deciders(service, key, peers), peers).have;
-  };
-  return {
-    ...predicted,
-    ...findHostsMissingHeartbeats(simulation, focus, since),
-    ...(measured && { unansweredByHost: { ...predicted.unansweredByHost, ...measured } }),
-    ...(predicted.refusedByHost && { mostPeers: Math.max(...settings.hosts.map(votersReached)) }),
-  };
-}
 
 /**
  * The number of recent requests to examine. Even under heavy traffic, this many include a request
@@ -90,7 +61,6 @@ export function faultEffectsOf(
   const declared = customProtocolVoteCounts(simulation);
   return {
     downHosts: reach.down,
-    ...quorumsIn(simulation, focus, reach, faultsChangedAt),
     ...cutOffClientsIn(simulation, focus, reach, faultsChangedAt),
     ...(declared && { isDeclaredRaft: true, ballots: declared }),
     ...(election && { election, ballots: candidateVoteCounts(simulation, election) }),

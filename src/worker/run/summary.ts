@@ -22,7 +22,6 @@ import type {
   ClientSettings,
   Micros,
   OperationRecord,
-  RaftInspection,
   Scenario,
   Simulation,
   Value,
@@ -46,7 +45,6 @@ import { stockSalesOf } from '../shared/sold.ts';
 import { staleDurationOf } from './out-of-date.ts';
 import { repairedSidesOf } from './repair.ts';
 import { replicationOf } from './replication.ts';
-import { startBalancesOf } from './paid-from.ts';
 import { paymentSummaryOf } from './payment.ts';
 
 function reportedValue(record: OperationRecord): Value | null {
@@ -168,24 +166,6 @@ function cutSinceOf(simulation: Simulation): Micros | null {
   return since;
 }
 
-/**
- * Returns how many replies the coordinator has and needs, if a request of the user's is waiting for
- * a quorum. Otherwise returns null.
- */
-function quorumProgressOf(simulation: Simulation): RunSummary['quorumProgress'] {
-  const { manualOperations, replicas, scenario } = simulation;
-  for (const { id } of manualOperations.filter(({ outcome }) => outcome === null).toReversed()) {
-    for (const { slot, host, protocol } of replicas) {
-      if (protocol.agreesBy !== 'log') continue;
-      const gathering = (simulation.inside(slot) as RaftInspection | undefined)?.gathering;
-      if (!gathering?.requests.includes(id)) continue;
-      const { have, of, need } = gathering;
-      if (have < need) return { host: scenario.hosts[host]!.id, have, of, need };
-    }
-  }
-  return null;
-}
-
 function interventionWarningsOf({
   interventionWarnings,
   run,
@@ -304,7 +284,6 @@ export function summarizeRun(
     ...replicationOf(simulation, focus),
     replicaHosts: simulation.replicaHosts(service, focus.key),
     groups,
-    ...startBalancesOf(simulation, focus, groups, measured),
     ...repairedSidesOf(simulation, scenario, measured, figures.outcomes),
     ...skippedOf(simulation),
     ...interventionWarningsOf(simulation),
@@ -327,7 +306,6 @@ export function summarizeRun(
     ...absentTargetOf(simulation, figures.outcomes.window.since),
     ...paymentSummaryOf(simulation, focus),
     meters: { ...measures, queueLengths: simulation.queues },
-    quorumProgress: quorumProgressOf(simulation),
     faults: simulation.faults,
   };
 }

@@ -1,4 +1,4 @@
-import type { Simulation, LeaderlessGap } from '../../engine/internal.ts';
+import type { LeaderlessGap } from '../../engine/internal.ts';
 
 /** The votes that a candidate has, and the majority that it needs. */
 export interface CandidateVotes {
@@ -29,33 +29,10 @@ export type Election =
       readonly need: number;
     };
 
-/**
- * The combined effects of the active faults. The caption and the labels of the sides and replicas
- * are all built from this object, so they cannot contradict each other.
- */
+/** The combined effects of the active faults. */
 export interface FaultEffects {
   /** The hosts that have crashed or are paused. */
   readonly downHosts: readonly string[];
-  /**
-   * The running hosts that cannot reach a quorum. Each value says which requests the host refuses:
-   * all of them, or only writes.
-   */
-  readonly refusedByHost?: Readonly<Record<string, 'all' | 'writes'>>;
-  /**
-   * The hosts that answer no requests while messages are blocked, held or delayed. Each value says
-   * whether the host refuses requests or lets them time out.
-   */
-  readonly unansweredByHost?: Readonly<Record<string, 'refuses' | 'timesOut'>>;
-  /**
-   * The followers that have recently lost contact with a working leader because a fibre is slow or
-   * lossy.
-   */
-  readonly hostsMissingHeartbeats?: readonly string[];
-  /**
-   * The largest number of voters that any replica can exchange messages with, including itself.
-   * This is set together with `refusedByHost`.
-   */
-  readonly mostPeers?: number;
   /** The sites whose clients have no replica on their side of a cut. */
   readonly strandedSites?: readonly string[];
   /**
@@ -79,10 +56,3 @@ export interface FaultEffects {
    */
   readonly isDeclaredRaft?: true;
 }
-
-/**
- * Returns true if a fibre is slow or lossy, or a disk is slow. A request can then miss its deadline
- * even though a quorum is reachable.
- */
-export const hasSlowOrLossyFault = ({ fibres, hosts }: Simulation['faults']): boolean =>
-  Object.keys(fibres).length > 0 || Object.values(hosts).some(({ diskExtra }) => diskExtra > 0);

@@ -65,7 +65,6 @@ export interface PartitionSide {
   readonly totalReplicas: number;
   /** The voters' host ids, as this side knows them: one list, or two during joint consensus. */
   readonly voterSets: readonly (readonly string[])[];
-  readonly ability: 'none' | 'can-decide' | 'cannot-decide' | 'only-checks' | 'answers-alone';
 }
 
 /** A side of a partition that has just been repaired, and the writes that it lost. */
@@ -204,11 +203,6 @@ export interface RunSummary extends FaultEffects, HostDetails, DashboardFigures 
     readonly sides: readonly RepairedSide[];
   };
   /**
-   * The balance that each side of a partition had before its payments. Sides without payments are
-   * omitted.
-   */
-  readonly startBalanceBySide?: Readonly<Record<string, number>>;
-  /**
    * The latest changes made by adaptive policies. This is set only if the displayed service has a
    * policy, even if the policy is disabled.
    */
@@ -270,16 +264,6 @@ export interface RunSummary extends FaultEffects, HostDetails, DashboardFigures 
    */
   readonly unansweredPayment?: UnansweredPayment;
   readonly meters: Meters;
-  /**
-   * While one of the user's requests waits for a quorum, the number of replies that its coordinator
-   * (`host`) has and needs. Otherwise null.
-   */
-  readonly quorumProgress: {
-    readonly host: string;
-    readonly have: number;
-    readonly of: number;
-    readonly need: number;
-  } | null;
 }
 
 /**

@@ -63,5 +63,5 @@ it('a demo shows its title once, and the lost payment on the map after a repair'
   await page.settle();
   const state = { ...page.ui.state(), storyMap: { clients: [], leaderName: '' } };
   const { sideLabels } = buildMapModel(page.ui.words, state, [], true);
-  expect(sideLabels.map(({ statement }) => statement?.full)).toContain('1 payment lost');
+  expect(sideLabels.map(({ replicaCountText }) => replicaCountText)).toContain('1 payment lost');
 });

@@ -94,7 +94,6 @@ async function expectSideLabel(
   { visit }: OpeningContext,
   group: string,
   replicaCount: number,
-  statement: 'cannot-decide' | 'answers-alone' | null,
 ): Promise<void> {
   const { words } = visit;
   const chip = on.chip(visit, group);
@@ -104,15 +103,6 @@ async function expectSideLabel(
     hasText: words.map.ofReplicas({ replicaCount, totalReplicas: 5 }),
   });
   await expect(expectShown.or(chip.filter({ hasText: `${replicaCount}/5` }))).toBeVisible();
-  if (statement === null) {
-    await expect(chip).not.toContainText(words.map.statements['cannot-decide']);
-    await expect(chip).not.toContainText(words.map.statements['answers-alone']);
-  } else {
-    const { statements, statementsBrief } = words.map;
-    const isPhone = visit.page.viewportSize()!.width < 560;
-    const texts = [statements[statement], ...(isPhone ? [statementsBrief[statement]] : [])];
-    await expect(chip).toContainText(new RegExp(texts.join('|')));
-  }
 }
 
 async function joinedBeats(context: OpeningContext): Promise<void> {
@@ -177,8 +167,8 @@ async function refusedBeats(context: OpeningContext): Promise<void> {
       const cut = MUMBAI_CUTS[0]!.fibres.includes(fibre.id);
       await expect(on.cable(visit, fibre.id, cut)).toBeVisible();
     }
-    await expectSideLabel(context, 'south', 2, null);
-    await expectSideLabel(context, 'north', 3, null);
+    await expectSideLabel(context, 'south', 2);
+    await expectSideLabel(context, 'north', 3);
     await actions.saw?.('parted');
   });
   await test.step('ask: the user is prompted to make Asha pay', async () => {
@@ -201,8 +191,8 @@ async function refusedBeats(context: OpeningContext): Promise<void> {
     await expect(on.counter(visit)).toContainText(
       words.map.gathered({ replyCount: 2, totalReplicas: 5 }),
     );
-    await expectSideLabel(context, 'south', 2, 'cannot-decide');
-    await expectSideLabel(context, 'north', 3, null);
+    await expectSideLabel(context, 'south', 2);
+    await expectSideLabel(context, 'north', 3);
     await actions.saw?.('refused');
     await readOn(context);
     await expectShown(
@@ -225,7 +215,11 @@ async function refusedBeats(context: OpeningContext): Promise<void> {
     await expectBalance(context, 'asha', 500);
     await expect(on.phone(visit, 'asha')).not.toContainText(rupees(200));
     await signsShow(context, NORTH, (host) => ({ rupees: 200, leads: host === LEADER }));
-    await signsShow(context, SOUTH, () => ({ rupees: 500, stale: true, refusing: true }));
+    await signsShow(context, SOUTH, (host) => ({
+      rupees: 500,
+      stale: true,
+      refusing: host === 'nariman-point',
+    }));
     await readOn(context);
   });
 }
@@ -274,7 +268,7 @@ async function answeredBeats(context: OpeningContext): Promise<void> {
       on.verdict(visit).getByRole('button', { name: words.verdict.seeWhy }),
     ).toBeVisible();
     for (const group of ['south', 'north']) {
-      await expectSideLabel(context, group, group === 'south' ? 2 : 3, 'answers-alone');
+      await expectSideLabel(context, group, group === 'south' ? 2 : 3);
     }
     await actions.saw?.('verdict');
     await readOn(context);

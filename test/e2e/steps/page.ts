@@ -71,10 +71,9 @@ export const sign = ({ page, words }: Visit, host: string, facts: SignFacts): Lo
     page.getByRole('button', {
       name: words.map.sign({
         place,
-        value: (facts.refusing ? `${words.map.refuses}, ` : '') + rupees(facts.rupees),
+        value: rupees(facts.rupees) + (facts.refusing ? `, ${words.map.refusing}` : ''),
         leaderBadgeText: facts.leads ? words.map.leader : undefined,
         stale: facts.stale ?? false,
-        statusLight: 'running',
       }),
       exact: true,
     });

@@ -14,7 +14,6 @@ import type { RaftState } from '../../../src/engine/protocol/raft/state.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { fullEngineParts } from '../../../src/engine/simulation/parts.ts';
 import type { FullEngineParts } from '../../../src/engine/simulation/plain-parts.ts';
-import { currentPartitionSides } from '../../../src/worker/shared/groups.ts';
 import { check, ISLAND, ms, outcomes, pay, resolved, runOf, simulated, switchTo } from '../runs.ts';
 import { forAll } from '../../for-all.ts';
 
@@ -224,15 +223,11 @@ describe('a switch to AP during a partition, when custom quorums are too large f
   test('makes the minority side available if the run began in tunable mode, because the quorums are reset', () => {
     const simulation = after('tunable');
     expect(outcomes(simulation)).toEqual(['failed', 'ok', 'ok']);
-    const [south] = currentPartitionSides(simulation, ISLAND);
-    expect(south).toMatchObject({ name: 'south', ability: 'answers-alone' });
   });
 
   test('leaves the minority side unavailable if the run began in CP mode, because the quorums are kept', () => {
     const simulation = after('cp');
     expect(outcomes(simulation)).toEqual(['failed', 'failed', 'failed']);
-    const [south] = currentPartitionSides(simulation, ISLAND);
-    expect(south).toMatchObject({ name: 'south', ability: 'cannot-decide' });
   });
 });
 

@@ -136,14 +136,14 @@ describe('the opening, played with its fixed random seed', () => {
       'mahim-causeway',
     ]);
     expect(harness.state().summary.groups).toMatchObject([
-      { name: 'south', replicaCount: 2, totalReplicas: 5, ability: 'cannot-decide' },
-      { name: 'north', replicaCount: 3, totalReplicas: 5, ability: 'can-decide' },
+      { name: 'south', replicaCount: 2, totalReplicas: 5 },
+      { name: 'north', replicaCount: 3, totalReplicas: 5 },
     ]);
 
     actions.pay('asha', 400);
     let gathered = 0;
     screen += harness.until((state) => {
-      gathered = Math.max(gathered, state.summary.quorumProgress?.have ?? 0);
+      gathered = Math.max(gathered, state.summary.snapshot.replicas[0]?.waiting?.have ?? 0);
       return readingsOf(state)['asha.outcome'] === 'failed';
     });
     expect(gathered).toBe(2);

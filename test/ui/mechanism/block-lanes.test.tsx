@@ -126,7 +126,7 @@ it('the blockchain view and the replica inspector show a run’s blocks and vote
   );
   await expectChains(ui, /Delhi.*3 votes, needs 5.*Mumbai, Bengaluru.*4 votes, needs 5/);
   expect(chains()).not.toHaveTextContent('on top');
-  expect(screen.queryAllByLabelText(/must refuse/)).toEqual([]);
+  expect(screen.queryAllByLabelText(/refuses/)).toEqual([]);
   const votes = await screen.findByRole('table', { name: 'Votes of this round' });
   expect(votes.textContent.match(/nil/g)).toHaveLength(3);
 

@@ -16,14 +16,13 @@ import {
   unreachableHosts,
 } from '../../../src/ui/map/components/map-selectors.ts';
 import { layOutMap } from '../../../src/ui/map/render/layout.ts';
-import { textWidth } from '../../../src/ui/map/render/text-width.ts';
 import { misplacedNodes } from '../map/misplaced-nodes.ts';
 import { en } from '../../../src/ui/text/en.ts';
 import { hiLatn } from '../../../src/ui/text/hi-latn.ts';
 import { hi } from '../../../src/ui/text/hi.ts';
 import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { runOf, simulated } from '../../engine/runs.ts';
-import { ANY_LESSON, openingAt } from '../../app/guided.ts';
+import { ANY_LESSON } from '../../app/guided.ts';
 
 type Place = readonly [id: string, lon: number, lat: number, region?: string];
 
@@ -91,23 +90,6 @@ describe('how the map’s caption names the sides of a partition', () => {
   });
 });
 
-test.each([en, hiLatn, hi])(
-  'in the opening, the label on each side of a partition is wide enough for every status text (language %#)',
-  (words) => {
-    const { state } = pageOf(mumbai, mumbai.cuts[0]!.fibres);
-    for (const { widestStatement } of buildMapModel(
-      words,
-      { ...state, guided: openingAt('parted') },
-      [],
-      false,
-    ).sideLabels) {
-      for (const text of Object.values(words.map.statements)) {
-        expect(textWidth(text, 10)).toBeLessThanOrEqual(textWidth(widestStatement!.full, 10));
-      }
-    }
-  },
-);
-
 test('on the map, a host that has no replica is labelled “no replica” and is left out of its city’s summary', () => {
   const { state } = pageOf(india, []);
   const replicaHosts = ['mumbai-2', 'mumbai-3', 'delhi-1', 'delhi-2'];
@@ -119,7 +101,14 @@ test('on the map, a host that has no replica is labelled “no replica” and is
     value: i === 1 ? 600 : i === 3 ? 500 : i === 4 ? 600 : null,
     stale: i !== 3,
   }));
-  const known = { ...state, summary: { ...state.summary, replicaHosts } };
+  const snapshot = {
+    ...state.summary.snapshot,
+    replicas: state.summary.snapshot.replicas.map((replica, i) => ({
+      ...replica,
+      value: replicas[i]!.value,
+    })),
+  };
+  const known = { ...state, summary: { ...state.summary, replicaHosts, snapshot } };
   const { signs } = buildMapModel(en, known, replicas, false);
   expect(signs.slice(0, 3).map(({ ariaLabel }) => ariaLabel)).toEqual([
     'Mumbai 1: no replica',
@@ -187,24 +176,13 @@ describe('whether a side of a partition has a majority depends only on its votin
       },
     });
 
-  test('the smaller side stays available if it has a majority of the voters', () => {
+  test('each side’s label counts its voters', () => {
     const scenario = voters(['delhix', 'delhiy', 'mumbaix']);
     const { state } = pageOf(scenario, ['mumbai-delhi', 'delhi-kolkata']);
     const { sideLabels } = buildMapModel(en, { ...state, guided: ANY_LESSON }, [], false);
-    expect(
-      sideLabels.map(({ replicaCountText, statement }) => [replicaCountText, statement?.full]),
-    ).toEqual([
-      ['2 of 3 votes', 'has a quorum'],
-      ['1 of 3 votes', 'must refuse'],
-    ]);
-  });
-
-  test('a primary, which decides alone, is not said to have a quorum', () => {
-    const { state } = pageOf(voters(['delhix']), ['mumbai-delhi', 'delhi-kolkata']);
-    const { sideLabels } = buildMapModel(en, { ...state, guided: ANY_LESSON }, [], false);
-    expect(sideLabels.map(({ statement }) => statement?.full)).toEqual([
-      'is serving',
-      'must refuse',
+    expect(sideLabels.map(({ replicaCountText }) => replicaCountText)).toEqual([
+      '2 of 3 votes',
+      '1 of 3 votes',
     ]);
   });
 });

@@ -12,16 +12,7 @@ import type {
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
 import { measureMetrics, outcomeScopeOf } from '../../../src/worker/run/run-figures.ts';
 import { summarizeRun } from '../../../src/worker/run/summary.ts';
-import {
-  ISLAND,
-  SECOND,
-  ms,
-  outage,
-  partition,
-  pay,
-  runOf,
-  simulationOf,
-} from '../../engine/runs.ts';
+import { ISLAND, SECOND, ms, outage, partition, runOf, simulationOf } from '../../engine/runs.ts';
 import { forAll } from '../../for-all.ts';
 import { sized } from '../../tiers.ts';
 
@@ -51,14 +42,17 @@ function at(played: Run, time: number): Simulation {
   return simulation;
 }
 
-/** The window's answered requests that went to a replica which the map says must refuse them. */
+/** The window's answered requests that went to a side with too few replicas for them. */
 function answersOfRefusers(simulation: Simulation, scope: OutcomeScope) {
-  const { refusedByHost = {} } = summarizeRun(simulation);
+  const { sides } = summarizeRun(simulation).snapshot;
   const { hosts } = simulation.scenario.services['main']!;
   return listRequests(simulation, { figure: 'latency' }, scope).requests.filter(({ record }) => {
-    const refused = refusedByHost[hosts[record!.replica]!];
+    const { working, readQuorum, writeQuorum } = sides.find((side) =>
+      side.hosts.includes(hosts[record!.replica]!),
+    )!;
     // A payment that is declined for want of money has only read.
-    return refused === 'all' || (refused && record!.op.f !== 'read' && record!.outcome === 'ok');
+    const hasWritten = record!.op.f !== 'read' && record!.outcome === 'ok';
+    return working < readQuorum || (hasWritten && working < writeQuorum);
   });
 }
 
@@ -72,7 +66,7 @@ const fault = fc.oneof(
 );
 const quorum = fc.integer({ min: 1, max: 5 });
 
-test('a replica that is said to refuse has no answer in the window shown, whatever faults came before', async () => {
+test('a side without a quorum has no answer in the window shown, whatever faults came before', async () => {
   let refusals = 0;
   await forAll(
     sized(30, 150),

@@ -147,11 +147,9 @@ test('on a phone the writes cover the map until they are closed', async () => {
   expect(screen.queryByRole('grid')).toBeNull();
 });
 
-test('when several payments are lost, the caption gives the cause and the phone its own loss', async () => {
+test('when several payments are lost, the grid and the phone both show Asha’s loss', async () => {
   const ui = await open({ mode: 'ap' }, 13 * SECOND);
   await ui.eventually(() => expect(cellsOf('Asha')).toContain('confirmed, then lost'));
   expect(ui.state().summary.lostWrites.length).toBeGreaterThan(1);
-  expect(screen.getByRole('main')).toHaveTextContent(
-    /payments are lost\.\s*Last write wins.*Record lost/,
-  );
+  expect(screen.getByRole('region', { name: /^Asha’s phone/ })).toHaveTextContent(/lost/);
 });

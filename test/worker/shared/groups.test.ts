@@ -6,7 +6,6 @@ import { quorumAnalysisOf } from '../../../src/engine/analysis/quorum-analysis.t
 import { scenarioProblems } from '../../../src/engine/scenario/schema.ts';
 import type {
   ConsistencyLevelName,
-  Mode,
   Scenario,
   ServiceSettings,
 } from '../../../src/engine/internal.ts';
@@ -15,18 +14,12 @@ import type { PartitionSide } from '../../../src/worker/shared/summary-types.ts'
 import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { ms, pay, runOf, simulated } from '../../engine/runs.ts';
 import {
-  currentPartitionSides,
   partitionSidesFor,
   quorumSizesOf,
   countVoters,
 } from '../../../src/worker/shared/groups.ts';
 
 const cut = (id: string): string[] => mumbai.cuts.find((named) => named.id === id)?.fibres ?? [];
-
-function sidesIn(scenario: Scenario, fibres: readonly string[], mode?: Mode): PartitionSide[] {
-  const simulation = createSimulation(runOf({ scenario, ...(mode && { mode }) }));
-  return currentPartitionSides(simulation, fibres);
-}
 
 test('each predefined partition produces exactly its two named sides', () => {
   for (const named of mumbai.cuts) {
@@ -37,11 +30,11 @@ test('each predefined partition produces exactly its two named sides', () => {
   }
 });
 
-test('without a partition, all replicas form one group, which gets no availability label', () => {
+test('without a partition, all replicas form one group', () => {
   expect(partitionSidesFor(mumbai, [], 'cp')).toMatchObject([
-    { replicaCount: 5, totalReplicas: 5, ability: 'none' },
+    { replicaCount: 5, totalReplicas: 5 },
   ]);
-  expect(partitionSidesFor(mumbai, ['harbour'], 'ap')).toMatchObject([{ ability: 'none' }]);
+  expect(partitionSidesFor(mumbai, ['harbour'], 'ap')).toHaveLength(1);
 });
 
 test('the replica count on each side of a partition includes only the hosts that store the displayed key', () => {
@@ -78,52 +71,6 @@ test('coordinator-only hosts do not count as replicas', () => {
   ]);
 });
 
-test('the consistency mode determines which sides of a partition can serve requests', () => {
-  const statements = (mode: 'cp' | 'ap' | 'tunable'): unknown =>
-    sidesIn(mumbai, cut('island-city'), mode).map((g) => [g.name, g.sideColour, g.ability]);
-  expect(statements('cp')).toEqual([
-    ['south', 1, 'cannot-decide'],
-    ['north', 2, 'can-decide'],
-  ]);
-  expect(statements('ap')).toEqual([
-    ['south', 1, 'answers-alone'],
-    ['north', 2, 'answers-alone'],
-  ]);
-  expect(statements('tunable')).toEqual([
-    ['south', 1, 'cannot-decide'],
-    ['north', 2, 'can-decide'],
-  ]);
-});
-
-test('in `tunable` mode, what each side of a partition can serve depends on the consistency levels', () => {
-  const main = { ...mumbai.services['main']!, read: 'ONE' as const, write: 'ONE' as const };
-  const weak = { ...mumbai, services: { main } };
-  const all = { ...mumbai, services: { main: { ...main, write: 'ALL' as const } } };
-  const statements = (scenario: typeof mumbai): string[] =>
-    sidesIn(scenario, cut('island-city'), 'tunable').map(({ ability }) => ability);
-  expect(statements(weak)).toEqual(['answers-alone', 'answers-alone']);
-  expect(statements(all)).toEqual(['only-checks', 'only-checks']);
-});
-
-test('under AP, the map’s label for each side of a partition depends on whether that side can reach the write quorum', () => {
-  const statements = (changes: Partial<ServiceSettings>): string[] => {
-    const main = { ...mumbai.services['main']!, ...changes };
-    const scenario = { ...mumbai, services: { main } };
-    return sidesIn(scenario, cut('island-city'), 'ap').map(({ ability }) => ability);
-  };
-  expect(statements({ write: 'TWO' })).toEqual(['answers-alone', 'answers-alone']);
-  expect(statements({ write: 'ALL' })).toEqual(['only-checks', 'only-checks']);
-  expect(statements({ write: 'QUORUM' })).toEqual(['only-checks', 'can-decide']);
-  // With N = 3, one side has a single replica of the key, so it reaches W = 2 only with a sloppy quorum.
-  const three = { write: 'TWO', dynamo: { n: 3 } } as const;
-  expect(statements(three)).toEqual(['answers-alone', 'answers-alone']);
-  expect(statements({ ...three, quorum: 'strict' })).toEqual(['can-decide', 'only-checks']);
-  expect(statements({ ...three, quorum: 'strict', write: 'ALL' })).toEqual([
-    'only-checks',
-    'only-checks',
-  ]);
-});
-
 test('under Raft, only the current voters count towards a partition side’s majority', () => {
   const main: ServiceSettings = {
     ...mumbai.services['main']!,
@@ -131,16 +78,15 @@ test('under Raft, only the current voters count towards a partition side’s maj
   };
   const scenario: Scenario = { ...mumbai, services: { main } };
   const summarize = (groups: readonly PartitionSide[]): unknown =>
-    groups.map(({ name, ability, replicaCount, voterSets, hosts }) => [
+    groups.map(({ name, replicaCount, voterSets, hosts }) => [
       name,
-      ability,
       replicaCount,
       countVoters(voterSets, hosts),
     ]);
   const island = cut('island-city');
   expect(summarize(partitionSidesFor(scenario, island, 'cp'))).toEqual([
-    ['south', 'can-decide', 2, { have: 2, total: 3 }],
-    ['north', 'cannot-decide', 3, { have: 1, total: 3 }],
+    ['south', 2, { have: 2, total: 3 }],
+    ['north', 3, { have: 1, total: 3 }],
   ]);
   const hosts = mumbai.hosts.map(({ id }) => id);
   const simulation = createSimulation({
@@ -152,8 +98,8 @@ test('under Raft, only the current voters count towards a partition side’s maj
   });
   simulation.runUntil(2_500_000);
   expect(summarize(summarizeRun(simulation).groups)).toEqual([
-    ['south', 'cannot-decide', 2, { have: 2, total: 5 }],
-    ['north', 'can-decide', 3, { have: 3, total: 5 }],
+    ['south', 2, { have: 2, total: 5 }],
+    ['north', 3, { have: 3, total: 5 }],
   ]);
 });
 
@@ -194,7 +140,6 @@ test('splitting five replicas into groups of 2, 2 and 1 leaves no side with a ma
   const groups = partitionSidesFor(mumbai, [...cut('island-city'), ...cut('navi-mumbai')], 'cp');
   expect(groups.map(({ replicaCount }) => replicaCount)).toEqual([1, 2, 2]);
   expect(new Set(groups.map(({ sideColour }) => sideColour)).size).toBe(3);
-  expect(groups.every(({ ability }) => ability === 'cannot-decide')).toBe(true);
   expect(groups.map(({ name }) => name)).toContain('south');
 });
 
@@ -232,36 +177,6 @@ const under = (changes: Partial<ServiceSettings>): Scenario => ({
   ...india,
   services: { main: { ...india.services['main']!, mode: 'tunable', ...changes } },
 });
-const delhiOff = india.cuts[0]!.fibres;
-
-test.each([
-  ['ONE', 'answers-alone', 'answers-alone'],
-  ['LOCAL_ONE', 'answers-alone', 'answers-alone'],
-  ['LOCAL_QUORUM', 'answers-alone', 'answers-alone'],
-  ['THREE', 'answers-alone', 'answers-alone'],
-  ['QUORUM', 'cannot-decide', 'can-decide'],
-  ['EACH_QUORUM', 'cannot-decide', 'cannot-decide'],
-  ['ALL', 'cannot-decide', 'cannot-decide'],
-] as const)(
-  'with Delhi cut off at consistency level %s, Delhi’s side has the status `%s` and the other side has `%s`',
-  (level, delhi, others) => {
-    const scenario = under({ read: level, write: level });
-    expect(sidesIn(scenario, delhiOff).map(({ ability }) => ability)).toEqual([delhi, others]);
-  },
-);
-
-test('an isolated rack has no local quorum, but the rest of its city does', () => {
-  const scenario = under({ read: 'LOCAL_QUORUM', write: 'LOCAL_QUORUM' });
-  const groups = sidesIn(scenario, ['mumbai-3-link']);
-  expect(groups.map(({ name, ability }) => [name, ability])).toEqual([
-    ['one-rack', 'cannot-decide'],
-    ['other-racks', 'can-decide'],
-  ]);
-  // Cut off two of Mumbai's three racks. The larger side then has a local quorum in every city except Mumbai, so no
-  // single availability status applies to it.
-  const two = sidesIn(scenario, ['mumbai-2-link', 'mumbai-3-link']);
-  expect(two.at(-1)).toMatchObject({ replicaCount: 7, ability: 'none' });
-});
 
 test('a consistency level determines how many replicas must answer, and in which regions', () => {
   const asks = (read: ConsistencyLevelName, write: ConsistencyLevelName) =>
@@ -287,7 +202,7 @@ test('a consistency level determines how many replicas must answer, and in which
   });
 });
 
-test('for every consistency level, the predicted availability of a partition side matches the outcome of simulated payments', async () => {
+test('for every consistency level, the replicas that have both quorums on their side are those whose payments succeed', async () => {
   const level = fc.constantFrom<ConsistencyLevelName>(
     'ONE',
     'TWO',
@@ -332,31 +247,12 @@ test('for every consistency level, the predicted availability of a partition sid
             ({ client, outcome }) => clients[client]!.host === host && outcome === 'ok',
           );
         const { groups } = summarizeRun(simulation);
-        for (const { hosts, ability } of groups) {
-          const here = hosts.map(paid);
-          if (ability === 'can-decide' || ability === 'answers-alone') {
-            expect(here).not.toContain(false);
-          } else if (ability !== 'none') expect(here).not.toContain(true);
+        for (const { hosts } of groups) {
+          const abilities = simulation.abilities('main', 'wallet', hosts)!;
+          expect(hosts.map(paid)).toEqual(abilities.map((able) => able.read && able.write));
         }
-        // If one side has a write quorum (`can-decide`), no other side may accept writes.
-        const deciding = groups.filter(({ ability }) => ability === 'can-decide');
-        const alone = groups.filter(({ ability }) => ability === 'answers-alone');
-        expect(deciding.length).toBeLessThan(2);
-        if (deciding.length === 1) expect(alone).toEqual([]);
       },
     ),
     { numRuns: 15 },
   );
-});
-
-test('partition sides get no availability label if the running protocol has an injected bug', () => {
-  const bug = 'majority-of-reachable';
-  const scenarioFor = (mode: 'cp' | 'ap'): Scenario => {
-    const main = { ...mumbai.services['main']!, mode, raft: { bug } } as const;
-    return { ...mumbai, services: { main } };
-  };
-  const claims = (mode: 'cp' | 'ap') =>
-    sidesIn(scenarioFor(mode), cut('island-city'), mode).map(({ ability }) => ability);
-  expect(claims('cp')).toEqual(['none', 'none']);
-  expect(claims('ap')).toEqual(['answers-alone', 'answers-alone']);
 });

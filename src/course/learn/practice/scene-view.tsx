@@ -91,26 +91,16 @@ export function QuestionSceneView({
 /**
  * Simplifies the map for a practice question. The sides of a partition are marked only by colour,
  * because a phone has no room for their labels. The sizes of the sides are listed below the map
- * instead. A replica is marked as refusing only after it has actually refused a request.
+ * instead.
  */
-function plainModel(
-  { tags }: PracticeMessages,
-  refusalText: string,
-  refusers: readonly string[],
-  model: MapModel,
-): MapModel {
+function plainModel({ tags }: PracticeMessages, model: MapModel): MapModel {
   const sides = model.sideLabels.filter(({ writesOutcome }) => !writesOutcome);
   return {
     ...model,
-    signs: model.signs.map(({ side: _side, refusalText: _refusal, ...sign }) => {
-      if (sign.statusLight === 'crashed') return { ...sign, refusalText: tags.crashed };
+    signs: model.signs.map(({ side: _side, ...sign }) => {
+      if (sign.statusLight === 'crashed') return { ...sign, activity: tags.crashed };
       const side = sides.find(({ hosts }) => hosts.includes(sign.host))?.sideColour;
-      return {
-        ...sign,
-        ...(side && { side }),
-        statusLight: 'running',
-        ...(refusers.includes(sign.host) && { statusLight: 'refusing', refusalText }),
-      };
+      return { ...sign, ...(side && { side }) };
     }),
     clients: model.clients.map((client) => ({
       ...client,
@@ -121,8 +111,6 @@ function plainModel(
       name: '',
       replicaCountText: '',
       shortCountText: '',
-      statement: null,
-      widestStatement: null,
     })),
     quorumCounter: null,
   };
@@ -152,21 +140,13 @@ const requestOf = ({ phones }: State['summary'], person: Person) =>
 const isRepaired = (scene: PracticeScene, { time }: State['summary']): boolean =>
   !!scene.repairs && time > requestsEndTime(scene);
 
-function SceneMap({ text, scene }: SceneProps) {
-  const { app, words, isTextLoading } = useShell();
+function SceneMap({ text }: Pick<SceneProps, 'text'>) {
+  const { app, isTextLoading } = useShell();
   const isReady = useApp(() => app.frame() !== null);
-  const refusers = useApp(({ summary }) =>
-    scene.acts
-      .filter(
-        ({ by }) => !isRepaired(scene, summary) && requestOf(summary, by)?.outcome === 'failed',
-      )
-      .map(({ by }) => scene.layout.hostOf[by])
-      .join(),
-  );
   const figure = useCallback(
     ({ frameSource, model }: { frameSource: FrameSource; model: MapModel }) =>
       ({
-        model: plainModel(text, words.map.refuses, refusers.split(','), model),
+        model: plainModel(text, model),
         highlights: storyTagLayers(passingTags(text, app.store.getState().scenario, model)),
         onView: undefined,
         kind: 'phone',
@@ -183,7 +163,7 @@ function SceneMap({ text, scene }: SceneProps) {
           return frame && { ...frame, dots, rings: [] };
         },
       }) satisfies Partial<MapStageProps>,
-    [app, words, text, refusers],
+    [app, text],
   );
   return (
     <div className="practice-map">{isReady && !isTextLoading && <LiveMap figure={figure} />}</div>

@@ -246,6 +246,13 @@ export const en = {
   },
   more: (p: { targetName: string }) => `More for ${p.targetName}`,
   menu: (p: { targetName: string }) => `What to do to ${p.targetName}`,
+  report: {
+    lastHeard: 'It last heard from:',
+    now: 'just now',
+    never: 'never',
+    ago: (p: { age: string }) => `${p.age} ago`,
+    uncommitted: (p: { count: number }) => `Writes stored, but not committed: ${p.count}`,
+  },
   actions: {
     clockAhead: (p: { clockSkew: number }) => `Clock skew +${compactDuration(p.clockSkew)}`,
     clockRight: 'Reset the clock',

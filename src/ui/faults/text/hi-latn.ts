@@ -229,6 +229,13 @@ export const hiLatn: FaultMessages = {
   },
   more: (p) => `${p.targetName}: aur options`,
   menu: (p) => `${p.targetName} ke saath kya karna hai`,
+  report: {
+    lastHeard: 'Isko aakhri message kab mila:',
+    now: 'abhi',
+    never: 'kabhi nahi',
+    ago: (p) => `${p.age} pehle`,
+    uncommitted: (p) => `Writes jo mile hain, par commit nahi hue: ${p.count}`,
+  },
   actions: {
     clockAhead: (p) => `Clock skew +${compactDuration(p.clockSkew)}`,
     clockRight: 'Ghadi sahi kijiye',

@@ -222,6 +222,13 @@ export const hi: FaultMessages = {
   },
   more: (p) => `${p.targetName}: और विकल्प`,
   menu: (p) => `${p.targetName} के साथ क्या करना है`,
+  report: {
+    lastHeard: 'इसे आख़िरी मैसेज कब मिला:',
+    now: 'अभी',
+    never: 'कभी नहीं',
+    ago: (p) => `${p.age} पहले`,
+    uncommitted: (p) => `Write जो मिले हैं, पर commit नहीं हुए: ${p.count}`,
+  },
   actions: {
     clockAhead: (p) => `Clock skew +${compactDuration(p.clockSkew)}`,
     clockRight: 'घड़ी सही कीजिए',

@@ -194,7 +194,7 @@ export const MUMBAI_ATLAS: MapAtlas = {
     signs: {
       'nariman-point': onStrip({ side: 'east', dx: 1.2, dy: 1.1 }),
       worli: onStrip(west(1.3)),
-      bkc: onStrip(west(0.1, -1.2)),
+      bkc: onStrip(west(0.1)),
       andheri: onStrip(west(-1, -0.2)),
       vashi: onStrip({ side: 'east', dx: 0, dy: 0 }),
     },

@@ -11,7 +11,7 @@ import { ActionMenu } from './picked-button.tsx';
 import type { MapAction } from './picked-button.tsx';
 import './city-card.css';
 
-const MARKS = { running: '●', refusing: '⊖', 'read-only': '◐', paused: 'Ⅱ', crashed: '✕' } as const;
+const MARKS = { running: '●', refusing: '⊖', paused: 'Ⅱ', crashed: '✕' } as const;
 
 function useCardAt({ rect }: SignBox) {
   const card = useRef<HTMLDivElement>(null);

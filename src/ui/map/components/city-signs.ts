@@ -43,8 +43,7 @@ function valueOf(
   replicas: readonly SignModel[],
 ): Pick<SignModel, 'value' | 'widestValue'> {
   const holding = replicas.filter(
-    ({ value, refusalText, statusLight }) =>
-      value !== map.noCopy && !refusalText && statusLight !== 'crashed',
+    ({ value, statusLight }) => value !== map.noCopy && statusLight !== 'crashed',
   );
   const [first = replicas[0]!, ...others] = holding;
   const widest = first.widestValue === undefined ? {} : { widestValue: first.widestValue };
@@ -66,14 +65,17 @@ function valueOf(
 }
 
 /**
- * Returns the refusal text for a merged sign if all its working replicas refuse requests, and
- * otherwise undefined.
+ * Returns the status that a merged sign shows: that of its working replicas, if they all have the
+ * same. If none is working, the first replica stands for them all.
  */
-function refusalOf(replicas: readonly SignModel[]): SignModel['refusalText'] {
+function statusOf(replicas: readonly SignModel[]): Pick<SignModel, 'statusLight' | 'activity'> {
   const working = replicas.filter(
     ({ statusLight }) => statusLight !== 'crashed' && statusLight !== 'paused',
   );
-  return working.every(({ refusalText }) => refusalText) ? working[0]?.refusalText : undefined;
+  const [{ statusLight, activity } = replicas[0]!] = working;
+  return activity !== undefined && working.every((replica) => replica.activity === activity)
+    ? { statusLight, activity }
+    : { statusLight: 'running' };
 }
 
 /**
@@ -86,19 +88,15 @@ const sidesOf = (
 ): NonNullable<SignModel['valuesBySide']> =>
   [...new Set(replicas.flatMap(({ side }) => side ?? []))].map((side) => {
     const here = replicas.filter((replica) => replica.side === side);
-    return { side, text: refusalOf(here) ?? valueOf(words, here).value };
+    const { statusLight, activity } = statusOf(here);
+    const value = statusLight !== 'crashed' && valueOf(words, here).value;
+    return { side, text: [value, activity].filter(Boolean).join(' ') };
   });
 
 function signOf(words: Messages, place: string, replicas: readonly SignModel[]): SignModel {
   const name = placeName(words, place);
-  const lamps = new Set(replicas.map(({ statusLight }) => statusLight));
   const leaders = replicas.filter(({ isLeader }) => isLeader);
-  const { leaderBadgeText, cannotConfirm } =
-    leaders.find((leader) => !leader.cannotConfirm) ??
-    leaders[0] ??
-    replicas.find(({ isCandidate }) => isCandidate) ??
-    {};
-  const [lamp = 'running'] = lamps;
+  const { leaderBadgeText } = leaders[0] ?? replicas.find(({ isCandidate }) => isCandidate) ?? {};
   // Choose which replicas' values the merged sign shows. Prefer replicas that store data over those
   // that coordinate a flow (a multi-stage payment). Among those, prefer replicas of the displayed
   // service.
@@ -111,13 +109,16 @@ function signOf(words: Messages, place: string, replicas: readonly SignModel[]):
   const rankOf = ({ status }: SignModel): number => status?.priority ?? -Infinity;
   const { status, isRivalPrimary } = replicas.reduce((a, b) => (rankOf(b) > rankOf(a) ? b : a));
   const shown = own.length > 0 ? valueOf(words, own) : { value };
-  const refusalText = refusalOf(replicas);
+  const { statusLight, activity } = statusOf(replicas);
   const sides = sidesOf(words, own);
   const valuesBySide = sides.length === 2 && !note && !status ? sides : undefined;
-  const texts = valuesBySide?.map(({ text }) => text) ?? [refusalText ?? shown.value];
+  const texts = valuesBySide?.map(({ text }) => text) ?? [
+    statusLight !== 'crashed' && shown.value,
+    activity,
+  ];
   return {
     host: place,
-    ...(refusalText && { refusalText }),
+    ...(activity !== undefined && { activity }),
     ...(sides.length === 1 && { side: sides[0]!.side }),
     ...(valuesBySide && { valuesBySide, side: valuesBySide[1]!.side }),
     name,
@@ -128,11 +129,10 @@ function signOf(words: Messages, place: string, replicas: readonly SignModel[]):
     ...(isRivalPrimary && { isRivalPrimary }),
     ...(unreachableWarning && { unreachableWarning }),
     ...(isNegative && { isNegative }),
-    statusLight: lamps.size === 1 ? lamp : 'running',
+    statusLight,
     isLeader: leaders.length > 0,
     ...(replicas.some(({ isCandidate }) => isCandidate) && { isCandidate: true }),
     ...(leaderBadgeText !== undefined && { leaderBadgeText }),
-    ...(cannotConfirm && { cannotConfirm }),
     stale: replicas.some(({ stale }) => stale),
     ariaLabel: words.map.city({
       // For accessibility, the screen-reader label must start with the visible text.

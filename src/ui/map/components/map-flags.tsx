@@ -12,7 +12,7 @@ import type { SignModel } from '../render/map-model.ts';
 
 /**
  * Draws a flag in the header of a replica's sign. A leader's flag is filled and a candidate's is
- * hollow. If a leader cannot confirm writes, its flag is hollow and crossed out.
+ * hollow.
  */
 export function LeaderFlag({
   box: { rect, headerHeight: h },
@@ -22,14 +22,12 @@ export function LeaderFlag({
   sign: SignModel;
 }) {
   if (!sign.isLeader && !sign.isCandidate) return null;
-  const flag = 'M.28 .82V.2H.76L.62 .37L.76 .54H.28';
   return (
     <path
       className="map-flag"
       data-leader={sign.isLeader ? sign.host : undefined}
-      data-unconfirmed={sign.cannotConfirm && ''}
       transform={`translate(${rect.x + rect.width - h} ${rect.y}) scale(${h})`}
-      d={sign.cannotConfirm ? `${flag}M.14 .1L.86 .8` : flag}
+      d="M.28 .82V.2H.76L.62 .37L.76 .54H.28"
     />
   );
 }
@@ -67,7 +65,7 @@ export function LeaderTitleTabs(props: {
       <g
         key={sign.host}
         className="map-flag-title"
-        data-hollow={sign.isLeader && !sign.cannotConfirm ? undefined : ''}
+        data-hollow={sign.isLeader ? undefined : ''}
         data-rival={sign.isRivalPrimary}
         aria-hidden="true"
       >

@@ -34,20 +34,9 @@ export function PartitionSideLabels(props: {
     const { group } = chip;
     const placed = props.labels.get(`side ${group}`);
     if (!placed) return null;
-    const { x, y, width } = placed.rect;
+    const { x, y } = placed.rect;
     const form = SIDE_LABEL_FORMS[placed.variant]!;
-    // After the partition heals, the label reports how many writes the side lost. If the label has
-    // room for only one line, that count replaces the side's name.
-    const loss = chip.writesOutcome && !form.line && chip.statement?.brief;
-    const names = loss ? [loss] : sideNameLines(chip.name, form);
-    const { statement } = chip;
-    // If the second line lists the lost payments, show their count after the side's name. Use the
-    // full wording if it fits, and otherwise the brief one.
-    const left = width + props.layout.minLabelGap - textWidth(names.at(-1)!, title);
-    const lost =
-      form.line === 'detail' &&
-      statement?.detail &&
-      (textWidth(statement.full, line, 400) <= left ? statement.full : statement.brief);
+    const names = sideNameLines(chip.name, form);
     return (
       <g
         key={group}
@@ -61,21 +50,9 @@ export function PartitionSideLabels(props: {
             <tspan className="map-strong" fontSize={title}>
               {name}
             </tspan>
-            {i === names.length - 1 && (
-              <tspan className="map-count">{chip.writesOutcome ? lost : chip[form.count]}</tspan>
-            )}
+            {i === names.length - 1 && <tspan className="map-count">{chip[form.count]}</tspan>}
           </text>
         ))}
-        {form.line && statement && (
-          <text
-            className="map-statement"
-            x={x}
-            y={y + SIDE_LABEL_LINE_HEIGHT * names.length * title + line}
-            fontSize={line}
-          >
-            {statement[form.line] ?? statement.full}
-          </text>
-        )}
       </g>
     );
   });

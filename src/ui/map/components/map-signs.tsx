@@ -26,13 +26,7 @@ interface ValueProps {
 }
 
 /** Draws a numeric value with each digit in a cell of fixed width, like a split-flap display. */
-function Flap({
-  box,
-  value,
-  availableWidth,
-  centreY,
-  faded,
-}: ValueProps & { readonly faded: boolean }) {
+function Flap({ box, value, availableWidth, centreY }: ValueProps) {
   const valueSize = Math.min(
     box.valueSize,
     availableWidth / (DIGIT_WIDTH_EM * countCellsInValue(value)),
@@ -42,13 +36,7 @@ function Flap({
   const baseline = centreY + 0.33 * valueSize;
   return (
     // Use a single `<text>` element, so that voice control reads the digits as one number.
-    <text
-      className="map-flap-digits"
-      y={baseline}
-      fontSize={valueSize}
-      opacity={faded ? 0.55 : undefined}
-      aria-hidden="true"
-    >
+    <text className="map-flap-digits" y={baseline} fontSize={valueSize} aria-hidden="true">
       {splitValueText(value).map(({ text, firstCell, cellCount, isWord }) => (
         <tspan
           key={firstCell}
@@ -143,6 +131,60 @@ function NamePlate({ box, sign, unitPx }: { box: SignBox; sign: SignModel; unitP
   );
 }
 
+/**
+ * Draws the part of a sign below its name: the value, what the replica is doing, and the status
+ * lights. The words about its activity take their room from the value, so the sign never grows.
+ */
+function SignFace(props: { box: SignBox; sign: SignModel; layout: MapLayout; height: number }) {
+  const { box, sign, layout, height } = props;
+  const { x, y, width } = box.rect;
+  const top = y + box.headerHeight;
+  const lamps = statusLampsOf(sign);
+  const isDown = sign.statusLight === 'crashed';
+  // Presenter view has no small type. If two large lines do not fit, the status light must do.
+  const hasRoom = !layout.isPresenterView || height > 2.1 * box.nameSize;
+  const activity = hasRoom && !isDown && !sign.valuesBySide && sign.activity;
+  const share = layout.kind === 'wide' ? 0.5 : 0.42;
+  const size = activity ? Math.max(10, Math.min(box.nameSize, share * height)) : 0;
+  const value = {
+    box: activity ? { ...box, valueSize: Math.min(box.valueSize, 0.95 * (height - size)) } : box,
+    availableWidth: width - box.paddingLeft - lampsWidth(lamps.length) * layout.unitPx,
+    centreY: top + (height - size) / 2,
+    value: (isDown && sign.activity) || sign.value,
+  };
+  return (
+    <>
+      <g className="map-flap-value" data-negative={sign.isNegative}>
+        {sign.valuesBySide ? (
+          <Halves {...value} valuesBySide={sign.valuesBySide} />
+        ) : isDown || sign.widestValue !== undefined ? (
+          <Word {...value} />
+        ) : (
+          <Flap {...value} />
+        )}
+      </g>{' '}
+      {activity && (
+        <text
+          className="map-activity"
+          x={x + box.paddingLeft}
+          y={top + height - 0.3 * size}
+          fontSize={size}
+          textLength={Math.min(textWidth(activity, size), width - 2 * box.paddingLeft)}
+          lengthAdjust="spacingAndGlyphs"
+        >
+          {activity}
+        </text>
+      )}
+      <StatusLampRow
+        lamps={lamps}
+        right={x + width}
+        centreY={value.centreY}
+        unitPx={layout.unitPx}
+      />
+    </>
+  );
+}
+
 /** Draws one replica's sign: the label that shows its name, value and status. */
 export function ReplicaSign({
   box,
@@ -161,8 +203,8 @@ export function ReplicaSign({
   const right = x + width;
   const r = 0.38 * unitPx;
   // Mark a stale replica by folding a corner of its sign. The fold is not needed if the sign
-  // already has the colour of a partition side, or shows a refusal.
-  const isFolded = sign.stale && !sign.detail && !sign.side && !sign.refusalText;
+  // already has the colour of a partition side, or shows what the replica is doing.
+  const isFolded = sign.stale && !sign.detail && !sign.side && !sign.activity;
   const fold = isFolded ? 0.6 * unitPx : 0;
   const ear = `M${right - fold} ${bottom}V${bottom - fold}H${right}Z`;
   const round = `V${bottom - r}a${r} ${r} 0 0 1 ${-r} ${r}`;
@@ -173,10 +215,6 @@ export function ReplicaSign({
       : valueAgeLineHeight(unitPx, layout.isPresenterView);
   const statusLine = sign.status ? valueAgeLineHeight(unitPx, layout.isPresenterView) : 0;
   const valueEnd = bottom - (sign.status?.lines.length ?? 0) * statusLine;
-  const centreY = (band + valueEnd - line) / 2;
-  const lamps = statusLampsOf(sign);
-  const availableWidth = width - box.paddingLeft - lampsWidth(lamps.length) * unitPx;
-  const value = { box, availableWidth, centreY, value: sign.refusalText ?? sign.value };
   return (
     // Hide the sign from screen readers, because the enclosing button's accessible name has the
     // same information.
@@ -211,15 +249,7 @@ export function ReplicaSign({
         d={`M${x} ${band}H${right}${corner}H${x + r}a${r} ${r} 0 0 1 ${-r} ${-r}Z`}
       />
       {isFolded && <path className="map-dog-ear" d={ear} />}
-      <g className="map-flap-value" data-negative={sign.isNegative}>
-        {sign.valuesBySide ? (
-          <Halves {...value} valuesBySide={sign.valuesBySide} />
-        ) : (sign.refusalText ?? sign.widestValue) !== undefined ? (
-          <Word {...value} />
-        ) : (
-          <Flap {...value} faded={sign.statusLight === 'crashed'} />
-        )}
-      </g>{' '}
+      <SignFace box={box} sign={sign} layout={layout} height={valueEnd - line - band} />{' '}
       {line > 0 && (
         <text
           className="map-flap-age"
@@ -232,7 +262,6 @@ export function ReplicaSign({
       )}
       <LagBar box={box} unitPx={unitPx} lag={sign.status?.lag} />
       <StatusLines sign={sign} x={x + box.paddingLeft} y={valueEnd} lineHeight={statusLine} />
-      <StatusLampRow lamps={lamps} right={right} centreY={centreY} unitPx={unitPx} />
     </g>
   );
 }

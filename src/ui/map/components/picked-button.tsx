@@ -1,4 +1,4 @@
-import { useRef, type KeyboardEvent } from 'react';
+import { useRef, type KeyboardEvent, type ReactNode } from 'react';
 import { pointOnCable } from '../render/cable-curve.ts';
 import { squareAround, type Rect } from '../render/geometry.ts';
 import type { MapLayout } from '../render/layout.ts';
@@ -13,6 +13,8 @@ export interface MapAction {
   readonly run: () => void;
   readonly secondaryActions?: readonly MapAction[];
   readonly menuLabel?: string;
+  /** Facts about the element, shown above the menu's buttons. */
+  readonly report?: ReactNode;
 }
 
 /**
@@ -125,6 +127,7 @@ export function ActionMenu({
           {action.menuLabel}
         </p>
       )}
+      {action.report}
       {items.map((item, i) => (
         <button
           key={i}

@@ -3,7 +3,7 @@ import { LAMP_STEP } from '../render/sign-box.ts';
 
 /**
  * Draws a replica's lamp (status icon): a dot if it is running, a no-entry symbol if it is refusing
- * requests, a half circle if it is read-only, two bars if it is paused, and a cross if it has
+ * requests, two bars if it is paused, and a cross if it has
  * crashed.
  */
 export function StatusLamp({
@@ -35,14 +35,6 @@ export function StatusLamp({
       </g>
     );
   }
-  if (lamp === 'read-only') {
-    return (
-      <g className="map-lamp-read-only">
-        <circle cx={x} cy={y} r={r} />
-        <path d={`M${x} ${y - r}a${r} ${r} 0 0 0 0 ${2 * r}Z`} />
-      </g>
-    );
-  }
   if (lamp === 'paused') {
     const b = 0.13 * unitPx;
     return (
@@ -66,10 +58,8 @@ export function statusLampsOf({
   statusLight,
   detail,
 }: SignModel): readonly SignModel['statusLight'][] {
-  const lamps = replicas?.some(({ refusalText }) => !refusalText)
-    ? replicas.map((replica) => replica.statusLight)
-    : [statusLight];
-  return detail && lamps.every((lamp) => lamp === 'running' || lamp === 'read-only') ? [] : lamps;
+  const lamps = replicas?.map((replica) => replica.statusLight) ?? [statusLight];
+  return detail && lamps.every((lamp) => lamp === 'running') ? [] : lamps;
 }
 
 export function StatusLampRow(props: {

@@ -36,13 +36,10 @@ export type PlacedLabelsById = ReadonlyMap<string, PlacedBox & { readonly anchor
 export const maskDigits = (text: string): string => text.replace(/\d/g, '0');
 
 /** Returns the possible texts of the badge that marks a leader or candidate, longest first. */
-export const leaderTitleVariants = ({ leaderBadgeText, cannotConfirm }: SignModel): string[] => {
-  if (leaderBadgeText === undefined) return [];
-  const [role = ''] = leaderBadgeText.split(',');
-  return cannotConfirm
-    ? [`${role}, ${cannotConfirm}`, cannotConfirm]
-    : [...new Set([leaderBadgeText, role])];
-};
+export const leaderTitleVariants = ({ leaderBadgeText }: SignModel): string[] =>
+  leaderBadgeText === undefined
+    ? []
+    : [...new Set([leaderBadgeText, leaderBadgeText.split(',')[0]!])];
 
 /**
  * Extracts only the parts of the model that affect the labels' positions. Callers use the result as
@@ -50,9 +47,7 @@ export const leaderTitleVariants = ({ leaderBadgeText, cannotConfirm }: SignMode
  */
 export const labelPlacementInputs = (model: MapModel, tags: readonly TagShape[]) => ({
   places: model.places ?? [],
-  sides: model.sideLabels.map(
-    ({ statement: _now, sideColour: _colour, writesOutcome: _outcome, ...shape }) => shape,
-  ),
+  sides: model.sideLabels,
   titles: model.signs.map((sign) => ({
     host: sign.host,
     texts: leaderTitleVariants(sign).map(maskDigits),

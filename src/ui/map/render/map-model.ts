@@ -3,11 +3,8 @@
  * but without any pixel positions.
  */
 
-/**
- * The state shown by a replica's status light. A `refusing` replica is up, but has no quorum for
- * either reads or writes. A `read-only` replica lacks only the write quorum.
- */
-export type ReplicaLampState = 'running' | 'refusing' | 'read-only' | 'paused' | 'crashed';
+/** The state shown by a replica's status light. A `refusing` replica is up, but refused its latest request. */
+export type ReplicaLampState = 'running' | 'refusing' | 'paused' | 'crashed';
 
 /** The number of the colour that marks one side of a partition. */
 export type SideColour = 1 | 2 | 3 | 4 | 5;
@@ -31,9 +28,10 @@ export interface SignModel {
    */
   readonly detail?: 'name' | 'value';
   /**
-   * The word shown instead of `value` while the replica refuses requests or fails to answer them.
+   * A few words below the value, such as "refuses" or "waiting: 2 of 3". A crashed replica has no
+   * value, so its sign shows these words instead.
    */
-  readonly refusalText?: string;
+  readonly activity?: string;
   /**
    * The colour of the replica's side of a partition. It is set only while the sides hold different
    * values, or a side refuses requests.
@@ -48,8 +46,6 @@ export interface SignModel {
   /** True while the replica is asking for votes. Its sign then shows a hollow flag. */
   readonly isCandidate?: boolean;
   readonly leaderBadgeText?: string;
-  /** The warning text for a leader that cannot get writes confirmed. Undefined otherwise. */
-  readonly cannotConfirm?: string;
   /**
    * True if the replica can become leader. A sign that shows only the name then reserves space for
    * the leader's flag.
@@ -86,8 +82,6 @@ export interface SignModel {
   readonly isFlow?: boolean;
   /** A warning text, set only if the service being displayed cannot reach this host. */
   readonly unreachableWarning?: string;
-  /** The number that `value` shows. */
-  readonly amount?: number;
   readonly isNegative?: boolean;
   /**
    * True if the replica is missing an acknowledged write. An uncoloured sign shows this as a folded
@@ -163,29 +157,15 @@ export interface TagModel extends TagShape {
   readonly label?: string;
 }
 
-/** Texts of different lengths for one label. */
-export interface LabelVariants {
-  readonly full: string;
-  readonly brief: string;
-  /** A longer text that is shown instead of `full` if there is room. */
-  readonly detail?: string;
-}
-
 /** The label of one side of a partition. */
 export interface SideLabelModel {
   readonly group: string;
   readonly sideColour: SideColour;
   readonly name: string;
+  /** The text after the name: the side's replicas or, after a repair, its lost writes. */
   readonly replicaCountText: string;
-  /** The replica count in short form, e.g. "2/5". */
+  /** The same in short form, e.g. "2/5". */
   readonly shortCountText: string;
-  /** What this side of the partition can do, in full and brief form. Null if there is nothing to show. */
-  readonly statement: LabelVariants | null;
-  /**
-   * The longest possible `statement`. Space is reserved for it, so that the label does not move
-   * when the text changes. Null if the label shows only the side's name and replica count.
-   */
-  readonly widestStatement: LabelVariants | null;
   /** After the partition has been repaired, whether this side's writes were lost or kept. */
   readonly writesOutcome?: 'lost' | 'kept';
   readonly hosts: readonly string[];

@@ -18,30 +18,17 @@ import { HULL_RADIUS } from './hulls.ts';
 import type { ReplicaBoxes, LabelPlacementRequest } from './labels.ts';
 import { labelFontSize, tagFontSize } from './layout.ts';
 import type { MapLayout, ViewportSize } from './layout.ts';
-import type { SideLabelModel, CounterModel, LabelVariants } from './map-model.ts';
+import type { SideLabelModel, CounterModel } from './map-model.ts';
 import { PLACEMENT_COST, cornersBeside } from './place.ts';
 import { textWidth } from './text-width.ts';
 
-/**
- * The properties of a side's label that affect its position. The label's `statement` (the text
- * about what the side can do) is left out, so that the label does not move when this text changes.
- */
-type ChipShape = Pick<
-  SideLabelModel,
-  'group' | 'name' | 'replicaCountText' | 'shortCountText' | 'widestStatement' | 'hosts'
->;
+/** The properties of a side's label that affect its position. */
+type ChipShape = Omit<SideLabelModel, 'sideColour'>;
 
-/**
- * One way to lay out a side's label. It specifies three things:
- * - how many lines the name takes
- * - which form of the replica count follows the name
- * - what text goes on the line below
- */
+/** One way to lay out a side's label: the lines that its name takes, and the text that follows the name. */
 interface ChipForm {
-  /** The number of lines that the name takes. */
   readonly nameLineCount: 0 | 1 | 2;
   readonly count: 'replicaCountText' | 'shortCountText';
-  readonly line: keyof LabelVariants | null;
 }
 
 /**
@@ -66,19 +53,11 @@ export const SIDE_LABEL_LINE_HEIGHT = 1.3;
 
 /** The possible layouts of a side's label, from the most to the least detailed. */
 export const SIDE_LABEL_FORMS: readonly ChipForm[] = [
-  ...(
-    [
-      { count: 'replicaCountText', line: 'detail' },
-      { count: 'shortCountText', line: 'detail' },
-      { count: 'replicaCountText', line: 'full' },
-      { count: 'shortCountText', line: 'full' },
-      { count: 'shortCountText', line: 'brief' },
-      { count: 'replicaCountText', line: null },
-      { count: 'shortCountText', line: null },
-    ] as const
-  ).flatMap((form) => ([1, 2] as const).map((nameLineCount) => ({ ...form, nameLineCount }))),
-  { nameLineCount: 0, count: 'shortCountText', line: 'brief' },
-  { nameLineCount: 0, count: 'shortCountText', line: null },
+  { nameLineCount: 1, count: 'replicaCountText' },
+  { nameLineCount: 2, count: 'replicaCountText' },
+  { nameLineCount: 1, count: 'shortCountText' },
+  { nameLineCount: 2, count: 'shortCountText' },
+  { nameLineCount: 0, count: 'shortCountText' },
 ];
 
 /** Splits a side's name into lines. The replica count is drawn after the last line. */
@@ -91,16 +70,10 @@ export function sideNameLines(name: string, { nameLineCount }: ChipForm): readon
 
 function chipSize(layout: MapLayout, chip: ChipShape, form: ChipForm): ViewportSize {
   const { title, line } = sideLabelFontSizes(layout);
-  const widest = chip.widestStatement;
-  const lines = form.line && widest ? [widest[form.line] ?? widest.full] : [];
   const names = sideNameLines(chip.name, form).map((text) => textWidth(text, title));
   return {
-    width: Math.max(
-      ...names,
-      names.at(-1)! + textWidth(chip[form.count], line, 400),
-      ...lines.map((text) => textWidth(text, line, 400)),
-    ),
-    height: SIDE_LABEL_LINE_HEIGHT * (names.length * title + lines.length * line),
+    width: Math.max(...names, names.at(-1)! + textWidth(chip[form.count], line, 400)),
+    height: SIDE_LABEL_LINE_HEIGHT * names.length * title,
   };
 }
 
@@ -181,9 +154,10 @@ export function sideLabelPlacementRequest(
   const isApart = (rect: Rect): boolean =>
     subject.every((own) => gapBetween(own, rect) > CITY_WIDTH * unitPx);
   const forms = SIDE_LABEL_FORMS.filter(
-    ({ line, count, nameLineCount }) =>
-      !(isSmall && (line === 'detail' || count === 'replicaCountText')) &&
-      (line === null || chip.widestStatement !== null) &&
+    ({ count, nameLineCount }) =>
+      !(isSmall && count === 'replicaCountText') &&
+      // A count of lost writes must name its side. Otherwise "0 lost" would seem to deny the loss.
+      (nameLineCount > 0 || !chip.writesOutcome) &&
       (nameLineCount < 2 || chip.name.includes(' ')),
   );
   const outline = simplifyRing(
@@ -204,7 +178,7 @@ export function sideLabelPlacementRequest(
     forms: forms.map((form, i) => ({
       ...chipSize(layout, chip, form),
       variant: SIDE_LABEL_FORMS.indexOf(form),
-      cost: (form.nameLineCount === 0 ? 3000 : form.line === forms[0]!.line ? 0 : 400) + 30 * i,
+      cost: (form.nameLineCount === 0 ? 3000 : 0) + 30 * i,
     })),
     subject,
     rivals: side(false).filter((rect) => !isRack || isApart(rect)),

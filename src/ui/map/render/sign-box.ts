@@ -74,7 +74,7 @@ const MEASURES = {
     nameSize: 1.42,
     valueSize: 1.9,
     headerHeight: 1.8,
-    valueHeight: 2.2,
+    valueHeight: 3.1,
     paddingLeft: 0.5,
     minWidth: 7.6,
   },

@@ -28,7 +28,6 @@ const SELECTORS: Readonly<Record<Group, Partial<Record<Mark, string>>>> = {
     ballot: '.map-ballot',
     running: '.map-lamp-lit',
     refusing: '.map-lamp-refusing',
-    'read-only': '.map-lamp-read-only',
     paused: '.map-lamp-paused',
     crashed: '.map-lamp-cross',
     queue: '.map-queue',

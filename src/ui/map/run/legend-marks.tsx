@@ -176,7 +176,6 @@ function sample(mark: Mark, words: Messages): ReactNode {
       );
     case 'running':
     case 'refusing':
-    case 'read-only':
     case 'paused':
     case 'crashed':
       return lamp(mark);

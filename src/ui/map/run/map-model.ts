@@ -7,7 +7,7 @@
  */
 
 import { isBlockchainMode } from '../../../engine/internal.ts';
-import type { Scenario } from '../../../engine/internal.ts';
+import type { ReplicaSnapshot, Scenario } from '../../../engine/internal.ts';
 import type { ReplicaFrame } from '../../../app/state/app.ts';
 import { displayedDataOf } from '../../../app/run/focus.ts';
 import { partitionSidesFor, displayedServiceSettings } from '../../../worker/shared/groups.ts';
@@ -43,12 +43,7 @@ import {
   withReplicationStatus,
 } from './replication-signs.ts';
 import { signContentOf, signContentForTerm } from './sign-content.ts';
-import {
-  isWalletScenario,
-  freePlaySideLabels,
-  guidedSideLabels,
-  withSideColours,
-} from './side-labels.ts';
+import { freePlaySideLabels, guidedSideLabels, withSideColours } from './side-labels.ts';
 import {
   MAX_STORY_DETAILS,
   simplifySignsForStory,
@@ -152,14 +147,11 @@ export function buildMapModel(
         ? []
         : !storyMap && !state.guided
           ? freePlaySideLabels(words, state)
-          : guidedSideLabels(words, state, coloured, {
-              isSilent: !isControlRevealed(state, 'refusals'),
-              waits: waitsForQuorum(state),
-            }).map((chip) =>
+          : guidedSideLabels(words, state, isControlRevealed(state, 'refusals')).map((chip) =>
               // Omit the replica count in a demo. In a lesson, omit it for a side with a single
               // replica. That side is named after its replica, so a count such as "1/2" after the
               // name would look like the replica's value.
-              storyMap && (!inLesson(state) || chip.hosts.length === 1)
+              storyMap && !chip.writesOutcome && (!inLesson(state) || chip.hosts.length === 1)
                 ? { ...chip, shortCountText: '' }
                 : chip,
             ),
@@ -211,37 +203,18 @@ function fewEnough(
 const waitsForQuorum = ({ scenario }: MapModelInput): boolean =>
   isBlockchainMode(displayedDataOf(scenario).settings.mode);
 
-const REFUSALS = { all: 'refusing', writes: 'read-only' } as const;
-
-const lampOf = (
-  replica: ReplicaFrame | undefined,
-  refuses?: keyof typeof REFUSALS,
-): ReplicaLampState => {
-  if (!replica) return 'running';
-  if (!replica.up) return 'crashed';
-  if (replica.paused) return 'paused';
-  return refuses ? REFUSALS[refuses] : 'running';
-};
-
-/**
- * Describes how a host's replica refuses requests: which requests it refuses, which word its sign
- * shows, and whether its clients are left waiting.
- */
-function refusalAt(state: MapModelInput, host: string, slot: number) {
-  const { dynamo, raft } = displayedDataOf(state.scenario).settings;
-  const { readStatuses, refusedByHost, unansweredByHost } = state.summary;
-  const isTooStale =
-    (dynamo?.maxAge ?? raft?.maxAge) !== undefined && readStatuses?.[slot] === null;
-  const lacks = isControlRevealed(state, 'refusals') ? refusedByHost?.[host] : undefined;
-  const fails =
-    isControlRevealed(state, 'refusals') && lacks !== 'writes'
-      ? unansweredByHost?.[host]
-      : undefined;
-  return {
-    refuses: isTooStale || fails ? 'all' : lacks,
-    word: fails ?? 'refuses',
-    waits: fails === 'timesOut' || waitsForQuorum(state),
-  } as const;
+/** Returns a replica's status light, and the few words that its sign shows below its value. */
+function activityOf(
+  { map }: Messages,
+  replica: ReplicaSnapshot | undefined,
+  showsRefusals: boolean,
+): { readonly statusLight: ReplicaLampState; readonly activity?: string } {
+  if (replica?.status === 'crashed') return { statusLight: 'crashed', activity: map.down };
+  if (replica?.status === 'paused') return { statusLight: 'paused', activity: map.paused };
+  if (replica?.waiting) return { statusLight: 'running', activity: map.waiting(replica.waiting) };
+  return replica?.refuses && showsRefusals
+    ? { statusLight: 'refusing', activity: map.refusing }
+    : { statusLight: 'running' };
 }
 
 function signs(
@@ -263,20 +236,22 @@ function signs(
   const slots = replicaSlotsOf(scenario, service);
   return scenario.hosts.map((host) => {
     const slot = slots[settings.hosts.indexOf(host.id)] ?? -1;
+    const reported = summary.snapshot.replicas.find((candidate) => candidate.host === host.id);
+    // The frame adds the details that the snapshot leaves out: the term, a candidacy and staleness.
     const replica = replicas[slot];
     const isUnused = Object.values(scenario.services).every(
       ({ hosts }) => !hosts.includes(host.id),
     );
     const atStart = isUnused ? null : initial;
-    const value = replica ? replica.value : atStart;
+    const value = reported ? reported.value : atStart;
     const holdsKey = summary.replicaHosts.includes(host.id);
     const { name, shortName } = hostNames(words, scenario, host, offMapDistancesKm[host.id]);
     const isOtherDown = slot < 0 && summary.serviceSigns?.[host.id]?.value === null;
-    const { refuses, word, waits } = refusalAt(state, host.id, slot);
-    const refusalText = words.map[word];
-    const statusLight = isOtherDown ? 'crashed' : lampOf(replica, refuses);
-    const isLeader = replica
-      ? replica.up && replica.role === 'leader'
+    const { statusLight, activity } = isOtherDown
+      ? ({ statusLight: 'crashed', activity: words.map.down } as const)
+      : activityOf(words, reported, isControlRevealed(state, 'refusals'));
+    const isLeader = reported
+      ? reported.role === 'leader'
       : isBeforeFirstPrompt(state) && host.id === OPENING_LEADER;
     const isDown = statusLight === 'crashed';
     const content = state.isElectionOnly
@@ -284,12 +259,6 @@ function signs(
       : signContentOf(words, summary, { slot, value, initial, holdsKey, isDown });
     const { isDark, spokenValue: text, ...flap } = content;
     const stale = replica?.stale === true && holdsKey && !isDark;
-    const hides =
-      statusLight === 'refusing' &&
-      holdsKey &&
-      !isDark &&
-      isWalletScenario(scenario) &&
-      !waitsForQuorum(state);
     // Mark a replica as a candidate only if `summary.ballots` lists its election. The `candidate`
     // role alone is not enough, because the replicas on a minority side keep starting elections
     // that they cannot win.
@@ -309,28 +278,21 @@ function signs(
       name,
       shortName,
       ...flap,
-      ...(value !== null && !state.isElectionOnly && { amount: value }),
       ...(value !== null && value < 0 && { isNegative: true }),
       statusLight,
-      ...(hides && { refusalText }),
+      ...(activity !== undefined && { activity }),
       isLeader,
       ...(isCandidate && { isCandidate }),
       ...(leaderBadgeText !== undefined && {
         leaderBadgeText: isLeader && hidesTerm ? words.map.leader : leaderBadgeText,
       }),
-      ...(isLeader && refuses && { cannotConfirm: words.map.cannotConfirm }),
       stale,
       // The accessible name uses the visible place name, so that voice control matches it.
       ariaLabel: words.map.sign({
         place: short ? shortName : name,
-        value: hides ? `${refusalText}, ${text}` : text,
+        value: (isDown ? [activity] : [text, activity]).filter(Boolean).join(', '),
         leaderBadgeText,
         stale,
-        statusLight: hides
-          ? 'running'
-          : statusLight === 'refusing' && waits
-            ? 'waiting'
-            : statusLight,
       }),
       dimmed: false,
     };
@@ -405,7 +367,7 @@ function missedQuorum(state: MapModelInput) {
 }
 
 function counter(words: Messages, state: MapModelInput): MapModel['quorumCounter'] {
-  const now = state.summary.quorumProgress ?? missedQuorum(state);
+  const now = missedQuorum(state);
   if (!now) return null;
   const { host, have: replyCount, of: totalReplicas } = now;
   return {

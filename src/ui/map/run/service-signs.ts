@@ -120,15 +120,12 @@ export function adaptSignToService(
   return { ...small, ariaLabel: `${small.ariaLabel} (${name})` };
 }
 
-/**
- * Adapts the labels of a partition's sides (chips) to the kind of service, or removes them where
- * they would mislead.
- */
+/** Removes the labels of a partition's sides (chips) where they would mislead for this kind of service. */
 export function adaptSideLabelsToService(
-  { text, scenario, words }: FlowTextContext,
+  { scenario }: FlowTextContext,
   chips: readonly SideLabelModel[],
 ): readonly SideLabelModel[] {
-  const { settings, isFlow, isBehindFlows } = displayedDataOf(scenario);
+  const { settings, isFlow } = displayedDataOf(scenario);
   // For a sharded service, do not label the partition's sides: the labels would count only one shard's replicas.
   if (otherShardsOf(scenario).length > 0) return [];
   if (isFlow) {
@@ -136,21 +133,5 @@ export function adaptSideLabelsToService(
     const parted = chips.filter(({ hosts }) => hosts.some((host) => settings.hosts.includes(host)));
     return parted.length > 1 ? parted : [];
   }
-  // The code below relabels cut-off sides as "offline". Skip that if the scenario has a custom
-  // payment flow, which may not support offline payments.
-  const keys = Object.values(scenario.services).flatMap((candidate) =>
-    Object.values(candidate.keys ?? {}),
-  );
-  if (keys.some(({ flow }) => flow)) return chips;
-  // Card terminals still accept payments when cut off, so label their side "offline", not "refusing".
-  const statement = { full: text.map.offline, brief: text.map.offline };
-  const serving = new Set([
-    words.map.statements['can-decide'],
-    words.map.statementsBrief['can-decide'],
-  ]);
-  return chips.map((chip) =>
-    isBehindFlows && !chip.writesOutcome && chip.statement && !serving.has(chip.statement.full)
-      ? { ...chip, statement, widestStatement: statement }
-      : chip,
-  );
+  return chips;
 }

@@ -4,16 +4,11 @@
  */
 import type { Scenario } from '../../../engine/internal.ts';
 import type { Messages } from '../../text/en.ts';
-import { rupees } from '../../text/format.ts';
-import type { SideLabelModel, SignModel, LabelVariants } from '../render/map-model.ts';
-import { textWidth } from '../render/text-width.ts';
+import type { SideLabelModel, SignModel } from '../render/map-model.ts';
 import { displayedDataOf } from '../../../app/run/focus.ts';
 import type { PartitionSide, RunSummary, State } from '../../../app/state/state.ts';
 import { countVoters } from '../../../worker/shared/groups.ts';
-import type { RepairedSide } from '../../../worker/shared/summary-types.ts';
-import { requestedAmountOf } from '../../wording/phone-text.ts';
 import { sideTitle } from '../../wording/sides.ts';
-import { inOpening } from '../../../app/player/guided.ts';
 
 /** Returns whether the map shows a balance that clients read and pay from directly. */
 export function isWalletScenario(scenario: Scenario): boolean {
@@ -50,82 +45,12 @@ export function withSideColours(
   );
   const isApart = summary.recentRepair
     ? differ && signs.some(({ stale }) => stale)
-    : differ ||
-      signs.some(({ statusLight }) => statusLight === 'refusing' || statusLight === 'read-only');
+    : differ || signs.some(({ statusLight }) => statusLight === 'refusing');
   if (!isApart) return signs;
   return signs.map((sign) => {
     const side = sides.find(({ hosts }) => hosts.includes(sign.host));
     return side ? { ...sign, side: side.sideColour } : sign;
   });
-}
-
-const widest = (...texts: readonly string[]): string =>
-  texts.reduce((most, text) => (textWidth(text, 1) > textWidth(most, 1) ? text : most));
-
-/**
- * Returns the widest texts that a side's label can have in any mode. Space is reserved for them, so
- * that the label never has to move.
- */
-function widestStatementOf({ map }: Messages, wallet: boolean): LabelVariants {
-  const value = rupees(9000);
-  return {
-    full: widest(
-      ...Object.values(map.statements),
-      map.mustWait.full,
-      map.lost({ lostWriteCount: 100, isMoney: wallet }),
-      map.noneLost,
-    ),
-    brief: widest(
-      ...Object.values(map.statementsBrief),
-      map.mustWait.brief,
-      map.lostBrief({ lostWriteCount: 100 }),
-    ),
-    ...(wallet && {
-      detail: widest(map.hides({ value }), map.paidHere({ startBalance: 9000, paid: 900 })),
-    }),
-  };
-}
-
-function statementOf(
-  { map }: Messages,
-  { ability, voterSets, hosts }: PartitionSide,
-  wallets: readonly SignModel[],
-  startBalance: number | undefined,
-  waits: boolean,
-): LabelVariants | null {
-  if (ability === 'none') return null;
-  if (ability === 'cannot-decide' && waits) return map.mustWait;
-  const brief = map.statementsBrief[ability];
-  // Do not mention a quorum if this side has a primary. A primary serves requests without a quorum,
-  // which is why both sides can serve requests in a split brain.
-  const isPrimary = ability === 'can-decide' && countVoters(voterSets, hosts).total === 1;
-  const text = { full: isPrimary ? brief : map.statements[ability], brief };
-  const [first] = wallets;
-  if (first?.refusalText) return first.stale ? { ...text, detail: map.hides(first) } : text;
-  if (startBalance === undefined) return text;
-  const paid = startBalance - Math.min(...wallets.flatMap(({ amount }) => amount ?? []));
-  return paid > 0 ? { ...text, detail: map.paidHere({ startBalance, paid }) } : text;
-}
-
-function lossOf(
-  { map }: Messages,
-  { lostWriteCount, exampleWrites }: RepairedSide,
-  widestStatement: LabelVariants,
-): LabelVariants {
-  if (lostWriteCount === 0) return { full: map.noneLost, brief: map.lostBrief({ lostWriteCount }) };
-  const amounts = exampleWrites
-    .filter(({ op }) => op.f === 'update')
-    .map((operation) => rupees(requestedAmountOf(operation)));
-  const detail = amounts
-    .map((_, i) =>
-      [...amounts.slice(0, i + 1), ...(i + 1 < lostWriteCount ? ['…'] : [])].join(', '),
-    )
-    .findLast((text) => textWidth(text, 1) <= textWidth(widestStatement.detail ?? '', 1));
-  return {
-    full: map.lost({ lostWriteCount, isMoney: widestStatement.detail !== undefined }),
-    brief: map.lostBrief({ lostWriteCount }),
-    ...(detail && { detail }),
-  };
 }
 
 /**
@@ -144,23 +69,6 @@ function upCountsOf(
   return up.have < countVoters(voterSets, hosts).have
     ? { replicaCountText: map.ofUp(up), shortCountText: `${up.have}/${up.total}` }
     : null;
-}
-
-/**
- * Returns what a side's working replicas can actually do. `PartitionSide.ability` considers only the cut,
- * and not crashes or other faults.
- */
-function abilityOf(
-  { ability, hosts }: PartitionSide,
-  { downHosts, refusedByHost, unansweredByHost }: RunSummary,
-): PartitionSide['ability'] {
-  const up = hosts.filter((host) => !downHosts.includes(host));
-  if (ability === 'none' || up.length === 0) return 'none';
-  const refused = up.map((host) => refusedByHost?.[host]);
-  if (refused.every((what) => what === 'all')) return 'cannot-decide';
-  if (refused.every((what) => what === 'writes')) return 'only-checks';
-  const isSilent = up.every((host, at) => refused[at] ?? unansweredByHost?.[host]);
-  return isSilent && ability === 'can-decide' ? 'none' : ability;
 }
 
 function nameAndSize(
@@ -197,56 +105,36 @@ export function freePlaySideLabels(
     return {
       ...nameAndSize(words, scenario, summary, group),
       ...((allVote || up) && { replicaCountText: size, shortCountText: size }),
-      statement: null,
-      widestStatement: null,
     };
   });
 }
 
 /**
- * Builds the sides' labels for guided play, which also say what each side can do. If writes were
- * lost when the partition healed, the labels say which ones.
- *
- * `isSilent` hides text that would give away the answer to a prediction. `waits` is true if
- * replicas without a quorum make requests wait instead of refusing them.
+ * Builds the sides' labels for guided play. If writes were lost when the partition healed, each label
+ * counts its side's lost writes, unless that would give away the answer to a prediction.
  */
 export function guidedSideLabels(
   words: Messages,
-  { scenario, summary, guided }: Pick<State, 'scenario' | 'summary' | 'guided'>,
-  signs: readonly SignModel[],
-  { isSilent, waits }: { readonly isSilent: boolean; readonly waits: boolean },
+  { scenario, summary }: Pick<State, 'scenario' | 'summary'>,
+  showsLosses: boolean,
 ): SideLabelModel[] {
-  const repaired =
-    !isSilent &&
-    summary.recentRepair?.sides.some(({ lostWriteCount }) => lostWriteCount > 0) &&
-    summary.recentRepair.sides;
-  if (!repaired && summary.groups.length < 2) return [];
-  const wallet = isWalletScenario(scenario);
-  const widestStatement = widestStatementOf(words, wallet);
-  const labelOf = (group: PartitionSide) => ({
-    ...nameAndSize(words, scenario, summary, group),
-    widestStatement,
-  });
-  if (repaired)
-    return repaired.map((side) => ({
-      ...labelOf(side),
-      statement: lossOf(words, side, widestStatement),
+  const { groups, recentRepair } = summary;
+  const { map } = words;
+  if (showsLosses && recentRepair?.sides.some(({ lostWriteCount }) => lostWriteCount > 0))
+    return recentRepair.sides.map((side) => ({
+      ...nameAndSize(words, scenario, summary, side),
+      replicaCountText:
+        side.lostWriteCount > 0
+          ? map.lost({ ...side, isMoney: isWalletScenario(scenario) })
+          : map.noneLost,
+      shortCountText: map.lostBrief(side),
       writesOutcome: side.lostWriteCount > 0 ? 'lost' : 'kept',
     }));
-  return summary.groups.map((group) => {
-    const live = liveOn(signs, group, summary);
-    // Leave out balances during the opening (the guided introduction), which is only about which
-    // side answers.
-    const wallets = wallet && !inOpening({ guided }) ? live : [];
-    const side = { ...group, ability: abilityOf(group, summary) };
-    return {
-      ...labelOf(group),
-      ...upCountsOf(words, group, summary),
-      statement: isSilent
-        ? null
-        : statementOf(words, side, wallets, summary.startBalanceBySide?.[group.name], waits),
-    };
-  });
+  if (groups.length < 2) return [];
+  return groups.map((group) => ({
+    ...nameAndSize(words, scenario, summary, group),
+    ...upCountsOf(words, group, summary),
+  }));
 }
 
 function countsOf(

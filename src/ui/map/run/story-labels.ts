@@ -7,15 +7,14 @@ import type { StoryMapSettings } from '../../kit/screen.ts';
 import type { SignModel } from '../render/map-model.ts';
 
 /**
- * Returns the messages with map texts that avoid the word "quorum". `waits` is true if replicas
- * make requests wait instead of refusing them.
+ * Returns the messages with the plain word for a replica that shows no value. `waits` is true if
+ * replicas make requests wait instead of refusing them.
  */
 export const withPlainMapWording = ({ map, ...words }: Messages, waits: boolean): Messages => ({
   ...words,
   map: {
     ...map,
     wait: waits ? map.wait : map.refuses,
-    statements: { ...map.statements, 'can-decide': map.statementsBrief['can-decide'] },
   },
 });
 
@@ -61,9 +60,6 @@ export function simplifySignsForStory(
     const { status: _, ...rest } = sign;
     return {
       ...rest,
-      // Do not show the read-only status light. No story explains it, and the diagram of the
-      // protocol already shows which requests are refused.
-      ...(sign.statusLight === 'read-only' && { statusLight: 'running' as const }),
       mayLead: leaderName !== null,
       detail: valued.includes(sign) && !isCrowded ? 'value' : 'name',
     };

@@ -67,6 +67,7 @@ export function mapTapHandlers(props: {
       const more = faultLayers && {
         secondaryActions: faultLayers.hostActions(host),
         menuLabel: faultLayers.hostMenuLabel(host),
+        report: faultLayers.hostReport(host),
       };
       return { label: words.inside.inspect, run: () => actions.inspect(host), ...more };
     },

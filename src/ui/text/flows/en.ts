@@ -71,7 +71,6 @@ export const en = {
   map: {
     unfinished: 'unfinished',
     account: (name: string) => `${name}’s account`,
-    offline: 'offline',
     cutOff: 'cut off',
     status: 'status?',
     here: (amount: string) => `${amount} here`,

@@ -68,7 +68,6 @@ export const hiLatn: FlowMessages = {
   map: {
     unfinished: 'adhoore',
     account: (name) => `${name} ka account`,
-    offline: 'offline',
     cutOff: 'network kata',
     status: 'status?',
     here: (amount) => `yahan ${amount}`,

@@ -68,7 +68,6 @@ export const hi: FlowMessages = {
   map: {
     unfinished: 'अधूरे',
     account: (name) => `${name} का खाता`,
-    offline: 'ऑफ़लाइन',
     cutOff: 'नेटवर्क कटा',
     status: 'स्टेटस?',
     here: (amount) => `यहाँ ${amount}`,

@@ -337,7 +337,7 @@ it('a talk does not mark a replica as refusing before or while it asks whether i
   act(() => app.player.finish());
   expect(isControlRevealed(ui.state(), 'refusals')).toBe(false);
   await start(builtInLesson('story')!, 2, 10);
-  expect(ui.state().summary.refusedByHost).toHaveProperty('worli');
+  expect(ui.state().summary.groups).toHaveLength(2);
   expect(isControlRevealed(ui.state(), 'refusals')).toBe(false);
 });
 

@@ -12,8 +12,6 @@ import { checkSwarmSeed } from '../../../../src/tools/model/swarm/swarm.ts';
 import { loadSandbox } from '../../../../src/engine/protocol/custom/load.ts';
 import { generateSwarmRun } from '../../../../src/tools/model/swarm/draw.ts';
 import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../../../src/formats/link/link.ts';
-import { currentPartitionSides } from '../../../../src/worker/shared/groups.ts';
-import { summarizeRun } from '../../../../src/worker/run/summary.ts';
 import { edited, example, runOf, simulate } from './protocols.ts';
 import { isSmall, oneIn, sample, sized } from '../../../tiers.ts';
 
@@ -60,16 +58,6 @@ test.each(['gossip', 'primary-backup', 'abd', 'raft'])(
 test('a mode replays the run under a built-in protocol', () => {
   const run = { ...runOf(example('gossip')), mode: 'cp' as const };
   expect(simulate(run, 3).traceHash()).toBe(simulate({ ...run, settings: [] }, 3).traceHash());
-});
-
-test.each(['gossip', 'primary-backup'])('the map claims no quorum for %s.js', (name) => {
-  const simulation = simulate(runOf(example(name)), 1);
-  const { fibres } = simulation.scenario.cuts[0]!;
-  simulation.intervene({ kind: 'cut', at: simulation.now + 1, fibres });
-  simulation.runUntil(simulation.now + 1);
-  const groups = currentPartitionSides(simulation, fibres);
-  expect(groups.map(({ ability }) => ability)).toEqual(['none', 'none']);
-  expect(summarizeRun(simulation).refusedByHost).toEqual({});
 });
 
 test.each(sized([1], [1, 251, 501, 751]))('raft.js passes drawn runs from seed %d', (first) => {

@@ -258,10 +258,8 @@ describe('custom read and write quorums', () => {
     act(() => ui.actions.cut(mumbai.cuts[0]!.fibres));
     ui.settleAfter(({ summary }) => summary.groups.length === 2);
     expect(screen.queryByText(/every side answers alone/i)).toBeNull();
-    expect(ui.state().summary.groups.map(({ ability }) => ability)).toEqual([
-      'only-checks',
-      'only-checks',
-    ]);
+    const quorums = { readQuorum: 1, writeQuorum: 5 };
+    expect(ui.state().summary.snapshot.sides).toMatchObject([quorums, quorums]);
     const dialog = await openSettings('Quorums');
     expect(dialog).toHaveTextContent('Set by this service. The mode’s default: QUORUM.');
   });

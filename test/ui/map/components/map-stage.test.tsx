@@ -238,7 +238,7 @@ test('focusing a replica dims exactly the replicas that it cannot reach', () => 
   expect(faded()).toEqual([]);
 });
 
-test('the map renders each partition side’s name, replica count and status, and the quorum counter', () => {
+test('the map renders each partition side’s name and replica count, and the quorum counter', () => {
   show({
     model: {
       ...modelWith(CUT),
@@ -249,8 +249,6 @@ test('the map renders each partition side’s name, replica count and status, an
           name: 'South',
           replicaCountText: '2 of 5 copies',
           shortCountText: '2/5',
-          widestStatement: { full: 'answers alone', brief: 'answers' },
-          statement: { full: 'cannot decide', brief: 'refuses' },
           hosts: ['nariman-point', 'worli'],
         },
         {
@@ -259,8 +257,6 @@ test('the map renders each partition side’s name, replica count and status, an
           name: 'North',
           replicaCountText: '3 of 5 copies',
           shortCountText: '2/5',
-          widestStatement: { full: 'answers alone', brief: 'answers' },
-          statement: null,
           hosts: ['bkc', 'andheri', 'vashi'],
         },
       ],
@@ -268,14 +264,7 @@ test('the map renders each partition side’s name, replica count and status, an
     },
   });
 
-  for (const text of [
-    'South',
-    '2 of 5 copies',
-    'cannot decide',
-    'North',
-    '3 of 5 copies',
-    '2 of 5',
-  ])
+  for (const text of ['South', '2 of 5 copies', 'North', '3 of 5 copies', '2 of 5'])
     expect(screen.getByText(text)).toBeInTheDocument();
 });
 

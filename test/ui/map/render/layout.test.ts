@@ -138,8 +138,6 @@ describe.each(VIEWPORTS)(
           name: 'South',
           replicaCountText: `${hosts.length} of 5 copies`,
           shortCountText: '2/5',
-          widestStatement: { full: 'answers alone', brief: 'answers' },
-          statement: { full: 'cannot decide', brief: 'refuses' },
           hosts,
         }));
         const quorumCounter = { host: 'nariman-point', have: 2, of: 5, text: '2 of 5' };
@@ -215,20 +213,14 @@ describe.each([1, 1.1, 1.2, 1.28])(
     test.each(MUMBAI_CUTS)(
       'on a phone, the label of each partition side has room for its replica count (partition $id)',
       ({ groups }) => {
-        const { statements, statementsBrief, ofReplicas } = en.map;
+        const { ofReplicas } = en.map;
         const chips = groups.map(({ name, hosts }) => {
-          const statementText = {
-            full: statements['answers-alone'],
-            brief: statementsBrief['answers-alone'],
-          };
           return {
             group: name,
             sideColour: 1 as const,
             name: sideNameForTitle(en, name),
             replicaCountText: ofReplicas({ replicaCount: hosts.length, totalReplicas: 5 }),
             shortCountText: `${hosts.length}/5`,
-            widestStatement: statementText,
-            statement: statementText,
             hosts,
           };
         });

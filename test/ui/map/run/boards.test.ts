@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest';
 import { loadSystemText } from '../../../../src/course/content/systems/load-text.ts';
-import { createSimulation, builtInSystem, planDemo } from '../../../../src/engine/internal.ts';
 import { partitionedTrains } from '../../../engine/systems/trains-run.ts';
 import { DEFAULT_PREFERENCES } from '../../../../src/app/persistence/saved.ts';
-import { OPENING_SEED } from '../../../../src/app/run/first-run.ts';
 import { initialState } from '../../../../src/app/run/initial.ts';
 import { displayValueText } from '../../../../src/ui/kit/value-text.ts';
 import { buildMapModel } from '../../../../src/ui/map/run/map-model.ts';
@@ -91,17 +89,6 @@ test('during a partition, a departure board shows a stale value, and under bound
   expect(dark['borivali']!.value).toBe('Wait');
 });
 
-test('under bounded staleness, both sides of a partition answer locally until the bound is exceeded, then refuse', () => {
-  const run = partitionedTrains('say-how-old');
-  const simulation = createSimulation(run);
-  const statementsAt = (seconds: number) => {
-    simulation.runUntil(seconds * SECOND);
-    return summarizeRun(simulation).groups.map(({ ability }) => ability);
-  };
-  expect(statementsAt(27)).toEqual(['answers-alone', 'answers-alone']);
-  expect(statementsAt(32)).toEqual(['cannot-decide', 'cannot-decide']);
-});
-
 test.each(LANGUAGE_CHOICES)(
   'in $name, a train departure board shows platform number 0 (unassigned) as “not yet”',
   async ({ id }) => {
@@ -133,36 +120,4 @@ test('no Hindi badge is the lone letter that looks like the rupee sign', async (
 test('a Hindi badge keeps its vowel sign, also for a name that a system gives', async () => {
   const words = await loadWords('hi');
   expect(personInitial(words, 'दिव्या')).toBe(personInitial(words, 'divya'));
-});
-
-test.each([
-  ['split-brain', ['mumbai', 'hyderabad']],
-  ['majority', ['hyderabad']],
-])('in the bank’s demo %s, of two primaries only %j look able to confirm', async (id, able) => {
-  const system = builtInSystem('bank')!;
-  const demo = system.demos!.find((one) => one.id === id)!;
-  const text = await loadSystemText('bank', 'en');
-  const { run, at } = planDemo({ system, demo, text, scenario: 'bank', seed: OPENING_SEED })
-    .steps[1]!;
-  const simulation = simulated(run, at);
-  const summary = summarizeRun(simulation);
-  const storyMap = { clients: [], leaderName: 'primary' };
-  const state = {
-    ...initialState(DEFAULT_PREFERENCES, false),
-    scenario: simulation.scenario,
-    summary,
-    storyMap,
-    guided: null,
-  };
-  const { signs } = buildMapModel(
-    await loadWords('en'),
-    state,
-    captureFrame(simulation).replicas,
-    false,
-  );
-  const primaries = signs.filter(({ isLeader }) => isLeader);
-  expect(primaries).toHaveLength(2);
-  expect(primaries.filter((primary) => !primary.cannotConfirm).map(({ host }) => host)).toEqual(
-    able,
-  );
 });

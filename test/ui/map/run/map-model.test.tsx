@@ -17,6 +17,7 @@ import { compileLessonStep } from '../../../../src/course/lesson/lesson-steps.ts
 import type { App } from '../../../../src/app/state/app.ts';
 import type { GuidedState } from '../../../../src/app/player/script.ts';
 import { appAt, modelOf, show } from '../paused-map.tsx';
+import { pay } from '../../shell/runs.ts';
 import { ANY_LESSON, openingAt } from '../../../app/guided.ts';
 import { guidedStateAtStep } from '../../../../src/app/player/guided.ts';
 import { installFeatures } from '../../../../src/ui/kit/registry.ts';
@@ -29,58 +30,53 @@ const CUT: Intervention = {
 };
 const crowd = (size: number) => ({ path: 'crowd.size', value: size });
 
+const RELATIVES = [{ path: 'traffic', value: 'relatives' }];
+
 const GUIDED = { guided: ANY_LESSON };
 const lamps = (at: ReturnType<typeof appAt>, more = {}) =>
   modelOf(at, more).signs.map(({ statusLight }) => statusLight);
 const ALL_RUNNING = Array.from({ length: 5 }, () => 'running');
 
 describe('on the map, a replica', () => {
-  test('on the minority side of a partition is marked as refusing requests under CP, but not under AP', () => {
-    const cp = appAt('cp', { interventions: [CUT] });
+  test('keeps its amount, and says that it refuses only once it has refused somebody', () => {
+    expect(lamps(appAt('cp', { interventions: [CUT] }))).toEqual(ALL_RUNNING);
+    const cp = appAt('cp', { settings: RELATIVES, interventions: [CUT] });
     expect(lamps(cp)).toEqual(['refusing', 'refusing', 'running', 'running', 'running']);
-    expect(modelOf(cp).signs[1]?.ariaLabel).toBe('Worli: Refuses, ₹600');
+    expect(modelOf(cp).signs[1]?.ariaLabel).toBe(`Worli: ${rupees(1000)}, ${en.map.refusing}`);
     expect(modelOf(cp).sideLabels.map(({ replicaCountText }) => replicaCountText)).toEqual([
       '2 of 5',
       '3 of 5',
     ]);
-    expect(lamps(appAt('ap', { interventions: [CUT] }))).toEqual(ALL_RUNNING);
+    expect(lamps(appAt('ap', { settings: RELATIVES, interventions: [CUT] }))).toEqual(ALL_RUNNING);
   });
 
-  test('is marked as refusing requests if crashes leave no majority, even without a partition', () => {
-    const crashes = ['bkc', 'andheri', 'vashi'].map((host): Intervention => ({
-      kind: 'crash',
-      at: 2e6,
-      host,
-    }));
-    expect(lamps(appAt('cp', { interventions: crashes }))).toEqual([
-      'refusing',
-      'refusing',
-      'crashed',
-      'crashed',
-      'crashed',
-    ]);
-    expect(lamps(appAt('cp', { interventions: crashes.slice(1) }))).not.toContain('refusing');
+  test('says how many replicas it has heard from while it holds the user’s payment', async () => {
+    await show(appAt('cp', { interventions: [CUT, pay(4e6, 'asha', 100)] }, 4.08e6));
+    const waiting = en.map.waiting({ have: 2, need: 3 });
+    expect(get.button(`Nariman Point: ₹600, ${waiting}`)).toHaveTextContent(waiting);
   });
 
-  test('is marked read-only if it can reach R replicas but not W', () => {
-    const settings = [
-      { path: 'services.main.read', value: 1 },
-      { path: 'services.main.write', value: 3 },
-    ];
-    expect(lamps(appAt('tunable', { settings, interventions: [CUT] })).slice(0, 3)).toEqual([
-      'read-only',
-      'read-only',
-      'running',
-    ]);
+  test('says that it is down after a crash', async () => {
+    await show(appAt('cp', { interventions: [{ kind: 'crash', at: 2e6, host: 'vashi' }] }));
+    expect(get.button(`Vashi: ${en.map.down}`)).toHaveTextContent(`Vashi ${en.map.down}`);
+  });
+
+  test('tells, when it is pressed, that a crashed replica and a cut-off one are both just silent', async () => {
+    const crash: Intervention = { kind: 'crash', at: 2e6, host: 'vashi' };
+    await show(appAt('ap', { interventions: [CUT, crash] }, 7e6, { playhead: 7e6 }));
+    press('Enter', get.button(/^Andheri: /));
+    const menu = await screen.findByRole('group', { name: /Andheri/ });
+    const heard = (await within(menu).findAllByRole('definition')).map((one) => one.textContent);
+    const silent = expect.stringMatching(/^5\ss ago$/);
+    expect(heard).toEqual([silent, silent, 'just now', silent]);
   });
 
   test.each(['ask', 'refused'])(
     'is not marked as refusing requests while the user is being asked to predict the outcome (step %s)',
     (id) => {
       const bet = { guided: openingAt(id) };
-      const at = appAt('cp', { interventions: [CUT] });
+      const at = appAt('cp', { settings: RELATIVES, interventions: [CUT] });
       expect(lamps(at, bet)).toEqual(ALL_RUNNING);
-      expect(modelOf(at, bet).sideLabels.map(({ statement }) => statement)).toEqual([null, null]);
     },
   );
 });
@@ -89,7 +85,7 @@ test('in a lesson, the map marks replicas as unavailable only after the user has
   // This lesson's bet is about who is refused, in the run that is already on the map.
   const lesson = builtInLesson('refuse')!;
   const step = lesson.steps.findIndex(({ bet }) => bet);
-  const shell = await show(appAt('cp', { interventions: [CUT] }, 5e6));
+  const shell = await show(appAt('cp', { settings: RELATIVES, interventions: [CUT] }, 5e6));
   const steps = scenesOf(lesson).map((scene, index) =>
     compileLessonStep({ lesson, stepIndex: index }, scene, 0),
   );
@@ -99,7 +95,7 @@ test('in a lesson, the map marks replicas as unavailable only after the user has
       index,
     );
     act(() => shell.app.store.setState({ guided: { ...guided, ...progress } }));
-    return screen.queryAllByRole('button', { name: /Refuses/ }).length;
+    return screen.queryAllByRole('button', { name: /refuses/ }).length;
   };
   expect(markedAt(step - 1, { phase: 'done', prompt: 'next' })).toBe(0);
   expect(markedAt(step, { phase: 'waiting' })).toBe(0);
@@ -116,19 +112,6 @@ test('the map labels the leader with its current term on request', async () => {
   act(() => shell.screen.setState({ showsHeartbeats: true }));
   expect(screen.getByText(`leader, term ${term}`)).toBeInTheDocument();
   expect(get.button(new RegExp(`, leader, term ${term}$`))).toBeInTheDocument();
-});
-
-test('a leader that is cut off from its majority says that it cannot confirm, and the new one does not', async () => {
-  const { leader } = appAt('cp', {}, 2e6).state.summary;
-  const { fibres } = appAt('cp', {}, 0).state.scenario;
-  const own = fibres.filter(({ a, b }) => a === leader || b === leader).map(({ id }) => id);
-  const settings = [{ path: 'services.main.raft.checkQuorum', value: false }];
-  await show(appAt('cp', { settings, interventions: [{ kind: 'cut', at: 2e6, fibres: own }] }));
-  const flags = (selector: string) =>
-    [...document.querySelectorAll(selector)].map((flag) => flag.getAttribute('data-leader'));
-  expect(flags('.map-sign [data-leader]')).toHaveLength(2);
-  expect(flags('[data-unconfirmed]')).toEqual([leader]);
-  expect(screen.getByText(new RegExp(en.map.cannotConfirm))).toBeInTheDocument();
 });
 
 test('where a replica is down, only the junction of its links is left', async () => {
@@ -268,7 +251,7 @@ describe('under light traffic', () => {
     for (let step = 0; step < 100; step++) {
       simulation.runUntil(simulation.now + 10_000);
       seen.add(
-        modelOf({ ...at, frame: captureFrame(simulation) })
+        modelOf({ ...at, frame: captureFrame(simulation) }, { summary: summarizeRun(simulation) })
           .signs.map(read)
           .join(),
       );
@@ -288,17 +271,6 @@ describe('under light traffic', () => {
     },
   );
 
-  test.each(['crash', 'pause'] as const)(
-    'a side does not claim to answer after a %s of all its replicas',
-    (kind) => {
-      const [south] = modelOf(appAt('ap', { interventions: [CUT] }), GUIDED).sideLabels;
-      const stops = south!.hosts.map((host) => ({ kind, at: 3e6, host }));
-      const { sideLabels } = modelOf(appAt('ap', { interventions: [CUT, ...stops] }), GUIDED);
-      expect(south!.statement).not.toBeNull();
-      expect(sideLabels.map(({ statement }) => statement !== null)).toEqual([false, true]);
-    },
-  );
-
   test.each(['cp', 'ap'] as const)(
     'in free play under %s a side’s label is its name and its size, and goes at the repair',
     async (mode) => {
@@ -310,37 +282,6 @@ describe('under light traffic', () => {
       expect(modelOf(repaired).sideLabels).toEqual([]);
     },
   );
-
-  test('in a lesson the sides’ labels tell CP from AP', () => {
-    const [cp, ap] = (['cp', 'ap'] as const).map((mode) =>
-      appAt(mode, { settings, interventions: [CUT] }, 8e6),
-    );
-    const said = (at: typeof cp) =>
-      modelOf(at!, GUIDED).sideLabels.map(({ statement }) => statement?.detail);
-    const before = appAt('ap', { settings }, CUT.at).frame.replicas[0]!.value!;
-    const sum = (at: typeof cp, replica: number) =>
-      `${rupees(before)} − ${rupees(before - at!.frame.replicas[replica]!.value!)} paid here`;
-    expect(said(cp)).toEqual([`hides its old ${rupees(before)}`, sum(cp, 4)]);
-    expect(said(ap)).toEqual([sum(ap, 0), sum(ap, 4)]);
-  });
-
-  test.each([
-    ['cp', 'Times out'],
-    ['tunable', 'Times out'],
-    ['ap', undefined],
-  ] as const)('in a one-way fault, a replica that answers nobody says so (%s)', (mode, word) => {
-    const pairs = ['nariman-point', 'worli'].flatMap((from) =>
-      ['bkc', 'andheri', 'vashi'].map((to): [string, string] => [from, to]),
-    );
-    const at = appAt(mode, { settings, interventions: [{ kind: 'block', at: 2e6, pairs }] }, 8e6);
-    expect(modelOf(at).signs.map(({ refusalText }) => refusalText)).toEqual([
-      word,
-      word,
-      undefined,
-      undefined,
-      undefined,
-    ]);
-  });
 
   test('a run that opens paused shows messages away from their senders, standing still', () => {
     const speed = { auto: false, multiplier: 1, reason: 'chosen' } as const;
@@ -429,7 +370,7 @@ describe('under light traffic', () => {
     const at = appAt('ap', run, 14e6);
     const { signs, sideLabels } = modelOf(at, GUIDED);
     expect(signs.filter(({ side, value }) => side ?? value !== signs[0]!.value)).toEqual([]);
-    expect(sideLabels.map(({ statement }) => statement!.full).toSorted()).toEqual([
+    expect(sideLabels.map(({ replicaCountText }) => replicaCountText).toSorted()).toEqual([
       `${at.state.summary.outcomes.lostWrite} payments lost`,
       'nothing lost',
     ]);
@@ -467,9 +408,12 @@ describe('under light traffic', () => {
 const rackLinks = () => document.querySelectorAll('[data-fibre$="-link"]');
 
 test('a city with one rack cut off shows both sides on its label', async () => {
-  const interventions: Intervention[] = [{ kind: 'cut', at: 2e6, fibres: ['mumbai-3-link'] }];
-  await show(appAt('cp', { scenario: 'india', interventions }));
-  expect(await find.button(/^Mumbai: ₹600, Refuses/)).toHaveTextContent('Mumbai ₹600 Refuses');
+  const interventions: Intervention[] = [
+    { kind: 'cut', at: 2e6, fibres: ['mumbai-3-link'] },
+    pay(4e6, 'kabir', 100),
+  ];
+  await show(appAt('cp', { scenario: 'india', interventions }, 8e6));
+  expect(await find.button(/^Mumbai: ₹500, ₹600/)).toHaveTextContent('Mumbai ₹500 ₹600');
   expect(rackLinks()).toHaveLength(3);
 });
 
@@ -520,7 +464,7 @@ test('messages on the map are labelled with their type, such as RequestVote, in 
 test.each(LANGUAGE_CHOICES)(
   'in the language $name, the map legend shows the symbols that are on the map, and no others',
   async ({ id }) => {
-    const { words } = await show(appAt('cp', { interventions: [CUT] }), id);
+    const { words } = await show(appAt('cp', { settings: RELATIVES, interventions: [CUT] }), id);
     const { marks } = await loadLegendWords(id);
     const button = get.button(words.map.legend);
     fireEvent.click(button);

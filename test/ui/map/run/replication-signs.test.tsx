@@ -7,13 +7,8 @@ import {
   MUMBAI_FIBRE_IDS,
   bankScenario,
 } from '../../../../src/course/content/systems/bank/scenario.ts';
-import {
-  EDGE_SITE_PARTITION,
-  edgeScenario,
-} from '../../../../src/course/content/systems/edge/scenario.ts';
+import { edgeScenario } from '../../../../src/course/content/systems/edge/scenario.ts';
 import { en } from '../../../../src/ui/text/en.ts';
-import { hiLatn } from '../../../../src/ui/text/hi-latn.ts';
-import { hi } from '../../../../src/ui/text/hi.ts';
 import { containsRect, rectsOverlap } from '../../../../src/ui/map/render/geometry.ts';
 import { DEFAULT_PREFERENCES } from '../../../../src/app/persistence/saved.ts';
 import { initialState } from '../../../../src/app/run/initial.ts';
@@ -21,7 +16,6 @@ import { buildCountryAtlas } from '../../../../src/ui/map/components/country-atl
 import { useMapLayout } from '../../../../src/ui/map/components/map-selectors.ts';
 import { buildMapModel } from '../../../../src/ui/map/run/map-model.ts';
 import { withReplicationStatus } from '../../../../src/ui/map/run/replication-signs.ts';
-import { currentCaption } from '../../../../src/ui/wording/run-caption.ts';
 import { sideName } from '../../../../src/ui/wording/sides.ts';
 import { summarizeRun } from '../../../../src/worker/run/summary.ts';
 import { runOf, simulated } from '../../../engine/runs.ts';
@@ -119,15 +113,6 @@ test('with a single Raft voter, each side of a partition is labelled as having o
       [false, 'has no primary'],
     ]),
   );
-});
-
-test('when a service with follower reads is partitioned, the caption says that local reads may be stale', () => {
-  const { state } = pageAfter(cut(...EDGE_SITE_PARTITION.fibres));
-  expect(currentCaption(en, state).main).toMatch(
-    /Writes need a majority; local reads may be stale\.$/,
-  );
-  for (const words of [hiLatn, hi])
-    expect(currentCaption(words, state).main).toContain('local read stale');
 });
 
 test('a partition side with many sites is named by all of them', () => {

@@ -134,7 +134,7 @@ describe.each([
     expect([ringsUnder('ap'), ringsUnder('cp', { guided: openingAt('ask') })]).toEqual([[], []]);
   });
 
-  test('the quorum counter stands at the coordinator of the user’s request, while others refuse too', () => {
+  test('only the replica that holds the user’s request says that it waits, while the others refuse', () => {
     const { clients, fibres: all } = calm.state.scenario;
     const links = all.map(({ id }) => id).filter((id) => !id.endsWith('-link'));
     for (const { id: client, host } of clients.slice(0, 2)) {
@@ -148,8 +148,10 @@ describe.each([
         },
       ];
       const start = appAt('cp', { scenario, settings, interventions }, 6e6);
-      const hosts = [...watch(start, 7e6, 10_000)].flatMap(
-        (now) => modelOf(now).quorumCounter?.host ?? [],
+      const hosts = [...watch(start, 7e6, 10_000)].flatMap((now) =>
+        now.state.summary.snapshot.replicas.flatMap((one) =>
+          one.waiting && one.refuses ? one.host : [],
+        ),
       );
       expect(new Set(hosts)).toEqual(new Set([host]));
     }
@@ -171,4 +173,16 @@ test('messages are named in slow motion and in Inspect, and not on a map that is
     false,
     false,
   ]);
+});
+
+test('free play names no message in slow motion, until the user stops the run', () => {
+  const isNamed = (playing: boolean): boolean => {
+    const crash: Intervention = { kind: 'crash', at: 3e6, host: 'bkc' };
+    const start = appAt('cp', { interventions: [crash] }, 3e6, { ...SLOW, playing });
+    return [...watch(start, 3.6e6, 10_000)].some(({ app, frame }) => {
+      const source = createFrameSource({ ...app, frame: () => frame }, en, undefined, true);
+      return source()!.dots.some(({ name }) => name);
+    });
+  };
+  expect([true, false].map(isNamed)).toEqual([false, true]);
 });

@@ -41,30 +41,11 @@ function* mapErrors(state: State, truth: Truth) {
   const frames = truth.simulation.replicas.map(
     ({ up, paused }) => ({ up, paused, role: 'member', term: 0, value: 0, stale: false }) as const,
   );
-  const { signs, sideLabels } = buildMapModel(en, state, frames, false);
+  const { sideLabels } = buildMapModel(en, state, frames, false);
   if (truth.sides.length > 1 && sideLabels.length < truth.sides.length) yield 'a side has no label';
   for (const { hosts, replicaCountText } of sideLabels)
     if (!replicaCountText.startsWith(`${truth.upAmong(hosts).length} of ${truth.hosts.length}`))
       yield 'a side’s label miscounts its working replicas';
-  for (const { host, statusLight, refusalText } of signs.filter((sign) =>
-    truth.up.includes(sign.host),
-  )) {
-    const own = truth.arrived.filter((one) => one.host === host);
-    if (statusLight === 'running' && !truth.canServe(host, false))
-      yield 'a board hides a lost quorum';
-    if (
-      statusLight === 'read-only' &&
-      !(truth.canServe(host, true) && none(own.filter((one) => !one.isRead)))
-    )
-      yield 'a board wrongly says that it only reads';
-    // Where only delays fail requests, a board goes by its latest three.
-    if (statusLight === 'refusing' && !none(truth.canServe(host, true) ? own.slice(-3) : own))
-      yield 'a board that answers is said not to';
-    const outcome = refusalText === en.map.timesOut ? 'unknown' : 'failed';
-    const isLossless = truth.ofKind('storm loss extra disk').length === 0;
-    if (refusalText && isLossless && own.length > 2 && !own.some((one) => one.outcome === outcome))
-      yield 'a board confuses refusals with timeouts';
-  }
 }
 
 function* verdictErrors({ scenario, summary, mode }: State) {

@@ -4,11 +4,11 @@ export const hiLatn: LegendMessages = {
   close: 'Legend band kijiye',
   relative: 'Ek rishtedaar',
   people: (p) =>
-    `${p.place} par ${p.people} log. Pichhli requests: ${p.answered} ka jawab mila, jinmein ${p.wrong} galat; ${p.unanswered} ka jawab nahi mila`,
+    `${p.place} par ${p.people} users. Pichhli requests: ${p.answered} ka jawab mila, jinmein ${p.wrong} galat; ${p.unanswered} ka jawab nahi mila`,
   assumedDelays: 'Delay ek taraf ke hain, aur maane hue hain',
   groups: {
     replicas: 'Replicas',
-    clients: 'Log',
+    clients: 'Users',
     network: 'Network',
     messages: 'Messages: kuch ko dheema karke dikhaya hai; slow motion mein sab dikhte hain',
   },
@@ -21,8 +21,7 @@ export const hiLatn: LegendMessages = {
     timeout: 'Election timeout: yeh ghatta hai, aur heartbeat isko phir bhar deta hai',
     ballot: 'Candidate ko mile votes; majority ke liye saare dots bharne chahiye',
     running: 'Chal raha hai; har replica ki ek batti',
-    refusing: 'Mana ya wait karega: quorum tak pahunch nahi hai',
-    'read-only': 'Sirf read: write ke liye quorum nahi hai',
+    refusing: 'Ek request mana ki, aur tab se koi jawab nahi diya',
     paused: 'Ruka hua',
     crashed: 'Crash ho gaya',
     queue: 'Queue: intezaar karti requests aur messages',

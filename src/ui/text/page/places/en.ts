@@ -1,14 +1,5 @@
 import { rupees, plural } from '../../format.ts';
 
-const LAMPS = {
-  running: '',
-  refusing: ', must refuse',
-  waiting: ', must wait',
-  'read-only': ', must refuse writes',
-  paused: ', paused',
-  crashed: ', down',
-};
-
 export const en = {
   app: {
     name: 'CAP Local',
@@ -170,7 +161,6 @@ export const en = {
     preVotes: 'pre-votes',
     ballot: (p: { place: string; text: string; have: number; need: number }) =>
       `${p.place} has ${p.have} of the ${p.need} ${p.text} that it needs`,
-    cannotConfirm: 'cannot confirm',
     term: (p: { term: number }) => `term ${p.term}`,
     leaderIn: (p: { term: number }) => `leader, term ${p.term}`,
     /**
@@ -202,37 +192,22 @@ export const en = {
     ofVotes: (p: { have: number; total: number }) => `${p.have} of ${p.total} votes`,
     gathered: (p: { replyCount: number; totalReplicas: number }) =>
       `${p.replyCount} of ${p.totalReplicas}`,
-    statements: {
-      none: '',
-      'can-decide': 'has a quorum',
-      'cannot-decide': 'must refuse',
-      'only-checks': 'reads only',
-      'answers-alone': 'answers alone',
-    },
-    mustWait: { full: 'must wait', brief: 'waits' },
+    down: 'down',
+    paused: 'paused',
+    refusing: 'refuses',
+    waiting: (p: { have: number; need: number }) => `waiting: ${p.have} of ${p.need}`,
     refuses: 'Refuses',
-    timesOut: 'Times out',
-    hides: (p: { value: string }) => `hides its old ${p.value}`,
-    paidHere: (p: { startBalance: number; paid: number }) =>
-      `${rupees(p.startBalance)} − ${rupees(p.paid)} paid here`,
     lost: (p: { lostWriteCount: number; isMoney: boolean }) =>
       `${plural(p.lostWriteCount, p.isMoney ? 'payment' : 'write')} lost`,
     lostBrief: (p: { lostWriteCount: number }) => `${p.lostWriteCount} lost`,
     noneLost: 'nothing lost',
-    statementsBrief: {
-      'can-decide': 'is serving',
-      'cannot-decide': 'refuses',
-      'only-checks': 'reads',
-      'answers-alone': 'is serving',
-    },
     sign: (p: {
       place: string;
       value: string;
       leaderBadgeText: string | undefined;
       stale: boolean;
-      statusLight: keyof typeof LAMPS;
     }) =>
-      `${p.place}: ${p.value}${p.leaderBadgeText ? `, ${p.leaderBadgeText}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.statusLight]}`,
+      `${p.place}: ${p.value}${p.leaderBadgeText ? `, ${p.leaderBadgeText}` : ''}${p.stale ? ', stale' : ''}`,
     legend: 'Legend',
     faults: 'Faults',
     showHeartbeats: 'Show heartbeats and terms',

@@ -2,15 +2,6 @@ import { rupees, plural } from '../../format.ts';
 import { en } from './en.ts';
 import type { PlaceMessages } from './en.ts';
 
-const LAMPS = {
-  running: '',
-  refusing: ', mana karega',
-  waiting: ', wait karega',
-  'read-only': ', write ke liye mana karega',
-  paused: ', ruka hua',
-  crashed: ', band',
-};
-
 export const hiLatn: PlaceMessages = {
   app: {
     name: 'CAP Local',
@@ -100,7 +91,6 @@ export const hiLatn: PlaceMessages = {
     votes: 'votes',
     preVotes: 'pre-votes',
     ballot: (p) => `${p.place} ko ${p.need} ${p.text} chahiye, ${p.have} mil chuke hain`,
-    cannotConfirm: 'confirm nahi kar sakta',
     term: (p) => `term ${p.term}`,
     leaderIn: (p) => `leader, term ${p.term}`,
     replication: {
@@ -122,29 +112,16 @@ export const hiLatn: PlaceMessages = {
     ofUp: (p) => `${p.total} mein se ${p.have} chalu`,
     ofVotes: (p) => `${p.total} mein se ${plural(p.have, 'vote')}`,
     gathered: (p) => `${p.totalReplicas} mein se ${p.replyCount}`,
-    statements: {
-      none: '',
-      'can-decide': 'quorum yahan hai',
-      'cannot-decide': 'mana karega',
-      'only-checks': 'sirf read karega',
-      'answers-alone': 'khud jawab dega',
-    },
-    mustWait: { full: 'wait karega', brief: 'wait karega' },
+    down: 'band',
+    paused: 'ruka hua',
+    refusing: 'mana kiya',
+    waiting: (p) => `wait: ${p.need} mein se ${p.have}`,
     refuses: 'Abhi mana',
-    timesOut: 'Timeout',
-    hides: (p) => `purana ${p.value} nahi batata`,
-    paidHere: (p) => `${rupees(p.startBalance)} − ${rupees(p.paid)} kharch`,
     lost: (p) => `${plural(p.lostWriteCount, p.isMoney ? 'payment' : 'write')} gayab`,
     lostBrief: (p) => `${p.lostWriteCount} gayab`,
     noneLost: 'kuch nahi khoya',
-    statementsBrief: {
-      'can-decide': 'jawab dega',
-      'cannot-decide': 'mana karega',
-      'only-checks': 'sirf read',
-      'answers-alone': 'khud jawab',
-    },
     sign: (p) =>
-      `${p.place}: ${p.value}${p.leaderBadgeText ? `, ${p.leaderBadgeText}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.statusLight]}`,
+      `${p.place}: ${p.value}${p.leaderBadgeText ? `, ${p.leaderBadgeText}` : ''}${p.stale ? ', stale' : ''}`,
     legend: 'Legend',
     faults: 'Faults',
     showHeartbeats: 'Heartbeats aur terms dikhaiye',

@@ -1,15 +1,6 @@
 import { count, rupees } from '../../format.ts';
 import type { PlaceMessages } from './en.ts';
 
-const LAMPS = {
-  running: '',
-  refusing: ', मना करेगा',
-  waiting: ', इंतज़ार करेगा',
-  'read-only': ', write के लिए मना करेगा',
-  paused: ', रुका हुआ',
-  crashed: ', बंद',
-};
-
 export const hi: PlaceMessages = {
   app: {
     name: 'CAP Local',
@@ -171,7 +162,6 @@ export const hi: PlaceMessages = {
     votes: 'वोट',
     preVotes: 'प्री-वोट',
     ballot: (p) => `${p.place} को ${p.need} ${p.text} चाहिए, ${p.have} मिल चुके हैं`,
-    cannotConfirm: 'कन्फ़र्म नहीं कर सकता',
     term: (p) => `term ${p.term}`,
     leaderIn: (p) => `leader, term ${p.term}`,
     replication: {
@@ -193,29 +183,16 @@ export const hi: PlaceMessages = {
     ofUp: (p) => `${p.total} में से ${p.have} चालू`,
     ofVotes: (p) => `${p.total} में से ${p.have} वोट`,
     gathered: (p) => `${p.totalReplicas} में से ${p.replyCount}`,
-    statements: {
-      none: '',
-      'can-decide': 'quorum यहाँ है',
-      'cannot-decide': 'मना करेगा',
-      'only-checks': 'सिर्फ़ read करेगा',
-      'answers-alone': 'ख़ुद जवाब देगा',
-    },
-    mustWait: { full: 'इंतज़ार करेगा', brief: 'इंतज़ार में' },
+    down: 'बंद',
+    paused: 'रुका हुआ',
+    refusing: 'मना किया',
+    waiting: (p) => `इंतज़ार: ${p.need} में से ${p.have}`,
     refuses: 'अभी मना',
-    timesOut: 'टाइम-आउट',
-    hides: (p) => `पुराना ${p.value} नहीं बताता`,
-    paidHere: (p) => `${rupees(p.startBalance)} − ${rupees(p.paid)} यहाँ ख़र्च`,
     lost: (p) => `${p.lostWriteCount} ${p.isMoney ? 'पेमेंट' : 'write'} ग़ायब`,
     lostBrief: (p) => `${p.lostWriteCount} ग़ायब`,
     noneLost: 'कुछ नहीं खोया',
-    statementsBrief: {
-      'can-decide': 'जवाब देगा',
-      'cannot-decide': 'मना करेगा',
-      'only-checks': 'सिर्फ़ read',
-      'answers-alone': 'ख़ुद जवाब',
-    },
     sign: (p) =>
-      `${p.place}: ${p.value}${p.leaderBadgeText ? `, ${p.leaderBadgeText}` : ''}${p.stale ? ', stale' : ''}${LAMPS[p.statusLight]}`,
+      `${p.place}: ${p.value}${p.leaderBadgeText ? `, ${p.leaderBadgeText}` : ''}${p.stale ? ', stale' : ''}`,
     legend: 'निशान',
     faults: 'ख़राबियाँ',
     showHeartbeats: 'Heartbeat और term दिखाइए',
