@@ -3,6 +3,7 @@
  * phone's pay button does.
  */
 
+import { TRAFFIC_CROWDS } from '../../engine/internal.ts';
 import type { Scenario } from '../../engine/internal.ts';
 import { WRITE_KIND_BY_VALUE_KIND, displayedDataOf } from '../../app/run/focus.ts';
 import type { StoredValueKind } from '../../app/run/focus.ts';
@@ -109,6 +110,12 @@ export const isReadOnlyClient = ({ store }: Pick<App, 'store'>, client: string):
   WRITE_KIND_BY_VALUE_KIND[displayedDataOf(store.getState().scenario).valueKind] === null ||
   store.getState().scenario.clients.find(({ id }) => id === client)?.onlyReads === true;
 
+/** True in free play, and in a task or a demo that was made there and so has its ₹1,000. */
+const hasPlaygroundAmounts = (state: State): boolean =>
+  currentPlayground(state) !== null ||
+  (isPlayground(state.run) &&
+    state.scenario.services['main']?.initial['wallet'] === TRAFFIC_CROWDS.relatives.balance);
+
 /** Returns the amount on a client's pay button. */
 export function offeredAmount(
   { store }: Pick<App, 'store'>,
@@ -120,7 +127,7 @@ export function offeredAmount(
   // The selectable amounts depend on the kind of value, such as rupees or seats, which may have
   // changed since the user chose. Ignore a chosen amount that is no longer selectable.
   const chosen = all.find((amount) => amount === screen.amountByClient[client]);
-  const usual = currentPlayground(store.getState()) ? PLAYGROUND_AMOUNTS[index] : undefined;
+  const usual = hasPlaygroundAmounts(store.getState()) ? PLAYGROUND_AMOUNTS[index] : undefined;
   return chosen ?? usual ?? all[(DEFAULT_AMOUNT_INDEXES[index] ?? 1) % all.length]!;
 }
 

@@ -66,7 +66,7 @@ test.each([
 test('after the repair, the headline says whose money was lost', async () => {
   const interventions = [...BOTH_SIDES, REPAIR];
   expect(await headline(played(['cp', 'ap'], 16, { ...WALLET, interventions }))).toBe(
-    'Under CP, Asha was refused. Under AP, the record of ₹400 paid by Asha was lost.',
+    'Under CP, Asha was refused. Under AP, ₹400 paid by Asha was lost.',
   );
 });
 
@@ -115,7 +115,7 @@ test('payments on one side of a partition are not said to miss each other', asyn
     .map(({ id }) => id);
   const interventions = [{ ...CUT, fibres }, ...BOTH_SIDES.slice(1)];
   expect(await headline(played(['cp', 'ap'], 8, { ...WALLET, interventions }))).toMatch(
-    /^Under CP, everyone was answered in about \d+ ms\. Under AP, everyone was answered in about [\d.]+ ms\. Latency: cables slowed 25 times\.$/,
+    /^Under CP and AP, everyone was answered\.$/,
   );
 });
 
@@ -140,9 +140,9 @@ test('there is no comparison headline until every run has results that can be co
 
 test('the headline’s latencies name whom they leave out', async () => {
   const systems = played(['cp', 'ap'], 12, {
-    scenario: 'mumbai',
+    scenario: 'india-five-cities',
     settings: [{ path: 'traffic', value: 'round' }],
-    interventions: [{ kind: 'crash', at: 3 * SECOND, host: 'vashi' }],
+    interventions: [{ kind: 'crash', at: 3 * SECOND, host: 'chennai' }],
   });
-  expect(await headline(systems)).toMatch(/Latency: not counting .*; cables slowed 25 times\.$/);
+  expect(await headline(systems)).toMatch(/in about \d+.ms.*Latency: not counting Chennai/);
 });

@@ -104,7 +104,7 @@ test('a press on a moving message pauses the run, and a duplicated payment is ap
   harness.settle();
   expect(harness.state().run.interventions.at(-1)).toMatchObject({ action: 'double' });
   goOn(harness);
-  expect(harness.state().summary.phones[0]).toMatchObject({ balance: 200 });
+  expect(harness.state().summary.phones[0]).toMatchObject({ balance: 600 });
 });
 
 test('a held message is listed under “Active faults” and can be released there', async () => {

@@ -11,7 +11,7 @@ import { chosenSettings } from '../../app/chosen-settings.ts';
 
 const lines = (panel: HTMLElement): string[] => textsOf(within(panel).queryAllByRole('listitem'));
 
-/** Partitions South Mumbai, has clients Asha and Ravi request payments of ₹400 and ₹300, then pauses. */
+/** Partitions South Mumbai, has clients Asha and Ravi request payments of ₹100 and ₹300, then pauses. */
 function crisis(ui: RenderedApp): void {
   ui.settle();
   press('1');

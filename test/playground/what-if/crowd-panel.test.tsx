@@ -33,12 +33,12 @@ it('the background traffic control shows the chosen level at once, before the ru
   const ui = await renderApp({ free: true, traffic: true });
   openBarMenu();
   const levels = screen.getByRole('combobox', { name: 'Traffic' });
-  expect(levels).toHaveDisplayValue('Light');
-  for (const [name, size] of [
-    ['Heavy', 200],
-    ['Off', 0],
+  expect(levels).toHaveDisplayValue('Relatives check');
+  for (const [level, name, size] of [
+    ['heavy', 'A crowd pays', 200],
+    ['off', 'Nobody else', 0],
   ] as const) {
-    change(levels, name.toLowerCase());
+    change(levels, level);
     expect(levels).toHaveDisplayValue(name);
     ui.until(({ scenario }) => scenario.crowd?.size === size);
   }

@@ -108,6 +108,7 @@ describe('in the playground', () => {
     await ui.eventually(() => screen.getByRole('region', { name: 'Availability' }));
     act(() => {
       ui.actions.setTraffic('light');
+      ui.actions.dismissNotice();
       ui.actions.play(true);
     });
     ui.settleAfter(({ summary }) => summary.time > 4_000_000);

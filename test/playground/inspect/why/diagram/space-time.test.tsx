@@ -53,11 +53,11 @@ describe('the space-time diagram', () => {
     const { sentences } = await afterPayment();
     const told = sentences().filter((one) => /Asha|^BKC: /.test(one));
     expect(told).toEqual([
-      'BKC: holds ₹600',
-      'Asha asks: pay ₹400.',
+      'BKC: holds ₹1,000',
+      'Asha asks: pay ₹100.',
       'Asha to Nariman Pt: write. It arrives.',
-      'BKC: stores ₹200, without applying it',
-      'BKC: holds ₹200',
+      'BKC: stores ₹900, without applying it',
+      'BKC: holds ₹900',
       'Nariman Pt to Asha: reply. It arrives.',
       'Asha gets: Paid.',
     ]);
@@ -72,10 +72,10 @@ describe('the space-time diagram', () => {
     );
     const links = within(within(panel).getAllByRole('list')[0]!).getAllByRole('listitem');
     expect(links.map((link) => link.textContent?.replace(/ ?\d+\.\d{3}\ss:? ?/, ''))).toEqual([
-      'somebody pressed a button on Asha’s phone. That is Asha’s payment of ₹400.',
-      'Asha to Nariman PointThe request for Asha’s payment of ₹400',
-      'Nariman Point to BKCThe request for Asha’s payment of ₹400',
-      'BKC to WorliReplication of Asha’s payment of ₹400',
+      'somebody pressed a button on Asha’s phone. That is Asha’s payment of ₹100.',
+      'Asha to Nariman PointThe request for Asha’s payment of ₹100',
+      'Nariman Point to BKCThe request for Asha’s payment of ₹100',
+      'BKC to WorliReplication of Asha’s payment of ₹100',
     ]);
     // The reply is folded or not, and can be selected either way.
     press(/^Worli to BKC \d/);
@@ -87,10 +87,10 @@ describe('the space-time diagram', () => {
     const { run, playhead, summary } = ui.state();
     key('ArrowRight', picture());
     ui.settle();
-    expect(panel).toHaveTextContent('Asha’s payment of ₹400: Paid, ₹200 left.');
+    expect(panel).toHaveTextContent('Asha’s payment of ₹100: Paid, ₹900 left.');
     key('ArrowRight', picture());
     ui.settle();
-    expect(panel).toHaveTextContent('Asha asks Nariman Point for Asha’s payment of ₹400.');
+    expect(panel).toHaveTextContent('Asha asks Nariman Point for Asha’s payment of ₹100.');
     expect(ui.state().playhead).toBe(playhead);
     press('Go to this moment');
     expect(ui.state()).toMatchObject({ run, playhead: summary.operations[0]!.invokedAt });
@@ -123,6 +123,6 @@ describe('the space-time diagram', () => {
       within(screen.getByRole('region', { name: /^Asha’s phone/ })).getByRole('status'),
     );
     const told = (await shown(ui)).sentences();
-    expect(told.filter((one) => one.includes(' asks: '))).toEqual(['Asha asks: pay ₹400.']);
+    expect(told.filter((one) => one.includes(' asks: '))).toEqual(['Asha asks: pay ₹100.']);
   });
 });
