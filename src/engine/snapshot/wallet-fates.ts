@@ -23,18 +23,34 @@ interface WalletTraces {
   readonly values: readonly Value[];
 }
 
-/** The losses of the user's own writes, for each list of lost writes. A run reuses its list until it changes. */
-const manualLosses = new WeakMap<readonly LostWrite[], ReadonlyMap<OperationId, LostWrite>>();
+/** The losses of the user's own writes among the first `read` lost writes, the last of which is `last`. */
+interface ManualLosses {
+  readonly byWrite: Map<OperationId, LostWrite>;
+  read: number;
+  last: LostWrite | undefined;
+}
 
-function manualLossesOf({ requests }: Simulation): ReadonlyMap<OperationId, LostWrite> {
-  const { lostWrites, history } = requests;
-  let losses = manualLosses.get(lostWrites);
-  if (!losses) {
-    const own = lostWrites.filter(({ version }) => history.isManual(version));
-    losses = new Map(own.map((loss) => [loss.version, loss]));
-    manualLosses.set(lostWrites, losses);
+const manualLosses = new WeakMap<WalletAccount, ManualLosses>();
+
+/**
+ * Returns the losses of the user's own writes. The run's list of lost writes mostly grows at its
+ * end, so only its new items are read. It is read afresh if a loss has been retracted, or if it
+ * ends with rollbacks, which can change at any time.
+ */
+function manualLossesOf(
+  { requests: { lostWrites, history } }: Simulation,
+  account: WalletAccount,
+): ReadonlyMap<OperationId, LostWrite> {
+  let losses = manualLosses.get(account);
+  if (!losses || lostWrites[losses.read - 1] !== losses.last || losses.last?.cause === 'rollback') {
+    losses = { byWrite: new Map(), read: 0, last: undefined };
+    manualLosses.set(account, losses);
   }
-  return losses;
+  for (const loss of lostWrites.slice(losses.read))
+    if (history.isManual(loss.version)) losses.byWrite.set(loss.version, loss);
+  losses.read = lostWrites.length;
+  losses.last = lostWrites.at(-1);
+  return losses.byWrite;
 }
 
 function tracesInMessage(simulation: Simulation, message: Flight): WriteTraces {
@@ -57,6 +73,7 @@ export class PaymentFates {
   private readonly service: number;
   private readonly key: Key;
   private readonly account: WalletAccount;
+  private readonly losses: ReadonlyMap<OperationId, LostWrite>;
   /** The traces are collected only if a fate depends on them, which is seldom. */
   private cachedTraces: WalletTraces | null | undefined;
 
@@ -65,6 +82,7 @@ export class PaymentFates {
     this.service = Object.keys(simulation.scenario.services).indexOf(service);
     this.key = key;
     this.account = account;
+    this.losses = manualLossesOf(simulation, account);
   }
 
   /** Returns a payment's fate. Losses are looked up only for the user's payments. */
@@ -80,13 +98,13 @@ export class PaymentFates {
 
   /** Returns the write that replaced a lost payment, if the count of lost writes names one. */
   replacementOf({ id }: OperationRecord): OperationRecord | undefined {
-    const loss = manualLossesOf(this.simulation).get(id);
+    const loss = this.losses.get(id);
     return loss && this.simulation.operation(loss.replacedBy);
   }
 
   private isErased({ id, outcome }: OperationRecord): boolean {
     const { ledger, contents } = this.account;
-    const loss = manualLossesOf(this.simulation).get(id);
+    const loss = this.losses.get(id);
     if (loss) return !this.mayReturn(loss);
     // The count of lost writes covers only the confirmed payments to a plain wallet. While a client
     // waits, its payment may yet be confirmed, so leave that payment to the count too.

@@ -1,10 +1,11 @@
 // @everyday
 import { describe, expect, test } from 'vitest';
 import { countOutcomes, judgedRequestOf } from '../../../src/engine/analysis/outcomes.ts';
-import type { Intervention, Setting } from '../../../src/engine/scenario/types.ts';
+import type { Intervention, Run, Setting } from '../../../src/engine/scenario/types.ts';
 import type { Simulation } from '../../../src/engine/simulation/simulation.ts';
 import { countPeople } from '../../../src/engine/snapshot/counts.ts';
 import type { Snapshot } from '../../../src/engine/snapshot/types.ts';
+import { simulated, simulationOf } from '../runs.ts';
 import {
   KEEP_BOTH,
   RELATIVES,
@@ -211,4 +212,66 @@ test('a read of the true balance is not blamed after the checker has started afr
   expect(simulation.measures().violations.map(({ blame }) => blame)).toEqual(
     [judged[1]!, judged[3]!].map(({ record }) => record!.id),
   );
+});
+
+/** Returns the fates that a payment goes through, as seen every 20 ms. */
+function fatesOverTime(run: Partial<Run>, amount: number, until: number): string[] {
+  const simulation = simulationOf(run);
+  const fates: string[] = [];
+  for (let at = 1; at < until; at += 0.02) {
+    const { payments } = snapshotAt(simulation, at).wallet!;
+    const fate = payments.find((payment) => payment.amount === amount)?.fate;
+    if (fate && fate !== fates.at(-1)) fates.push(fate);
+  }
+  return fates;
+}
+
+const slow = (at: number, path: string, delay: number): Intervention => ({
+  kind: 'set',
+  at: seconds(at),
+  path,
+  value: seconds(delay),
+});
+
+test('a confirmation that comes after the client has left does not revive an overwritten payment', () => {
+  const interventions = [
+    slow(1, 'hosts.nariman-point.disk', 3),
+    pay(2, 'asha', 100),
+    pay(2.01, 'ravi', 300),
+  ];
+  const fates = fatesOverTime({ mode: 'ap', interventions }, 100, 12);
+  expect(fates.at(-1)).toBe('failed');
+  expect(fates).not.toContain('lost');
+});
+
+test('a payment is not shown as lost while an abandoned payment can still bring it back', () => {
+  // Meera abandons each payment by making the next, so the count of lost writes does not wait for it.
+  const interventions = [
+    pay(1.548, 'kabir', 4),
+    pay(5.246, 'meera', 64),
+    pay(5.358, 'kabir', 1),
+    pay(5.903, 'meera', 1024),
+    pay(5.996, 'meera', 512),
+    slow(6.023, 'hosts.delhi-2.disk', 1),
+    pay(6.076, 'meera', 256),
+    pay(6.1, 'lata', 16),
+    pay(6.147, 'meera', 8),
+    pay(6.164, 'meera', 2),
+    pay(6.212, 'kabir', 128),
+    pay(6.233, 'meera', 32),
+  ];
+  const settings = [RELATIVES, { path: 'services.main.initial.wallet', value: 20_000 }];
+  const run = {
+    scenario: 'india',
+    mode: 'tunable',
+    seed: 982_137,
+    settings,
+    interventions,
+  } as const;
+  expect(fatesOverTime(run, 16, 9).join()).not.toContain('lost,paid');
+  // The count of lost writes does report the loss, and then retracts it.
+  const { measurer, lostWrites, history } = simulated(run, seconds(9)).requests;
+  const isLatas = ({ version }: { version: number }) => history.operation(version)!.client === 3;
+  expect(measurer.foundLostWrites.items.some(isLatas)).toBe(true);
+  expect(lostWrites.some(isLatas)).toBe(false);
 });

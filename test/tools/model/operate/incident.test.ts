@@ -1,4 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { judgedRequestOf } from '../../../../src/engine/analysis/outcomes.ts';
+import type { OperationRecord } from '../../../../src/engine/history/history.ts';
+import { isAnomaly } from '../../../../src/engine/measure/outcomes/judge.ts';
 import {
   INJECTABLE_BUGS,
   countOutcomes,
@@ -198,16 +201,10 @@ describe.each(['cp', 'ap', 'tunable'] as const)(
 
     test('the report’s counts per cause add up to the number of failed or inconsistent requests', () => {
       const simulation = simulated(run, UNTIL);
-      const { violations, lostWrites, marks } = simulation.measures();
-      const wrong = new Set([
-        ...simulation.history.filter((one) => one.outcome && !isAnswered(one)).map(({ id }) => id),
-        ...simulation.history.filter((_, position) => marks[position]! & 8).map(({ id }) => id),
-        ...violations.map(({ blame }) => blame),
-        ...lostWrites.map(({ version }) => version),
-        ...simulation.history
-          .map(({ id }) => id)
-          .filter((id) => simulation.requests.measurer.lackedBy(id)?.surviving),
-      ]);
+      const isWrong = (request: OperationRecord): boolean =>
+        (request.outcome !== null && !isAnswered(request)) ||
+        isAnomaly(judgedRequestOf(simulation, request).outcome);
+      const wrong = new Set(simulation.history.filter(isWrong).map(({ id }) => id));
       expect(wrong.size).toBeGreaterThan(10);
       expect(Object.values(incident.countsByClass).reduce((a, b) => a + b)).toBe(wrong.size);
       const sorted = (ids: Iterable<number>): number[] => [...ids].sort((a, b) => a - b);
