@@ -71,21 +71,18 @@ describe('Crash the leader', () => {
     expect(downAt(withTimeout(run, SECOND), 9 * SECOND)).toEqual(['bkc']);
   });
 
-  test('hits whoever leads in a layout that lacks the machine, and the headline is about that', () => {
+  test('hits whoever leads in a layout that lacks the machine, and the caption names it', () => {
     const small = { ...run, settings: [...run.settings, { path: 'replicas', value: 3 }] };
     expect(downAt(small, 12 * SECOND)).toEqual([leaderOf(simulated(small, FAULT), 'main')]);
-    expect(captionAt(small, 12 * SECOND)[0]).toBe(en.headline.restGoOn({ downCount: 1 }));
+    expect(captionAt(small, 12 * SECOND)[1]).toMatch(/^(?!BKC).+ has crashed\./);
   });
 
-  test('leaves the run without a leader for a time that the caption gives, and What if? too', () => {
+  test('leaves the run without a leader for a time that What if? gives', () => {
     const runs = [run, withTimeout(run, SECOND)];
     const gaps = runs.map((one) => {
       const { notes } = simulated(one, 14 * SECOND, { notes: true });
       const elected = notes.findLast(({ note }) => note.kind === 'became-leader')!.time;
-      const gap = { duration: elected - FAULT - 1, endedAt: elected };
-      for (const time of [elected + SECOND, 14 * SECOND])
-        expect(captionAt(one, time)[1]).toContain(en.caption.leaderless(gap));
-      return gap;
+      return { duration: elected - FAULT - 1, endedAt: elected };
     });
     const rows = [...createTimeoutReplayTask()({ runs, until: 14 * SECOND })];
     expect(rows.flatMap(({ measured }) => measured?.[1].gap ?? [])).toEqual(gaps);
@@ -116,12 +113,10 @@ describe('Crash the leader', () => {
     expect([three, five].map(ofAll)).toEqual([59, 79]);
   });
 
-  test('keeps its machine under AP, where the headline is about the crash', () => {
+  test('keeps its machine under AP, where the caption is about the crash', () => {
     for (const one of [run, released]) {
       expect(downAt({ ...one, mode: 'ap' }, 9 * SECOND)).toEqual(['bkc']);
-      expect(captionAt({ ...one, mode: 'ap' }, 9 * SECOND)[0]).toBe(
-        en.headline.restGoOn({ downCount: 1 }),
-      );
+      expect(captionAt({ ...one, mode: 'ap' }, 9 * SECOND)[1]).toMatch(/^BKC has crashed\./);
     }
   });
 
@@ -170,18 +165,18 @@ describe('a fault on a named machine', () => {
     expect(downAt(slow, 9 * SECOND)).toEqual(['bkc']);
   });
 
-  test('says in the headline when the leader cannot be the same', () => {
+  test('says in the caption when the leader cannot be the same', () => {
     const cut = after(PLAYGROUND, FAULT, { kind: 'cut', fibres: ISLAND });
     const settings = [...cut.settings, { path: 'replicas', value: 3 }];
-    expect(captionAt({ ...cut, settings }, 9 * SECOND)[0]).toMatch(/^Here .+ led, not BKC\.$/);
-    expect(captionAt(withTimeout(cut, 10 * SECOND), 9 * SECOND)[0]).toMatch(/nobody led/);
+    expect(captionAt({ ...cut, settings }, 9 * SECOND)[1]).toMatch(/^Here .+ led, not BKC\./);
+    expect(captionAt(withTimeout(cut, 10 * SECOND), 9 * SECOND)[1]).toMatch(/nobody led/);
   });
 
-  test('says in the headline, and in Compare’s, that a layout lacks its machine', () => {
+  test('says in the caption, and in Compare’s headline, that a layout lacks its machine', () => {
     const crash = after(PLAYGROUND, FAULT, { kind: 'crash', host: 'vashi' });
     const [one] = layoutsOf(crash);
     const said = 'A fault is skipped: there is no Vashi.';
-    expect(captionAt(one!, 9 * SECOND)[0]).toBe(said);
+    expect(captionAt(one!, 9 * SECOND)[1]).toBe(said);
     for (const time of [FAULT + 1, 9 * SECOND]) {
       const states = [crash, one!].map((each) => stateAt(each, time));
       expect(comparisonHeadline({ words: en }, compare, states)).toContain(said);

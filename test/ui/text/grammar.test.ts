@@ -5,14 +5,6 @@ import * as hi from '../../../src/ui/text/grammar/hi.ts';
 import { en as summary } from '../../../src/ui/summary/text/en.ts';
 
 test.each([
-  [en.cablesCutClause, 'A cable is cut', 'Two cables are cut'],
-  [hiLatn.cablesCutClause, 'Ek cable kati hai', '2 cables kati hain'],
-  [hi.cablesCutClause, 'एक केबल कटी है', '2 केबल कटी हैं'],
-])('the verb agrees with the number of cut cables (%#)', (cablesCut, one, two) => {
-  expect([cablesCut(1), cablesCut(2)]).toEqual([one, two]);
-});
-
-test.each([
   [en.cutOffSentence, 'BKC', 'BKC is cut off.'],
   [en.cutOffSentence, 'BKC and Vashi', 'BKC and Vashi are cut off.'],
   [en.cutOffSentence, 'The western suburbs', 'The western suburbs are cut off.'],

@@ -28,7 +28,7 @@ export const hiLatn: DashboardMessages = {
   },
   consistency: {
     term: 'Consistency',
-    gloss: { people: 'jawab sahi the', requests: 'jawab sahi the' },
+    gloss: { people: 'jawab sahi mile', requests: 'jawab sahi mile' },
     notAnswered: 'Jaanchne ko jawab nahi',
     oneStale: (p) => `${p.time} par ek jawab stale tha`,
     oneWrong: (p) => `${p.time} par ek jawab galat tha`,
@@ -95,7 +95,7 @@ export const hiLatn: DashboardMessages = {
     label: 'Asli balance',
     opening: 'shuru mein',
     result: 'asli balance',
-    strangers: 'anjaan log',
+    strangers: 'ajnabi',
     either: (p) => `${p.first}, ya ${p.second}`,
     between: (p) => `${p.first} se ${p.second}`,
     fates: {

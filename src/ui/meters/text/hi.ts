@@ -94,7 +94,7 @@ export const hi: DashboardMessages = {
     label: 'असली बैलेंस',
     opening: 'शुरू में',
     result: 'असली बैलेंस',
-    strangers: 'अनजान लोग',
+    strangers: 'अजनबी',
     either: (p) => `${p.first}, या ${p.second}`,
     between: (p) => `${p.first} से ${p.second}`,
     fates: {

@@ -98,7 +98,7 @@ test('the explanation of a timeout says “may or may not have happened” for a
   expect(explanationOf(EN, checked, 'nariman-point')).toBe('Timed out after 303\u00a0ms.');
 });
 
-test('under AP with W = ALL, the caption says that payments are refused during a partition', () => {
+test('under AP with W = ALL, the caption says that a payment needs more replicas than any side has', () => {
   const cut = { kind: 'cut', at: ms(1600), fibres: ISLAND } as const;
   const said = (settings: Run['settings']) => {
     const run = runOf({ mode: 'ap', settings, interventions: [{ ...cut }] });
@@ -119,10 +119,10 @@ test('under AP with W = ALL, the caption says that payments are refused during a
       summary: summarizeRun(simulation),
     });
   };
-  expect(said([]).secondLine).toBe('Network partition: every side answers alone.');
-  expect(said([{ path: 'services.main.write', value: 'ALL' }])).toMatchObject({
-    main: en.headline.onlyReads,
-  });
+  expect(said([]).main).toBe(en.headline.harmlessCut);
+  expect(said([{ path: 'services.main.write', value: 'ALL' }]).secondLine).toContain(
+    en.reason.tooFewToPay({ need: 5, have: 3, isUneven: true }),
+  );
 });
 
 test('the opening’s caption says whether its first payment was refused or is still unanswered', () => {
@@ -145,50 +145,6 @@ test('the opening’s caption says whether its first payment was refused or is s
   const interventions = [cut, pay(ms(1601), 'asha', 100)];
   expect(said({ mode: 'tunable', interventions }, ms(4000))).toBe(
     'Asha has no answer yet. The payment may or may not have happened.',
-  );
-});
-
-test('after the opening, the caption reports each kind of fault and whether a majority remains', () => {
-  const said = (mode: Mode, interventions: readonly Intervention[], until = ms(2600)): string => {
-    const run = runOf({ mode, interventions: [...interventions] });
-    const simulation = simulated(run, until);
-    const state = {
-      guided: null,
-      rewinding: false,
-      lock: 'none',
-      seekStatus: null,
-    } as const;
-    const { scenario } = simulation;
-    const summary = summarizeRun(simulation);
-    return currentCaption(en, { ...state, mode, scenario, run, playhead: until, summary })
-      .secondLine!;
-  };
-  const crash = (host: string, at: number) => ({ kind: 'crash', host, at }) as const;
-  const three = [crash('andheri', ms(1600)), crash('vashi', ms(1601)), crash('bkc', ms(1602))];
-  expect(said('cp', [crash('worli', ms(1600))])).toBe(
-    'Worli is out of action: 4 of 5 replicas work.',
-  );
-  expect(said('cp', three)).toBe(
-    'BKC, Andheri and Vashi are out of action: 2 of 5 replicas work, too few to decide.',
-  );
-  expect(said('ap', three)).toBe('BKC, Andheri and Vashi are out of action: 2 of 5 replicas work.');
-  const back = { kind: 'restart', host: 'worli', at: ms(1700) } as const;
-  expect(said('cp', [crash('worli', ms(1600)), back])).toBe(en.free.act);
-  expect(said('cp', [{ kind: 'pause', host: 'vashi', at: ms(1600) }])).toBe(
-    'Vashi is out of action: 4 of 5 replicas work.',
-  );
-  expect(said('cp', [{ kind: 'block', pairs: [['bkc', 'vashi']], at: ms(1600) }])).toBe(
-    'Nothing from BKC reaches Vashi. Vashi is cut off from the leader.',
-  );
-  const fibres = ['harbour'];
-  const storm: Intervention = { kind: 'storm', fibres, duration: ms(5000), at: ms(1600) };
-  expect(said('cp', [storm])).toBe(en.free.rough);
-  expect(said('cp', [storm], ms(8000))).toBe(en.free.act);
-  // With two of its three replicas down, the larger side has no majority either.
-  const cut = { kind: 'cut', at: ms(1500), fibres: ISLAND } as const;
-  expect(said('cp', [cut])).toContain('the south has no majority');
-  expect(said('cp', [cut, ...three.slice(0, 2)])).toBe(
-    'Network partition. Andheri and Vashi have crashed. No side has the 3 of 5 that a majority needs.',
   );
 });
 

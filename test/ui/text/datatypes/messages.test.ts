@@ -26,7 +26,7 @@ const OF_MONEY =
 
 /** The parts of the map, caption and phones that only runs of plain wallets show; wording/run-caption.test.ts holds the caption to that. */
 const OF_WALLETS =
-  /^page\.(?:headline\.|miss\.noStop|unanswered\.|phone\.stepByStep|quorumSides\.|caption\.(?:contended|otherWallets|paidFromStale|overspent|lastWriteWins))|\.consistency\.(?:shouldBe|overspent|tooHigh|tooLow|erased\.payments)$|\.byKind\.payments$|\.latency\.toPay$|^lanes\.payments\./;
+  /^page\.(?:headline\.|miss\.noStop|reason\.(?:tooFewToPay|\w*[sS]ideMisses|notReached|lacksLost|sameBalance|replaced|keptAll|inDoubt|paidUnanswered|invitePayment)|phone\.(?:stepByStep|receipt\.))|\.(?:sum|modeRow)\.|\.verdict\.paymentWouldFail$|\.consistency\.erased\.payments$|\.byKind\.payments$|\.latency\.toPay$|^lanes\.payments\./;
 
 const ACTOR = {
   clientName: 'Asha',
@@ -63,6 +63,7 @@ const BY_NAME: Readonly<Record<string, unknown>> = {
     ].map((name) => [name, ACTOR]),
   ),
   operationKind: 'write',
+  statusLight: 'crashed',
   isMoney: false,
   groups: [{ places: ['Worli'], replicaCount: 2, totalReplicas: 5 }],
   sideName: 'Worli',
