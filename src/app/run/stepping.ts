@@ -21,7 +21,8 @@ export function playStyleOf(state: State): PlayStyle | undefined {
  * Returns the simulated time of the next stop (pause) in the payment that the user is stepping
  * through. Returns null if that time is not known yet, and Infinity if playback should not pause.
  *
- * Also turns stepping off once the last stop has passed and the payment's outcome is known.
+ * Also turns stepping off once the last stop has passed, unless the client was never told the
+ * result. The panel then stays open, to explain what became of the payment.
  */
 export function nextPaymentStop(store: StoreApi<State>, { payment }: Lookahead): Micros | null {
   const { steppedPaymentAt, summary, run } = store.getState();
@@ -32,9 +33,8 @@ export function nextPaymentStop(store: StoreApi<State>, { payment }: Lookahead):
     const last = run.interventions.at(-1);
     const playsOn = last?.kind === 'crash' && last.losesMessages === true;
     if (payment.nextStop !== Infinity && !playsOn) return payment.nextStop;
-    const isKnown =
-      summary.payment?.operation.outcome && summary.unansweredPayment?.effect.result !== 'open';
-    if (!isKnown) return Infinity;
+    const outcome = summary.payment?.operation.outcome;
+    if (!outcome || outcome === 'unknown') return Infinity;
   }
   store.setState({ steppedPaymentAt: null });
   return Infinity;

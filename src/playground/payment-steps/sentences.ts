@@ -7,7 +7,8 @@ import type { State } from '../../app/state/state.ts';
 import { PAYMENT_TRIGGER_POINTS } from '../../engine/internal.ts';
 import type { PaymentTriggerPoint } from '../../engine/internal.ts';
 import type { Messages } from '../../ui/text/en.ts';
-import { personName } from '../../ui/text/names.ts';
+import { personName, placeName } from '../../ui/text/names.ts';
+import { hostsAsSubject } from '../../ui/wording/caption-facts.ts';
 import { requestedAmountOf } from '../../ui/wording/phone-text.ts';
 import { hasVoterMajority } from '../../worker/shared/groups.ts';
 import type { PaymentProgress } from '../../worker/shared/payment.ts';
@@ -23,6 +24,30 @@ export interface PaymentStepsView {
    * the payment may still reach follow.
    */
   readonly stops: readonly { readonly label: string; readonly isReached: boolean }[];
+}
+
+/** Says what became of a payment that got no answer, and why. Returns null if that is not known. */
+function unansweredSentences(
+  words: Messages,
+  { unanswered: text }: PaymentStepsText,
+  state: PaymentStepsState,
+  payment: { readonly clientName: string; readonly amount: number },
+): [headline: string, line: string] | null {
+  const { unansweredPayment, payment: shown, snapshot } = state.summary;
+  if (!unansweredPayment || unansweredPayment.operation.id !== shown?.operation.id) return null;
+  const { operation, effect } = unansweredPayment;
+  const host = 'host' in effect ? placeName(words, effect.host) : '';
+  const hosts = { host, ...hostsAsSubject(words, 'hosts' in effect ? effect.hosts : []) };
+  const isInLog = effect.why === 'held' && isConsensusMode(currentMode(state));
+  const reason = text.why[isInLog ? 'inLog' : effect.why];
+  // An entry that has lost an election stays in doubt until it is overwritten, as in the sum.
+  const isInDoubt = snapshot.wallet?.payments.some(
+    ({ id, fate }) => id === operation.id && fate === 'in-doubt',
+  );
+  return [
+    text[isInDoubt ? 'open' : effect.result](payment),
+    typeof reason === 'string' ? reason : reason(hosts),
+  ];
 }
 
 export function describePaymentSteps(
@@ -69,7 +94,7 @@ export function describePaymentSteps(
     !reached.includes(name) &&
     (name !== 'second' || replicas.length > 1) &&
     (!outcome || outcome === 'ok');
-  const [headline, line] = sentences();
+  const [headline, line] = unansweredSentences(words, text, state, facts) ?? sentences();
   return {
     headline,
     line,

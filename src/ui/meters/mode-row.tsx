@@ -1,7 +1,12 @@
 import { useId } from 'react';
 import { canKeepBothPayments, conflictChanges, conflictRuleOf } from '../../app/run/conflict.ts';
 import type { ConflictRule } from '../../app/run/conflict.ts';
-import { currentMode, isConsensusMode, isTunableMode } from '../../app/run/main-service.ts';
+import {
+  currentMode,
+  hasConsistencyLevels,
+  isConsensusMode,
+  isTunableMode,
+} from '../../app/run/main-service.ts';
 import { isPlayground } from '../../app/state/destinations.ts';
 import { useActions, useApp } from '../kit/context.ts';
 import { LazyQuorumControls } from '../mode/mode.tsx';
@@ -20,11 +25,12 @@ const CONFLICT_RULES: readonly ConflictRule[] = ['last-write-wins', 'keep-both']
  */
 export function CurrentModeRow({ text }: ModeRowProps) {
   const mode = useApp(currentMode);
+  const hasFixedLevels = hasConsistencyLevels(mode) && !isTunableMode(mode);
   const offersRules = useApp(({ run }) => isPlayground(run));
   return (
     <div className="mode-row">
       {isConsensusMode(mode) && <Majority text={text} />}
-      {mode === 'ap' && offersRules && <ConflictChoice text={text} />}
+      {hasFixedLevels && offersRules && <ConflictChoice text={text} />}
       {isTunableMode(mode) && <LazyQuorumControls />}
     </div>
   );

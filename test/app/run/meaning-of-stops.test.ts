@@ -7,7 +7,6 @@ import { sized } from '../../tiers.ts';
 import {
   PLAYGROUND,
   after,
-  captionAt,
   crashedAtStop,
   hostOf,
   stateAt,
@@ -15,8 +14,18 @@ import {
   withPayment,
 } from './free-play.ts';
 import { comparisonHeadline } from '../../../src/playground/compare/headline.ts';
+import { describePaymentSteps } from '../../../src/playground/payment-steps/sentences.ts';
+import { en as steps } from '../../../src/playground/payment-steps/text/en.ts';
 import { en as compare } from '../../../src/ui/compare/text/en.ts';
 import { en } from '../../../src/ui/text/en.ts';
+import { captionOfRun } from '../../../src/ui/wording/run-caption.ts';
+
+/** Returns the headline and the line of the panel that steps through the payment. */
+function captionAt(run: Run, time: number): [string, string] {
+  const state = stateAt(run, time);
+  const { headline, line } = describePaymentSteps(en, steps, state, state.summary.payment!);
+  return [headline, line];
+}
 
 const STARTS = Array.from({ length: sized(4, 80) }, (_, i) => SECOND + i * ms(373));
 
@@ -49,9 +58,9 @@ describe('the leader crashes and loses its messages, at any starting time', () =
       captionAt(interrupted(PLAYGROUND, start, stop), start + 4 * SECOND).join(' '),
     );
 
-  test('an entry that only it held is dropped', () => {
+  test('an entry that only it held is in doubt while its log has it', () => {
     for (const caption of captions(0))
-      expect(caption).toMatch(/never paid.+BKC had the entry; .+ won the election without it/);
+      expect(caption).toMatch(/in doubt.+BKC had the entry; .+ won the election without it/);
   });
 
   test('with two holders, the caption tells how the election decided', () => {
@@ -83,14 +92,15 @@ test('a payment that is committed after its timeout, and declined, is not called
   );
 });
 
-test('a timeout without any stepping is explained too, and gives way to the partition', () => {
-  const { run, stops } = withPayment(PLAYGROUND, 3 * SECOND);
-  const cut = after(run, stops[2]!.at + ms(1), {
-    kind: 'cut',
-    fibres: stateAt(run, 0).scenario.cuts[0]!.fibres,
-  });
-  expect(captionAt(cut, 6 * SECOND)[0]).toBe('Asha got no answer, yet paid ₹400.');
-  expect(captionAt(cut, 16 * SECOND)[0]).toBe('Only the majority answers.');
+test('without any stepping, the caption says that a payment without an answer was paid', () => {
+  const free = { ...PLAYGROUND, settings: [] };
+  const { run, stops } = withPayment(free, 3 * SECOND);
+  const { fibres } = stateAt(run, 0).scenario.cuts[0]!;
+  const cut = after(run, stops[2]!.at + ms(1), { kind: 'cut', fibres });
+  const healed = after(cut, 6 * SECOND, { kind: 'heal', fibres });
+  expect(captionOfRun(en, stateAt(healed, 8 * SECOND))[1]).toBe(
+    en.reason.paidUnanswered({ clientName: 'Asha', amount: 400 }),
+  );
 });
 
 describe.each(['cp', 'ap', 'tunable'] as const)('under %s', (mode) => {
@@ -129,7 +139,9 @@ describe.each(['cp', 'ap', 'tunable'] as const)('under %s', (mode) => {
             said.add(headline);
           }
           if (stateAt(run, repairAt).summary.unansweredPayment)
-            expect(captionAt(run, repairAt + 7 * SECOND)[0]).toMatch(/yet paid|never paid/);
+            expect(stateAt(run, repairAt + 7 * SECOND).summary.unansweredPayment).toMatchObject({
+              effect: { result: isPaid ? 'paid' : 'dropped' },
+            });
         }
       expect([...said].join()).toMatch(/yet paid|never paid/);
     },
@@ -199,7 +211,8 @@ test('a payment’s result is not forgotten while another phone pays again and a
   const crashed = after(run, stops[2]!.at, crash, 'stepping');
   const others = [1, 2, 3, 4].map((nth) => pay(3 * SECOND + nth * ms(200), 'ravi', 1));
   const busy = { ...crashed, interventions: [...crashed.interventions, ...others] };
-  expect(captionAt(busy, 6 * SECOND)[0]).toBe('Asha got no answer, yet paid ₹400.');
+  const { payments } = stateAt(busy, 6 * SECOND).summary.snapshot.wallet!;
+  expect(payments[0]).toMatchObject({ client: 'asha', fate: 'paid' });
 });
 
 test('a leader that returns and is elected again is not said to have committed before its crash', () => {

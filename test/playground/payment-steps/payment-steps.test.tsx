@@ -41,17 +41,19 @@ test('time stands still at each stop, and the grid shows what the replicas know'
   expect(ui.state()).toMatchObject({ panel: null, playing: true, steppedPaymentAt: null });
 });
 
-test('one button crashes the leader at the stop and plays on, with the table, until the caption gives the result', async () => {
+test('one button crashes the leader at the stop and plays on, with the table, until the panel gives the result', async () => {
   const ui = await stepping();
   click(text.crashLeader);
   ui.until(({ summary }) => summary.unansweredPayment?.effect.result === 'open');
   expect(cellsSaying(text.knows.nothing)).toHaveLength(4);
-  ui.until(({ panel }) => panel === null);
+  ui.until(({ summary }) => summary.unansweredPayment?.effect.result === 'dropped');
   expect(ui.state().run.interventions.at(-1)).toMatchObject({
     losesMessages: true,
     meant: { leaderOf: 'main', stop: { client: 'asha', name: 'first' } },
   });
-  expect(screen.getByText(/was never paid/)).toBeVisible();
+  expect(screen.getByText(/won the election without it/)).toBeVisible();
+  click(text.playOn);
+  expect(ui.state().panel).toBeNull();
 });
 
 test('a committed payment stays committed after the only replica that knew it has crashed', async () => {
@@ -89,7 +91,7 @@ test('a reply that leaves the result unknown is not shown as “is told”', asy
   expect(currentStop()).toBe(text.stops.toldUnknown);
 });
 
-test('the table stays while a payment is in doubt, and goes once a repair has decided it', async () => {
+test('the table stays while a payment is in doubt, and the panel says what a repair has decided', async () => {
   const ui = await stepping();
   act(() =>
     ui.actions.cut([
@@ -110,8 +112,8 @@ test('the table stays while a payment is in doubt, and goes once a repair has de
   ui.until(({ playhead }) => playhead > timedOutAt + 1_000_000);
   expect(screen.getByRole('table', { name: text.gridLabel })).toBeVisible();
   act(() => ui.actions.repairAll());
-  ui.until(({ panel }) => panel === null);
-  expect(ui.state().summary.unansweredPayment?.effect.result).not.toBe('open');
+  ui.until(({ summary }) => summary.snapshot.wallet!.payments[0]!.fate !== 'in-doubt');
+  expect(screen.getByRole('dialog')).toHaveTextContent(/yet paid|was never paid/);
 });
 
 test('a payment that the balance does not cover is declined, not committed', async () => {

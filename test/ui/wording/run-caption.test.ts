@@ -18,7 +18,7 @@ const RELATIVES = { path: 'traffic', value: 'relatives' };
 const CUT = partition(ISLAND, 3 * SECOND, 12 * SECOND);
 const level = (field: string, value: number) => ({ path: `services.main.${field}`, value });
 
-/** Returns the caption and the meters of a run on Mumbai, whose wallet holds ₹600. */
+/** Returns the caption and the meters of a run on Mumbai. */
 function screenAt(
   seconds: number,
   mode: Mode,
@@ -98,7 +98,7 @@ test('once a short cut has healed, the verdict on its stale answers is about the
 });
 
 test('keeping both payments can overdraw the wallet', () => {
-  const both = [...CUT, pay(6 * SECOND, 'asha', 400), pay(7 * SECOND, 'ravi', 300)];
+  const both = [...CUT, pay(6 * SECOND, 'asha', 800), pay(7 * SECOND, 'ravi', 300)];
   const settings = [RELATIVES, { path: 'conflicts', value: 'keep-both' }];
   expect(screenAt(18, 'ap', both, settings).caption).toEqual([
     headline.overdrawn({ amount: 100 }),

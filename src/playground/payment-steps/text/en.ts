@@ -2,6 +2,7 @@ import { rupees } from '../../../ui/text/format.ts';
 import { spellOutNumber } from '../../../ui/text/grammar/en.ts';
 
 type Payment = { clientName: string; amount: number };
+type Hosts = { names: string; isPlural: boolean; host: string };
 type Holders = { have: number; total: number };
 
 export const en = {
@@ -28,6 +29,28 @@ export const en = {
       `The coordinator has sent its reply. ${p.clientName} does not know yet.`,
     declined: 'The balance does not cover it, so no money moves.',
     spread: (p: Holders) => `It is on ${p.have} of ${p.total} replicas.`,
+  },
+  /** The result of a payment that got no answer, and the reason for it. */
+  unanswered: {
+    paid: (p: Payment) => `${p.clientName} got no answer, yet paid ${rupees(p.amount)}.`,
+    dropped: (p: Payment) => `${p.clientName}’s ${rupees(p.amount)} was never paid.`,
+    open: (p: Payment) => `${p.clientName}’s ${rupees(p.amount)} is in doubt.`,
+    why: {
+      committed: (p: Hosts) =>
+        `${p.host} committed it, but no reply arrived in time. A committed entry survives any election.`,
+      inherited: (p: Hosts) => `${p.host} had the entry, won the election, and committed it.`,
+      spread: 'A write that times out is not rolled back. This one reached every running replica.',
+      declined: 'The request timed out. It was committed, and declined for lack of money.',
+      'never-stored': 'The request timed out, and no replica stored it.',
+      outvoted: (p: Hosts) =>
+        `No answer came. ${p.names} had the entry; ${p.host} won the election without it, so it will not be committed.`,
+      overwritten: (p: Hosts) =>
+        `No answer came. ${p.names} had it, and a newer write took its place.`,
+      inLog: (p: Hosts) =>
+        `No answer came. ${p.names} ${p.isPlural ? 'have' : 'has'} the entry, which counts only if a leader commits it.`,
+      held: (p: Hosts) =>
+        `No answer came. ${p.names} ${p.isPlural ? 'have' : 'has'} it, and nothing rolls it back: it will spread, or be overwritten.`,
+    },
   },
   paused: 'Time stands still: break something.',
   stopsLabel: 'The stops of the payment',

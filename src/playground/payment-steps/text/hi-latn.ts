@@ -25,6 +25,29 @@ export const hiLatn: PaymentStepsText = {
     declined: 'Balance kam hai, isliye paise nahi kate.',
     spread: (p) => `Yeh ${p.total} mein se ${p.have} replicas par hai.`,
   },
+  unanswered: {
+    paid: (p) => `Jawab nahi, par ${p.clientName} ke ${rupees(p.amount)} kat gaye.`,
+    dropped: (p) => `${p.clientName} ke ${rupees(p.amount)} nahi kate.`,
+    open: (p) => `${p.clientName} ke ${rupees(p.amount)} ka faisla baaki hai.`,
+    why: {
+      committed: (p) =>
+        `${p.host} ne commit kar diya, par jawab time par nahi pahuncha. Committed entry har election mein bachti hai.`,
+      inherited: (p) => `Entry ${p.host} ke paas thi. Usne election jeeta aur entry commit kar di.`,
+      spread:
+        'Timeout hone par write rollback nahi hota. Yeh write har chalu replica tak pahunch gaya.',
+      declined:
+        'Request timeout hui. Entry commit hui, par balance kam tha, toh payment decline hua.',
+      'never-stored': 'Request timeout hui, aur kisi replica ne usko store nahi kiya.',
+      outvoted: (p) =>
+        `Jawab nahi aaya. Entry ${p.names} ke paas thi; ${p.host} uske bina election jeeta, toh woh commit nahi hogi.`,
+      overwritten: (p) =>
+        `Jawab nahi aaya. Write ${p.names} ke paas tha, par ek naye write ne usko mita diya.`,
+      inLog: (p) =>
+        `Jawab nahi aaya. Entry ${p.names} ke paas hai; koi leader commit kare, tabhi gini jayegi.`,
+      held: (p) =>
+        `Jawab nahi aaya. Write ${p.names} ke paas hai aur rollback nahi hoga: ya toh phailega, ya overwrite hoga.`,
+    },
+  },
   paused: 'Time ruka hai: kuch todkar dekhiye.',
   stopsLabel: 'Payment ke stops',
   stops: {

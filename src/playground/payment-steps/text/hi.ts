@@ -23,6 +23,26 @@ export const hi: PaymentStepsText = {
     declined: 'बैलेंस कम है, इसलिए पैसे नहीं कटे।',
     spread: (p) => `यह ${p.total} में से ${p.have} replica पर है।`,
   },
+  unanswered: {
+    paid: (p) => `जवाब नहीं मिला, पर ${p.clientName} के ${rupees(p.amount)} कट गए।`,
+    dropped: (p) => `${p.clientName} के ${rupees(p.amount)} नहीं कटे।`,
+    open: (p) => `${p.clientName} के ${rupees(p.amount)} का फ़ैसला बाक़ी है।`,
+    why: {
+      committed: (p) =>
+        `${p.host} ने commit कर दिया, पर जवाब समय पर नहीं पहुँचा। Commit हुई entry हर election में बचती है।`,
+      inherited: (p) => `Entry ${p.host} के पास थी। उसने election जीता और entry commit कर दी।`,
+      spread: 'Timeout होने पर write rollback नहीं होता। यह write हर चालू replica तक पहुँच गया।',
+      declined: 'रिक्वेस्ट timeout हुई। Entry commit हुई, पर बैलेंस कम था, इसलिए पेमेंट नहीं हुआ।',
+      'never-stored': 'रिक्वेस्ट timeout हुई, और किसी replica ने उसे दर्ज नहीं किया।',
+      outvoted: (p) =>
+        `जवाब नहीं आया। Entry ${p.names} के पास थी; ${p.host} उसके बिना election जीता, इसलिए वह commit नहीं होगी।`,
+      overwritten: (p) => `जवाब नहीं आया। Write ${p.names} के पास था, पर एक नए write ने उसे मिटा दिया।`,
+      inLog: (p) =>
+        `जवाब नहीं आया। Entry ${p.names} के पास है; कोई leader commit करे, तभी वह गिनी जाएगी।`,
+      held: (p) =>
+        `जवाब नहीं आया। Write ${p.names} के पास है और rollback नहीं होगा: या तो फैलेगा, या मिट जाएगा।`,
+    },
+  },
   paused: 'समय रुका है: कुछ तोड़कर देखिए।',
   stopsLabel: 'पेमेंट के पड़ाव',
   stops: {
