@@ -5,7 +5,7 @@ import { expect, test } from './steps/test.ts';
 import { PLAYGROUND } from '../limits.ts';
 
 const [CUT, REPAIR] = partition(ISLAND_CITY, 4 * SECOND, 14 * SECOND);
-const CUT_OFF = [CUT!, pay(8 * SECOND, 'asha', 400), pay(9 * SECOND, 'ravi', 300)];
+const CUT_OFF = [CUT!, pay(8 * SECOND, 'asha', 100), pay(9 * SECOND, 'ravi', 300)];
 const MOMENTS = [
   ['cut off', CUT_OFF, 13 * SECOND],
   ['repaired', [...CUT_OFF, REPAIR!], 18 * SECOND],
@@ -19,11 +19,11 @@ for (const { width, height, words: mostWords, controls: mostControls } of PLAYGR
     await page.setViewportSize({ width, height });
     for (const mode of ['cp', 'ap'] as const)
       for (const [name, interventions, time] of MOMENTS) {
-        const settings = [{ path: 'traffic', value: 'round' }];
+        const settings = [{ path: 'traffic', value: 'relatives' }];
         await page.goto('about:blank');
         await openRun(page, runOf(mode, { settings, interventions: [...interventions] }), time);
-        // The other mode's sentence is the last thing to appear.
-        await expect(page.getByText(/[AC]P would/)).toBeAttached();
+        // The sum is the last thing to appear.
+        await expect(page.getByText(/true balance/).first()).toBeAttached();
         await expect(page.getByRole('slider')).toBeVisible();
         const { words, controls } = await wordsAndControls(page);
         console.log(

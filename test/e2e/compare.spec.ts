@@ -36,7 +36,7 @@ const pay = (visit: Visit, person: on.Person, amount: number): Locator =>
     visit.words.phone.payLabel({ clientName: personName(visit.words, person), amount }),
   );
 
-const row = (within: Locator, name: 'availability' | 'consistency' | 'latency'): Locator =>
+const row = (within: Locator, name: 'availability' | 'consistency'): Locator =>
   within.getByRole('region', { name: says.rows[name].term });
 
 const heightsOf = (maps: Locator): Promise<number[]> =>
@@ -264,7 +264,7 @@ test('on a small screen, a swipe or a button switches between two compared runs 
   await expect(first.locator('.map-stage')).toBeInViewport({ ratio: 0.9 });
   await pay(visit, 'asha', 100).click();
   await expect(
-    page.getByRole('list', { name: says.ends }).getByText('1 of 1 request answered'),
+    row(page.getByRole('list', { name: says.ends }), 'availability').filter({ hasText: /1\s*of 1/ }),
   ).toHaveCount(2);
   await page.getByRole('button', { name: 'What if?' }).click();
   await expect(page.getByRole('tab', { name: 'Replicas' })).toBeVisible();

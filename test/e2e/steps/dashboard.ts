@@ -8,7 +8,7 @@ import type { Visit } from './page.ts';
 
 const DASHBOARDS = { en, 'hi-Latn': hiLatn, hi } as const;
 
-export const ROWS = ['availability', 'consistency', 'latency'] as const;
+export const ROWS = ['availability', 'consistency'] as const;
 
 type On = Pick<Visit, 'page'> & Partial<Pick<Visit, 'language'>>;
 
