@@ -121,7 +121,7 @@ export class PaymentFates {
    */
   private mayReturn({ version, at }: LostWrite): boolean {
     const { simulation, account } = this;
-    if (account.unanswered.length === 0 || !this.traces) return false;
+    if (account.unanswered.length + account.waiting.size === 0 || !this.traces) return false;
     const { undecided, values } = this.traces;
     const isEarlierPayment = (id: OperationId): boolean => {
       const request = simulation.operation(id);

@@ -130,14 +130,16 @@ export class WalletAudit {
 
   /**
    * Decides whether to overrule the checker, which has blamed an operation that has just ended. The
-   * blame stands if the amount itself was impossible. It also stands if no answer about this wallet
-   * has been an anomaly yet, so that a violated run always blames somebody.
+   * blame stands if the amount itself was impossible, or if a retried payment was applied on top of
+   * its own first attempt. It also stands if no answer about this wallet has been an anomaly yet, so
+   * that a violated run always blames somebody.
    */
   onViolation({ blame, kind }: Violation, record: OperationRecord): void {
     const account = this.accountOf(record.service, record.op.key);
     if (!account) return;
-    if (!this.findings.get(blame))
-      this.excused.set(blame, isAnswered(record) && kind !== 'thin-air' && account.hasAnomaly);
+    const isImpossible =
+      !isAnswered(record) || kind === 'thin-air' || account.contents.includes(record.seen!, blame);
+    if (!this.findings.get(blame)) this.excused.set(blame, !isImpossible && account.hasAnomaly);
     account.hasAnomaly = true;
   }
 

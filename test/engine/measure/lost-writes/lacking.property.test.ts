@@ -59,6 +59,29 @@ function logSince({ scenario }, time: number): number {
   return since;
 }
 
+/**
+ * Returns the payments that an answer must include and does not: those that an answer had shown before it began
+ * (`unseen`), and those that were confirmed from the same balance meanwhile (`rivals`).
+ */
+function missedBy(answer, answers, history) {
+  const isPayment = ({ op }) => op.key === PAID && op.f === 'update';
+  const isConfirmed = (request) => isPayment(request) && request.outcome === 'ok';
+  const earlier = answers.filter(({ finishedIndex }) => finishedIndex < answer.invokedIndex);
+  const known = history
+    .filter(isPayment)
+    .filter((payment) => earlier.some(({ data, seen }) => includes(data ?? seen.data, payment)));
+  const rivals = answers.filter(
+    (other) =>
+      isConfirmed(answer) &&
+      isConfirmed(other) &&
+      other.finishedIndex < answer.finishedIndex &&
+      other.seen.id === answer.seen.id &&
+      other.seen.data === answer.seen.data &&
+      !known.includes(other),
+  );
+  return { unseen: known.filter((payment) => !includes(answer.seen.data, payment)), rivals };
+}
+
 /** Replays the run, and gives each answer the outcome that the amounts call for at the moment when it ends. */
 function recount(run, { history }) {
   const replay = createSimulation(run, { chronicle: false });
@@ -78,13 +101,23 @@ function recount(run, { history }) {
       .filter(({ state, protocol }) => state && protocol.responsible(state, PAID))
       .map(({ state, protocol }) => protocol.held(state, PAID).data);
     const isRead = !payments.includes(answer);
+    const { unseen, rivals } = missedBy(answer, answers, history);
+    const missed = [...unseen, ...rivals];
+    const isHeld = (payment): boolean =>
+      replay.replicas.some(({ state, protocol }) => {
+        const balance = state && protocol.held(state, PAID).data;
+        return typeof balance === 'number' && includes(balance, payment);
+      });
     const outcome = (): string => {
       if (isRead && missesNewerPayment(answer, payments)) return 'staleRead';
+      const isDebitedTwice = answer.op.f === 'update' && includes(answer.seen.data, answer);
+      if (missed.length === 0 && !isDebitedTwice) return 'correct';
       if (violations.some(({ blame }) => blame === answer.id)) return 'otherAnomaly';
       if (surviving.length > 0) return isRead ? 'staleRead' : 'otherAnomaly';
-      return lacked.length > 0 ? 'agreed' : 'correct';
+      if (rivals.length > 0 || unseen.some(isHeld)) return 'otherAnomaly';
+      return unseen.length > 0 ? 'agreed' : 'correct';
     };
-    return { answer, outcome: outcome(), lacked, surviving, balances };
+    return { answer, outcome: outcome(), missed, lacked, surviving, balances };
   });
 }
 
@@ -93,7 +126,7 @@ function expectRecount(run): string[] {
   const simulation = simulated(run, undefined, { chronicle: false });
   const { judge } = createRequestJudge(simulation);
   const recounted = recount(run, simulation);
-  for (const { answer, outcome, lacked, surviving, balances } of recounted) {
+  for (const { answer, outcome, missed, lacked, surviving, balances } of recounted) {
     expect(judge.outcomeWhenSettled(answer), `the answer at ${answer.finishedAt}`).toBe(outcome);
     if (outcome === 'agreed') {
       // A late hint can put a lost payment back on one replica for a moment, but never on all of them.
@@ -102,7 +135,7 @@ function expectRecount(run): string[] {
     }
     const { missedWrite, shouldBe } = judge.describe(answer);
     if (shouldBe === undefined) continue;
-    const owed = lacked.reduce((sum, { op }) => sum + op.change.amount, 0);
+    const owed = missed.reduce((sum, { op }) => sum + op.change.amount, 0);
     expect(shouldBe).toBe((answer.data ?? answer.seen.data) - owed);
     if (surviving.length > 0) expect(surviving).toContainEqual(missedWrite);
   }
