@@ -91,7 +91,9 @@ export interface MapAtlas {
   /** Number of smoothing passes over the outlines. Defaults to 2. */
   readonly smoothingPasses?: number;
   /** Layout overrides for phones (`phone`) and for short, wide viewports (`shortScreen`). */
-  readonly phone?: Partial<Pick<MapAtlas, 'signs' | 'hostOffsets' | 'clients'>>;
+  readonly phone?: Partial<
+    Pick<MapAtlas, 'signs' | 'hostOffsets' | 'clients' | 'cables' | 'pointsInView'>
+  >;
   readonly shortScreen?: MapAtlas['phone'];
   /**
    * Additional overrides for when a phone's map is only a low strip, for example above a diagram of
@@ -115,12 +117,77 @@ function decodeRing(steps: readonly number[]): LonLat[] {
 
 const west = (dy: number, dx = 0): SignPlacement => ({ side: 'west', dx, dy });
 
-const onStrip = (spot: SignPlacement) => ({ wide: spot, phone: spot });
+const everywhere = (spot: SignPlacement) => ({ wide: spot, phone: spot });
 
 const CLIENTS = {
   asha: { at: [72.8272, 18.9352], pinOffset: { dx: 2, dy: 1.9 } },
   ravi: { at: [72.8464, 19.1197], pinOffset: { dx: 1.95, dy: -1.7 } },
 } satisfies MapAtlas['clients'];
+
+const CABLES: MapAtlas['cables'] = [
+  {
+    fibre: 'coast-road',
+    a: 'nariman-point',
+    b: 'worli',
+    curvature: { wide: -0.07, phone: -0.07 },
+  },
+  {
+    fibre: 'mahim-causeway',
+    a: 'worli',
+    b: 'bkc',
+    curvature: { wide: -0.08, phone: 0, presenter: -0.16 },
+  },
+  {
+    fibre: 'dadar-sion-rail',
+    a: 'nariman-point',
+    b: 'bkc',
+    curvature: { wide: 0.07, phone: 0.06 },
+  },
+  {
+    fibre: 'harbour',
+    a: 'nariman-point',
+    b: 'vashi',
+    curvature: { wide: 0.2, phone: 0.2, presenter: 0.36 },
+  },
+  { fibre: 'western-line', a: 'bkc', b: 'andheri', curvature: { wide: -0.16, phone: -0.08 } },
+  {
+    fibre: 'sion-panvel-bridge',
+    a: 'bkc',
+    b: 'vashi',
+    curvature: { wide: 0.11, phone: 0.14, presenter: -0.04 },
+  },
+  {
+    fibre: 'airoli',
+    a: 'andheri',
+    b: 'vashi',
+    curvature: { wide: -0.17, phone: -0.17, presenter: 0.06 },
+  },
+];
+
+const SIGNS: MapAtlas['signs'] = {
+  'nariman-point': { wide: west(0, -1.5), phone: west(0.2) },
+  worli: { wide: west(0, -0.9), phone: west(0) },
+  andheri: { wide: west(-0.2, -0.4), phone: west(-0.7), presenter: west(-0.2, -0.4) },
+  bkc: {
+    wide: west(-0.9, -1.8),
+    phone: west(-0.4, -0.25),
+    presenter: { side: 'south', dx: 0.4, dy: 0.8 },
+  },
+  // On phones, Vashi's sign goes above its node. A sign beside the node would take a quarter of
+  // the map's width.
+  vashi: {
+    wide: { side: 'east', dx: 0.4, dy: 0 },
+    phone: { side: 'north', dx: -1.7, dy: -1.6 },
+    presenter: { side: 'north', dx: -5.6, dy: -2.2 },
+  },
+};
+
+/** The curvatures with which the cables pass around BKC's sign while it is below its node. */
+const BENDS_AROUND_BKC_SIGN: Readonly<Record<string, number>> = {
+  harbour: 0.58,
+  'dadar-sion-rail': 0.03,
+  'sion-panvel-bridge': -0.03,
+};
 
 export const MUMBAI_ATLAS: MapAtlas = {
   id: 'mumbai',
@@ -131,72 +198,35 @@ export const MUMBAI_ATLAS: MapAtlas = {
     andheri: [72.8464, 19.1197],
     vashi: [72.9986, 19.0631],
   },
-  cables: [
-    {
-      fibre: 'coast-road',
-      a: 'nariman-point',
-      b: 'worli',
-      curvature: { wide: -0.07, phone: -0.07 },
-    },
-    {
-      fibre: 'mahim-causeway',
-      a: 'worli',
-      b: 'bkc',
-      curvature: { wide: -0.08, phone: 0, presenter: -0.16 },
-    },
-    {
-      fibre: 'dadar-sion-rail',
-      a: 'nariman-point',
-      b: 'bkc',
-      curvature: { wide: 0.07, phone: 0.06 },
-    },
-    {
-      fibre: 'harbour',
-      a: 'nariman-point',
-      b: 'vashi',
-      curvature: { wide: 0.2, phone: 0.2, presenter: 0.36 },
-    },
-    { fibre: 'western-line', a: 'bkc', b: 'andheri', curvature: { wide: -0.16, phone: -0.08 } },
-    {
-      fibre: 'sion-panvel-bridge',
-      a: 'bkc',
-      b: 'vashi',
-      curvature: { wide: 0.11, phone: 0.14, presenter: -0.04 },
-    },
-    {
-      fibre: 'airoli',
-      a: 'andheri',
-      b: 'vashi',
-      curvature: { wide: -0.17, phone: -0.17, presenter: 0.06 },
-    },
-  ],
-  signs: {
-    'nariman-point': { wide: west(0, -1.5), phone: west(0.2) },
-    worli: { wide: west(0, -0.9), phone: west(0) },
-    andheri: { wide: west(-0.2, -0.4), phone: west(-0.7), presenter: west(-0.2, -0.4) },
-    bkc: {
-      wide: west(-0.9, -1.8),
-      phone: west(-0.4, -0.25),
-      presenter: { side: 'south', dx: 0.4, dy: 0.8 },
-    },
-    // On phones, Vashi's sign goes above its node. A sign beside the node would take a quarter of
-    // the map's width.
-    vashi: {
-      wide: { side: 'east', dx: 0.4, dy: 0 },
-      phone: { side: 'north', dx: -1.7, dy: -1.6 },
-      presenter: { side: 'north', dx: -5.6, dy: -2.2 },
-    },
-  },
+  cables: CABLES,
+  signs: SIGNS,
   clients: CLIENTS,
+  // On a short map, BKC's sign has no room between its neighbours, and goes below its node. Vashi's
+  // sign would meet the map's menu above its node, and goes beside it.
+  shortScreen: {
+    // This point in the sea keeps room for the people to the west of the signs.
+    pointsInView: [[72.62, 19]],
+    signs: {
+      ...SIGNS,
+      bkc: everywhere({ side: 'south', dx: 0.3, dy: 0.9 }),
+      vashi: everywhere({ side: 'east', dx: -0.3, dy: 0 }),
+    },
+    cables: CABLES.map((cable) => {
+      const bend = BENDS_AROUND_BKC_SIGN[cable.fibre];
+      return bend === undefined ? cable : { ...cable, curvature: { wide: bend, phone: bend } };
+    }),
+  },
   // When the map is only a low strip, four signs do not fit in one column. So Nariman Point's sign
   // swaps sides with the pin of the client Asha.
   strip: {
+    pointsInView: [],
+    cables: CABLES,
     signs: {
-      'nariman-point': onStrip({ side: 'east', dx: 1.2, dy: 1.1 }),
-      worli: onStrip(west(1.3)),
-      bkc: onStrip(west(0.1)),
-      andheri: onStrip(west(-1, -0.2)),
-      vashi: onStrip({ side: 'east', dx: 0, dy: 0 }),
+      'nariman-point': everywhere({ side: 'east', dx: 1.2, dy: 1.1 }),
+      worli: everywhere(west(1.3)),
+      bkc: everywhere(west(0.1, -1.2)),
+      andheri: everywhere(west(-1, -0.2)),
+      vashi: everywhere({ side: 'east', dx: 0, dy: 0 }),
     },
     clients: { ...CLIENTS, asha: { ...CLIENTS.asha, pinOffset: { dx: -2.2, dy: 1.2 } } },
   },

@@ -147,7 +147,7 @@ function SignFace(props: { box: SignBox; sign: SignModel; layout: MapLayout; hei
   const share = layout.kind === 'wide' ? 0.5 : 0.42;
   const size = activity ? Math.max(10, Math.min(box.nameSize, share * height)) : 0;
   const value = {
-    box: activity ? { ...box, valueSize: Math.min(box.valueSize, 0.95 * (height - size)) } : box,
+    box: activity ? { ...box, valueSize: Math.min(box.valueSize, 0.9 * (height - size)) } : box,
     availableWidth: width - box.paddingLeft - lampsWidth(lamps.length) * layout.unitPx,
     centreY: top + (height - size) / 2,
     value: (isDown && sign.activity) || sign.value,

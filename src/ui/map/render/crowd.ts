@@ -37,7 +37,7 @@ export const MIN_TARGET_PX = 24;
  * The space for one figure, in drawing units. On a wide map, this space is scaled up until it is
  * `MIN_TARGET_PX` wide.
  */
-const FIGURE_CELL = { wide: { width: 1.55, height: 2.05 }, phone: { width: 1.05, height: 1.4 } };
+const FIGURE_CELL = { wide: { width: 1.55, height: 2.05 }, phone: { width: 1, height: 1.35 } };
 /** A block of dots is about this many times as wide as it is high. */
 const BLOCK_ASPECT = 2.5;
 

@@ -318,9 +318,9 @@ const fitOutline: typeof fitProjection = (atlas, signs, bent, viewport) => {
 };
 
 /** On a phone, the map uses alternative label positions if its height-to-width ratio is below this. */
-const LOW_ASPECT_RATIO = 0.8;
+const LOW_ASPECT_RATIO = 0.75;
 /** Below this height-to-width ratio, the atlas's `strip` overrides apply as well. */
-const STRIP_ASPECT_RATIO = 0.7;
+const STRIP_ASPECT_RATIO = 0.58;
 
 function arrange(
   atlas: MapAtlas,
