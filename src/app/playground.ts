@@ -1,7 +1,7 @@
 import type { Run } from '../engine/internal.ts';
 import { STANDARD_PLAYGROUND_SETTINGS } from './run/initial.ts';
 import { currentMode } from './run/main-service.ts';
-import { trafficSettingsOf } from './run/traffic.ts';
+import { trafficSettingsOf } from './run/traffic-levels.ts';
 import { editableContentOf, hasUserWork } from './saved-runs/stored-run.ts';
 import { isPlayground, currentPlayground } from './state/destinations.ts';
 import type { PlaygroundMap, State } from './state/state.ts';

@@ -11,7 +11,7 @@ import { canKeepBothPayments, conflictChanges } from './run/conflict.ts';
 import { displayedDataOf } from './run/focus.ts';
 import { currentMode } from './run/main-service.ts';
 import { hasBackgroundPayers } from './run/other-payers.ts';
-import { trafficChanges } from './run/traffic.ts';
+import { trafficChanges } from './run/traffic-levels.ts';
 import { applySettingChanges } from './run/tuning.ts';
 import { editableContentOf, hasUserWork } from './saved-runs/stored-run.ts';
 import { trafficSharesWallet } from './state/destinations.ts';

@@ -5,7 +5,7 @@ import type { RunChange } from '../state/changes.ts';
 import { needsFaultNotice } from './intervention-notices.ts';
 import type { VisibleInterventionKind } from './intervention-notices.ts';
 import type { Notice } from '../state/state.ts';
-import { backgroundClientCount } from './traffic.ts';
+import { backgroundClientCount } from './traffic-levels.ts';
 import { bugChangeBetween } from './tuning.ts';
 
 const REPAIR_KINDS: ReadonlySet<Intervention['kind']> = new Set([

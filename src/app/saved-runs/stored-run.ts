@@ -13,7 +13,7 @@ import {
 } from '../persistence/documents.ts';
 import { NO_STORAGE, toNonNegativeInteger, readStoredText } from '../persistence/saved.ts';
 import { compactBranches } from '../run/branch-tree.ts';
-import { trafficChanges } from '../run/traffic.ts';
+import { trafficChanges } from '../run/traffic-levels.ts';
 import { isPlayground } from '../state/destinations.ts';
 import type { State } from '../state/state.ts';
 import type { Storage } from '../state/storage.ts';

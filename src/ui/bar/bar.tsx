@@ -6,26 +6,17 @@ import type { App } from '../../app/state/app.ts';
 import { panelContainingTab } from '../../app/state/panels.ts';
 import { formatSpeed } from '../text/format.ts';
 import { ToolIcon, type ToolIconKind } from '../kit/icons/icons.tsx';
-import { useActions, useApp, useScreen, useShell, useMessages } from '../kit/context.ts';
+import { useActions, useApp, useMessages } from '../kit/context.ts';
 import { MOVES_FOCUS_TO_RESULT_PROPS } from '../kit/focus.ts';
-import { Dropdown } from '../kit/popup/dropdown.tsx';
-import { findFeatureService } from '../kit/registry.ts';
 import { Slot } from '../kit/slot.tsx';
-import { useBreakpoint } from '../kit/use-breakpoint.ts';
 import { useLazy } from '../kit/lazy.ts';
-import { toggleSideBySide } from '../compare/side-by-side.ts';
 import { useAcrossRuns } from '../compare/compared-apps.ts';
-import { ShareAndSettingsButtons } from '../navigation/page-tools.tsx';
-import { BothPayButton } from '../phones/both-pay.tsx';
-import { firstWhatIfTab } from '../mode/mode.tsx';
-import { isWritesGridAvailable, useIsWritesGridInTab } from '../writes/shows-writes.ts';
-import { TrafficLevelSelect } from './traffic.tsx';
 import { inOpening, currentPrompt } from '../../app/player/guided.ts';
 import './bar.css';
 
-const loadTimeControls = async () => {
-  const { BarTimeLine, TimelinePanelButton } = await import('./time-controls.tsx');
-  return { BarTimeLine, TimelineTool: TimelinePanelButton };
+export const loadBarTools = async () => {
+  const { BarTools } = await import('./tools.tsx');
+  return { BarTools };
 };
 
 export function BottomBar({ className = '', children }: ComponentProps<'footer'>) {
@@ -104,108 +95,15 @@ export function RepairAllButton() {
   );
 }
 
-/**
- * Renders the contents of the playground's bottom bar: the play button, the time line, the tool
- * buttons and an overflow menu.
- *
- * In a side-by-side comparison, the bar also has buttons that send a request in all compared runs.
- * The tool buttons then move into the menu, as they do on a phone.
- */
+/** Renders the contents of the playground's bottom bar. */
 export function PlaygroundBarContent() {
-  const words = useMessages();
-  const actions = useActions();
-  const time = useLazy(loadTimeControls);
-  const isPresenterView = useScreen((state) => state.isPresenterView);
-  const isCompact = useBreakpoint('compact');
-  const canUndo = useApp((state) => state.canUndo);
-  const hasReplacedRun = useApp((state) => state.hasReplacedRun && state.ownRunId !== null);
-  const { app, system } = useShell();
-  const isComparing = useApp((state) => state.comparedRuns.length > 0);
-  const compared = useLazy(isComparing ? findFeatureService('loadComparisonStage') : null);
-  const requests = (isInMenu: boolean) =>
-    isComparing &&
-    compared && <compared.SharedRequestButtons text={compared.text} isInMenu={isInMenu} />;
-  const isFolded = isCompact || (isComparing && Boolean(compared));
-  const isInspectInMenu = isFolded || isPresenterView;
-  const tools = (
-    <>
-      <BarButton
-        icon="again"
-        className="again-tool"
-        label={words.bar.again}
-        onClick={actions.restart}
-      />
-      {!isComparing && (
-        <BarButton
-          icon="sliders"
-          className="what-if-tool"
-          label={words.mode.settings}
-          onClick={() => actions.openPanel(firstWhatIfTab(app.store.getState()))}
-        />
-      )}
-    </>
-  );
+  const tools = useLazy(loadBarTools);
   return (
     <>
       <PlayPauseButton className="solid" />
-      <div className="bar-time">{time && <time.BarTimeLine />}</div>
-      {requests(false)}
-      <RepairAllButton />
-      {!isFolded && tools}
-      {!isInspectInMenu && <InspectButton />}
-      <Dropdown
-        className="bar-menu"
-        placement={{ preferredSides: ['top-end'], gap: isCompact ? 0 : 8 }}
-        label={
-          <>
-            <ToolIcon kind="more" />
-            <span className="sr-only">{words.bar.others}</span>
-          </>
-        }
-      >
-        <Slot name="barMenu" />
-        {requests(true)}
-        {canUndo && <BarButton icon="undo" label={words.bar.undo} onClick={actions.undo} />}
-        {isFolded && tools}
-        {isInspectInMenu && <InspectButton />}
-        <WritesTool />
-        <BarButton
-          icon="beside"
-          label={words.bar.beside}
-          pressed={isComparing}
-          onClick={() => toggleSideBySide(app, system)}
-        />
-        {!isComparing && <BothPayButton />}
-        <TrafficLevelSelect />
-        <SpeedButton />
-        {time && <time.TimelineTool />}
-        {hasReplacedRun && (
-          <BarButton icon="undo" label={words.buttons.bringBack} onClick={actions.bringBackRun} />
-        )}
-        {/* Presenter view has no header, so the header's tool buttons go here. */}
-        {isPresenterView && <ShareAndSettingsButtons />}
-      </Dropdown>
+      {tools ? <tools.BarTools /> : <div className="bar-time" />}
       <RunHash />
     </>
-  );
-}
-
-function WritesTool() {
-  const words = useMessages();
-  const { setShowWrites } = useActions();
-  const hasWrites = useApp(isWritesGridAvailable);
-  const isInTab = useIsWritesGridInTab();
-  const isShown = useApp((state) => state.showWrites);
-  return (
-    hasWrites &&
-    !isInTab && (
-      <BarButton
-        icon="grid"
-        label={words.app.writes}
-        pressed={isShown}
-        onClick={() => setShowWrites(!isShown)}
-      />
-    )
   );
 }
 

@@ -1,7 +1,4 @@
-/**
- * The time line in the bottom bar, and the menu item that opens the timeline panel. This file is
- * loaded lazily, because the app's guided introduction needs neither component.
- */
+/** The time line in the bottom bar, and the menu item that opens the timeline panel. */
 import { ToolButton } from '../kit/buttons.tsx';
 import { useActions, useApp, useScreen } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';

@@ -2,10 +2,10 @@ import { useRef } from 'react';
 import { useShallow } from 'zustand/shallow';
 import {
   backgroundClientCount,
-  hasClientsWithOwnWorkload,
   trafficLevelOfRun,
   trafficLevelsFor,
-} from '../../app/run/traffic.ts';
+} from '../../app/run/traffic-levels.ts';
+import { hasClientsWithOwnWorkload } from '../../app/run/traffic.ts';
 import type { TrafficLevel } from '../../app/state/state.ts';
 import { useActions, useApp, useMessages } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';

@@ -4,6 +4,7 @@ import { mapOverlaysModule, mapPopupsModule } from '../map/components/lazy-parts
 import { preloadChunk } from '../kit/lazy.ts';
 import type { ChunkLoader } from '../kit/lazy.ts';
 import { loadPlacement } from '../kit/popup/use-placement.ts';
+import { loadBarTools } from '../bar/bar.tsx';
 import { runCaptionsModule } from '../caption/caption.tsx';
 import { loadDashboardView } from '../meters/dashboard-place.tsx';
 import { loadQuorumControls } from '../mode/mode.tsx';
@@ -37,6 +38,7 @@ export async function preloadCommonPanels(language: Language): Promise<void> {
     loadShareMessages,
     loadViolationHighlight,
     loadDashboardView,
+    loadBarTools,
     loadQuorumControls,
   ];
   await Promise.all([

@@ -5,7 +5,7 @@ import type { Run } from '../../../src/engine/internal.ts';
 import { IDLE_PAUSE_MS } from '../../../src/app/idle-pause.ts';
 import { decodeFragment } from '../../../src/app/lazy-code.ts';
 import { STANDARD_PLAYGROUND_SETTINGS, blankRun } from '../../../src/app/run/initial.ts';
-import { trafficChanges } from '../../../src/app/run/traffic.ts';
+import { trafficChanges } from '../../../src/app/run/traffic-levels.ts';
 import { applySettingChanges } from '../../../src/app/run/tuning.ts';
 import { fragmentOf, openAppHarness } from '../app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from '../app-harness.ts';

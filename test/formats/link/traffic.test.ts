@@ -1,7 +1,7 @@
 // @everyday
 import { expect, it } from 'vitest';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
-import { backgroundClientCount, trafficLevelOfRun } from '../../../src/app/run/traffic.ts';
+import { backgroundClientCount, trafficLevelOfRun } from '../../../src/app/run/traffic-levels.ts';
 import { runOf, simulated, valueOf } from '../../engine/runs.ts';
 
 /** Made by a release whose background clients had only wallets of their own. Each has a cut and a payment. */
