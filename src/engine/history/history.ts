@@ -87,6 +87,6 @@ export function isAnswered(record: OperationRecord): boolean {
 }
 
 /** Returns the number that an answer showed: the result of a confirmed update, or else the value read. */
-export function balanceToldBy({ op, outcome, seen, data }: OperationRecord): number | null {
+export function balanceInReply({ op, outcome, seen, data }: OperationRecord): number | null {
   return (op.f === 'update' && outcome === 'ok' ? data : seen?.data) ?? null;
 }

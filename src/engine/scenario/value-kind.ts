@@ -32,7 +32,7 @@ export function valueKindOfKey(settings: Pick<ServiceSettings, 'keys'>, key: Key
 
 /**
  * Returns true for an ordinary rupee wallet whose replicas merge their payments, as in the playground
- * under "Keep both payments". It is stored as a ledger, but shown and judged as any other wallet. A
+ * under "Keep both payments". It is stored as a ledger, but shown and judged like a plain wallet. A
  * ledger with a limit or a unit is not such a wallet, nor is one that other services could call.
  */
 export const isMergingWalletKey = (key: KeySettings | undefined, serviceCount: number): boolean =>

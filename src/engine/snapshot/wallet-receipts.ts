@@ -2,7 +2,7 @@
  * Builds the receipts that the phones show. A receipt is made only from facts that were fixed when
  * its request finished, and from the later loss of its payment.
  */
-import { balanceToldBy, isAnswered } from '../history/history.ts';
+import { balanceInReply, isAnswered } from '../history/history.ts';
 import type { OperationRecord } from '../history/history.ts';
 import { balanceChangeOf } from '../measure/wallet/contents.ts';
 import type { Simulation } from '../simulation/simulation.ts';
@@ -21,7 +21,7 @@ function receiptOf(simulation: Simulation, record: OperationRecord, isLost: bool
   const { id, client, op, outcome, why, invokedAt, finishedAt } = record;
   const { audit } = simulation.requests.measurer.wallets;
   const hasAnswer = isAnswered(record);
-  const told = hasAnswer ? balanceToldBy(record) : null;
+  const told = hasAnswer ? balanceInReply(record) : null;
   const correction = audit.findingOf(id)?.correction ?? 0;
   return {
     id,

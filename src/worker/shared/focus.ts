@@ -33,7 +33,7 @@ export interface DisplayedData {
   readonly merges: boolean;
   /**
    * True if the data is an ordinary rupee wallet whose replicas merge their payments, as in the
-   * playground under "Keep both payments". It is stored as a ledger, but shown as any other wallet.
+   * playground under "Keep both payments". It is stored as a ledger, but shown like a plain wallet.
    */
   readonly isMergingWallet: boolean;
   /**

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { FoundViolation, ViolationCause } from '../../../src/engine/measure/measures.ts';
-import { MeasureHarness } from './harness.ts';
+import { MeasureHarness, OK_REPLY } from './harness.ts';
 
 /** The expected `ViolationCause` fields when the cause is the first replication message, from replica 0 to 1. */
 const FIRST_COPY = { flight: 1, sender: 0, replica: 1 };
@@ -136,7 +136,7 @@ test('if several replicas answered a stale read, it is blamed on the replication
   harness.cut(1);
   harness.die(harness.send(paid, 0, 2, 10_000), 'cut', 1);
   const read = harness.invoke(1, { f: 'read', key: 'wallet' });
-  harness.measurer.responded(harness.now, 1, read);
+  harness.measurer.responded(harness.now, 1, read, OK_REPLY);
   harness.complete(read, { seen: { id: 0, data: 600 }, answeredBy: [1, 2] });
   expect(onlyCause(harness)).toMatchObject({ kind: 'cut', fibre: 1, replica: 2 });
 });

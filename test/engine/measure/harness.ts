@@ -71,6 +71,8 @@ const WORLD: IndexedScenario = {
   duration: 60_000_000,
 };
 
+export const OK_REPLY = { outcome: 'ok', answeredBy: [] } as const;
+
 export class MeasureHarness {
   now = 1_000_000;
   history = new History();
@@ -163,7 +165,7 @@ export class MeasureHarness {
     const data =
       op.f === 'update' ? walletKind.change(held, op.change, { replica: 0 })!.data : op.data;
     this.take(client, { key: KEY, value: { id, data }, stamp: [stamp, client], seen });
-    this.measurer.responded(this.now, client, id);
+    this.measurer.responded(this.now, client, id, OK_REPLY);
     const left = data === null ? {} : { data };
     this.complete(id, { ...(seen ? { seen } : {}), ...left, answeredBy: [client] });
     return id;
@@ -179,7 +181,7 @@ export class MeasureHarness {
       now: this.now,
       request: { id, client, op },
     });
-    this.measurer.responded(this.now, client, id);
+    this.measurer.responded(this.now, client, id, OK_REPLY);
     this.complete(id, { seen, answeredBy: [client] });
     return seen.id;
   }

@@ -11,7 +11,7 @@
  */
 import { binarySearchFirst } from '../../bisect.ts';
 import type { OperationMap } from '../../history/by-operation.ts';
-import { balanceToldBy } from '../../history/history.ts';
+import { balanceInReply } from '../../history/history.ts';
 import type { OperationRecord } from '../../history/history.ts';
 import type { History } from '../../history/recorder.ts';
 import type { RequestLog, UnsentRequest } from '../../history/request-log.ts';
@@ -306,7 +306,7 @@ export class RequestJudge {
     const { measurer } = this.source;
     const finding = measurer.wallets.audit.findingOf(record.id);
     const change = finding?.correction ?? measurer.lackedBy(record.id)?.balanceChange ?? null;
-    const shown = balanceToldBy(record);
+    const shown = balanceInReply(record);
     return change === null || change === 0 || shown === null ? undefined : shown + change;
   }
 

@@ -5,7 +5,7 @@
 import { binarySearchFirst } from '../../bisect.ts';
 import { mergedValueViolation, thinAirViolation } from '../../checker/evidence.ts';
 import type { Violation } from '../../checker/verdict.ts';
-import { balanceToldBy } from '../../history/history.ts';
+import { balanceInReply } from '../../history/history.ts';
 import type { HistoryEvent, OperationRecord } from '../../history/history.ts';
 import type { History } from '../../history/recorder.ts';
 import type { WalletAccount } from './account.ts';
@@ -40,7 +40,7 @@ function violationOf(
   const merged = {
     missed: other.id,
     witness: kind === 'same-balance' ? null : witnessOf().id,
-    rightBalance: balanceToldBy(answer)! + correction,
+    rightBalance: balanceInReply(answer)! + correction,
   };
   return mergedValueViolation(event, seen!.id, merged, other.seen?.data === seen!.data);
 }
