@@ -224,7 +224,11 @@ const CORE: Group[] = [
     'ui/(choices/controls|kit/replaying|map/components/map-tags|meters/use-verdict|wording/latency)',
   ),
   // The rest of the playground's first screen.
-  code('playground', 'ui/(meters/dashboard|bar/tools|map/(run/traffic|components/pin-drag))'),
+  code(
+    'playground',
+    'ui/(meters/dashboard|bar/tools|map/(run/traffic|components/pin-drag))',
+    'playground/map-switch(?!-place)',
+  ),
   ...text('playground', 'ui/(meters|time-line|map/run)'),
   // The shared components that pages and panels are built from. The chunk includes the base styles,
   // because they must come earlier in the CSS cascade than the page styles that override them.

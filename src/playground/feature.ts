@@ -1,5 +1,5 @@
 import type { Feature } from '../ui/kit/feature.ts';
-import { MapChoiceMenu } from './map-switch.tsx';
+import { MapChoiceSlot } from './map-switch-place.tsx';
 
 export const feature: Feature = {
   sheets: [
@@ -9,5 +9,5 @@ export const feature: Feature = {
       load: async () => (await import('./speed/speed.tsx')).SpeedPanel,
     },
   ],
-  slots: { mapOverlay: MapChoiceMenu },
+  slots: { mapOverlay: MapChoiceSlot },
 };
