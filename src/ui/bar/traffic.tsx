@@ -9,6 +9,8 @@ import { hasClientsWithOwnWorkload } from '../../app/run/traffic.ts';
 import type { TrafficLevel } from '../../app/state/state.ts';
 import { useActions, useApp, useMessages } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
+import { useLazy } from '../kit/lazy.ts';
+import { loadPanelMessages } from '../text/panels/load.ts';
 import './traffic.css';
 
 /** How many of the icon's three bars are filled at each level. */
@@ -16,7 +18,8 @@ const BARS = { off: 0, relatives: 1, light: 2, heavy: 3 } as const;
 
 /** Renders a dropdown that sets how much background traffic the simulated clients send. */
 export function TrafficLevelSelect() {
-  const text = useMessages().traffic;
+  const { label } = useMessages().traffic;
+  const text = useLazy(loadPanelMessages)?.traffic;
   const { setTraffic } = useActions();
   const usedPointer = useRef(false);
   const run = useApp((state) => state.run);
@@ -28,7 +31,7 @@ export function TrafficLevelSelect() {
       hasClientsWithOwnWorkload(scenario),
     ]),
   );
-  if (size === undefined) return null;
+  if (size === undefined || !text) return null;
   const currentLevel = trafficLevelOfRun(run, size);
   const name = (level: TrafficLevel) => (level === 'off' && scripted ? text.scripted : text[level]);
   const bars = currentLevel ? BARS[currentLevel] : BARS.light;
@@ -40,11 +43,11 @@ export function TrafficLevelSelect() {
         ))}
       </svg>
       <span aria-hidden="true">
-        {text.label}: {currentLevel ? name(currentLevel) : size}
+        {label}: {currentLevel ? name(currentLevel) : size}
       </span>
       <ToolIcon kind="down" />
       <select
-        aria-label={text.label}
+        aria-label={label}
         value={currentLevel ?? ''}
         onPointerDown={() => (usedPointer.current = true)}
         onBlur={() => (usedPointer.current = false)}

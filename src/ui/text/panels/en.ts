@@ -4,6 +4,21 @@ import type { ValueSubject } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
 
 const panelMessages = (nouns: ValueNounsEn) => ({
+  speed: {
+    slow: (p: { factor: string }) => `Slow motion ${p.factor}`,
+    here: (p: { simulatedPerSecond: string }) => `1 s here = ${p.simulatedPerSecond} there`,
+    auto: 'Auto',
+    autoMeans: 'Slows down for your own requests, and for the playground’s elections.',
+  },
+  traffic: {
+    off: 'Nobody else',
+    relatives: 'Relatives check',
+    light: 'Strangers pay',
+    heavy: 'A crowd pays',
+    /** Shown instead of `off` as the traffic level if the scenario's scripted clients still send requests. */
+    scripted: 'Scripted',
+    clients: (p: { clientCount: number }) => `${p.clientCount} background clients`,
+  },
   manual: [
     {
       task: 'Cut the network',

@@ -5,6 +5,20 @@ import type { ValueSubject } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
+  speed: {
+    slow: (p) => `Slow motion ${p.factor}`,
+    here: (p) => `yahan 1 s = wahan ${p.simulatedPerSecond}`,
+    auto: 'Auto',
+    autoMeans: 'Aapki requests aur playground ke elections ke dauran dheema chalta hai.',
+  },
+  traffic: {
+    off: 'Aur koi nahi',
+    relatives: 'Rishtedaar balance dekhein',
+    light: 'Ajnabi pay karein',
+    heavy: 'Bheed pay kare',
+    scripted: 'Scripted',
+    clients: (p) => `${p.clientCount} background clients`,
+  },
   manual: [
     {
       task: 'Network kaatiye',

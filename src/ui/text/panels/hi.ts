@@ -5,6 +5,20 @@ import type { ValueSubject } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
+  speed: {
+    slow: (p) => `स्लो मोशन ${p.factor}`,
+    here: (p) => `यहाँ 1 s = वहाँ ${p.simulatedPerSecond}`,
+    auto: 'ऑटो',
+    autoMeans: 'आपकी रिक्वेस्ट और प्लेग्राउंड के election के दौरान धीमा चलता है।',
+  },
+  traffic: {
+    off: 'और कोई नहीं',
+    relatives: 'रिश्तेदार बैलेंस देखें',
+    light: 'अजनबी पेमेंट करें',
+    heavy: 'भीड़ पेमेंट करे',
+    scripted: 'स्क्रिप्ट',
+    clients: (p) => `${p.clientCount} बैकग्राउंड क्लाइंट`,
+  },
   manual: [
     {
       task: 'नेटवर्क काटिए',

@@ -20,13 +20,6 @@ export const en = {
   },
   traffic: {
     label: 'Traffic',
-    off: 'Nobody else',
-    relatives: 'Relatives check',
-    light: 'Strangers pay',
-    heavy: 'A crowd pays',
-    /** Shown instead of `off` as the traffic level if the scenario's scripted clients still send requests. */
-    scripted: 'Scripted',
-    clients: (p: { clientCount: number }) => `${p.clientCount} background clients`,
   },
   /** Caveats that are shown next to a latency figure. */
   latencyNotes: {
@@ -39,11 +32,7 @@ export const en = {
   speed: {
     label: 'Speed',
     slowMotion: 'Slow motion',
-    slow: (p: { factor: string }) => `Slow motion ${p.factor}`,
-    here: (p: { simulatedPerSecond: string }) => `1 s here = ${p.simulatedPerSecond} there`,
     waiting: 'waiting for you',
-    auto: 'Auto',
-    autoMeans: 'Slows down for your own requests, and for the playground’s elections.',
   },
   notices: {
     rerouted: (p: { via: string; extraLatency: number }) =>

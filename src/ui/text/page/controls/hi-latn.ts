@@ -21,12 +21,6 @@ export const hiLatn: ControlMessages = {
   },
   traffic: {
     label: 'Traffic',
-    off: 'Aur koi nahi',
-    relatives: 'Rishtedaar balance dekhein',
-    light: 'Ajnabi pay karein',
-    heavy: 'Bheed pay kare',
-    scripted: 'Scripted',
-    clients: (p) => `${p.clientCount} background clients`,
   },
   latencyNotes: {
     noted: (p) => `Latency: ${p.note}.`,
@@ -38,11 +32,7 @@ export const hiLatn: ControlMessages = {
   speed: {
     label: 'Speed',
     slowMotion: 'Slow motion',
-    slow: (p) => `Slow motion ${p.factor}`,
-    here: (p) => `yahan 1 s = wahan ${p.simulatedPerSecond}`,
     waiting: 'aapka intezaar',
-    auto: 'Auto',
-    autoMeans: 'Aapki requests aur playground ke elections ke dauran dheema chalta hai.',
   },
   notices: {
     rerouted: (p) => `Ab ${p.via} ke raaste, +${duration(p.extraLatency)}.`,

@@ -21,12 +21,6 @@ export const hi: ControlMessages = {
   },
   traffic: {
     label: 'ट्रैफ़िक',
-    off: 'और कोई नहीं',
-    relatives: 'रिश्तेदार बैलेंस देखें',
-    light: 'अजनबी पेमेंट करें',
-    heavy: 'भीड़ पेमेंट करे',
-    scripted: 'स्क्रिप्ट',
-    clients: (p) => `${p.clientCount} बैकग्राउंड क्लाइंट`,
   },
   latencyNotes: {
     noted: (p) => `Latency: ${p.note}।`,
@@ -38,11 +32,7 @@ export const hi: ControlMessages = {
   speed: {
     label: 'स्पीड',
     slowMotion: 'स्लो मोशन',
-    slow: (p) => `स्लो मोशन ${p.factor}`,
-    here: (p) => `यहाँ 1 s = वहाँ ${p.simulatedPerSecond}`,
     waiting: 'आपका इंतज़ार',
-    auto: 'ऑटो',
-    autoMeans: 'आपकी रिक्वेस्ट और प्लेग्राउंड के election के दौरान धीमा चलता है।',
   },
   notices: {
     rerouted: (p) => `अब ${p.via} के रास्ते, +${duration(p.extraLatency)}।`,
