@@ -116,6 +116,7 @@ export function initialSummary(scenario: Scenario): RunSummary {
       replicas: [],
       sides: [],
       faults: [],
+      cutOffClients: { strandedSites: [], unreachedHosts: [] },
       wallet: null,
     },
     prefixHash: 0,

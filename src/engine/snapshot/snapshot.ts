@@ -1,17 +1,16 @@
 /** Takes the snapshot of a simulation's present moment. See types.ts for what a snapshot is. */
-import { faultSpansOf } from '../analysis/fault-timeline.ts';
 import { countLiveOutcomes } from '../analysis/live.ts';
 import type { LiveOutcomes } from '../analysis/live.ts';
 import { outcomeCounterFor } from '../analysis/outcomes.ts';
 import type { KeySubset } from '../measure/subset.ts';
-import { playedInterventions } from '../scenario/layout/absent.ts';
 import type { Scenario, ScenarioFocus } from '../scenario/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { NO_COUNTS, countPeople, countRequests } from './counts.ts';
+import { activeFaultsOf, cutOffClientsOf } from './faults.ts';
 import { peopleOf } from './people.ts';
 import { replicasOf, sidesOf } from './replicas.ts';
 import { pastTroubleOf } from './trouble.ts';
-import type { ActiveFault, Snapshot } from './types.ts';
+import type { Snapshot } from './types.ts';
 import { walletSnapshotOf } from './wallet.ts';
 
 /** Returns true if the run has background clients, and all that they do is read the given key. */
@@ -21,16 +20,6 @@ function hasOnlyReaders({ clients, crowd }: Scenario, { key }: ScenarioFocus): b
     crowd.size > 0 &&
     clients.every(({ workload }) => workload === undefined || workload.readShare === 1)
   );
-}
-
-function activeFaultsOf({ scenario, played, now }: Simulation): ActiveFault[] {
-  const spans = faultSpansOf(scenario, playedInterventions(scenario, played));
-  const active = spans.filter(({ since, until }) => since <= now && now < until);
-  const kinds = new Set(active.map(({ kind }) => kind));
-  return [...kinds].map((kind) => ({
-    kind,
-    targets: active.filter((span) => span.kind === kind).map(({ target }) => target),
-  }));
 }
 
 /**
@@ -44,11 +33,12 @@ export function snapshotOf(
   keySubset?: KeySubset,
   live: LiveOutcomes = countLiveOutcomes(simulation, { keySubset }).live,
 ): Snapshot {
-  const { scenario } = simulation;
+  const { scenario, now } = simulation;
   const counter = outcomeCounterFor(simulation, keySubset);
   const replicas = replicasOf(simulation, focus);
   const people = peopleOf(scenario, counter);
   const countsPeople = hasOnlyReaders(scenario, focus);
+  const faultsChangedAt = counter.faults.faultChangeTimes.findLast((at) => at <= now) ?? 0;
   const isPresent = live.now.window === null || live.now.window.kind === 'named';
   const requestCounts = isPresent ? countRequests(live.now) : NO_COUNTS;
   return {
@@ -59,6 +49,7 @@ export function snapshotOf(
     replicas,
     sides: sidesOf(simulation, focus, replicas),
     faults: activeFaultsOf(simulation),
+    cutOffClients: cutOffClientsOf(simulation, focus.service, faultsChangedAt),
     wallet: walletSnapshotOf(simulation, focus.service, focus.key),
   };
 }

@@ -83,6 +83,14 @@ export interface ActiveFault {
   readonly targets: readonly string[];
 }
 
+/** The places whose clients cannot reach their replica because of a cut. */
+export interface CutOffClients {
+  /** The sites whose clients have no replica on their side. */
+  readonly strandedSites: readonly string[];
+  /** The hosts whose clients still ask them from another side, although that side has a replica. */
+  readonly unreachedHosts: readonly string[];
+}
+
 /**
  * What has become of a payment.
  * - `in-flight`: the client still waits, and the payment has not been committed or read.
@@ -92,14 +100,14 @@ export interface ActiveFault {
  * - `declined`: the balance was too low.
  * - `failed`: the payment was refused or timed out, and can never take effect.
  */
-export type PaymentFate = 'in-flight' | 'in-doubt' | 'paid' | 'lost' | 'declined' | 'failed';
+export type PaymentStatus = 'in-flight' | 'in-doubt' | 'paid' | 'lost' | 'declined' | 'failed';
 
 export interface Payment {
   readonly id: OperationId;
   readonly client: string;
   /** The rupees that the payment takes from the wallet. It is negative for a deposit. */
   readonly amount: number;
-  readonly fate: PaymentFate;
+  readonly status: PaymentStatus;
   /** For a lost payment, the client whose write replaced it, if there is such a write. */
   readonly replacedBy?: string;
 }
@@ -116,10 +124,10 @@ export interface Receipt {
   readonly status: 'waiting' | 'answered' | 'declined' | 'refused' | 'timed-out';
   readonly reason: OutcomeReason | null;
   /** The balance that the reply gave, or null if there was no answer. */
-  readonly told: number | null;
+  readonly balance: number | null;
   /** True if the answer was wrong when it was given. */
   readonly isWrong: boolean;
-  /** The balance that a right answer would have given, if it differs from `told`. */
+  /** The balance that a right answer would have given, if it differs from `balance`. */
   readonly rightBalance: number | null;
   /** The time from the request to its answer, or null if there was no answer. */
   readonly latency: Micros | null;
@@ -188,6 +196,7 @@ export interface Snapshot {
   readonly replicas: readonly ReplicaSnapshot[];
   readonly sides: readonly SideSnapshot[];
   readonly faults: readonly ActiveFault[];
+  readonly cutOffClients: CutOffClients;
   /** Null unless the data on display is a wallet that only payments and deposits change. */
   readonly wallet: WalletSnapshot | null;
 }

@@ -21,7 +21,7 @@ function receiptOf(simulation: Simulation, record: OperationRecord, isLost: bool
   const { id, client, op, outcome, why, invokedAt, finishedAt } = record;
   const { audit } = simulation.requests.measurer.wallets;
   const hasAnswer = isAnswered(record);
-  const told = hasAnswer ? balanceInReply(record) : null;
+  const balance = hasAnswer ? balanceInReply(record) : null;
   const correction = audit.findingOf(id)?.correction ?? 0;
   return {
     id,
@@ -29,9 +29,9 @@ function receiptOf(simulation: Simulation, record: OperationRecord, isLost: bool
     amount: op.f === 'read' ? null : amountPaidBy(record),
     status: outcome === null ? 'waiting' : STATUS_BY_OUTCOME[outcome],
     reason: why ?? null,
-    told,
+    balance,
     isWrong: hasAnswer && audit.isWrong(id),
-    rightBalance: told === null || correction === 0 ? null : told + correction,
+    rightBalance: balance === null || correction === 0 ? null : balance + correction,
     latency: hasAnswer ? finishedAt - invokedAt : null,
     isLost: isLost && outcome === 'ok',
   };
@@ -44,7 +44,7 @@ export function receiptsOf(
   payments: readonly Payment[],
 ): Receipt[] {
   const latest = new Map(requests.map((record) => [record.client, record]));
-  const lost = new Set(payments.filter(({ fate }) => fate === 'lost').map(({ id }) => id));
+  const lost = new Set(payments.filter(({ status }) => status === 'lost').map(({ id }) => id));
   return [...latest.values()]
     .toSorted((a, b) => a.client - b.client)
     .map((record) => receiptOf(simulation, record, lost.has(record.id)));

@@ -8,11 +8,12 @@ import type { WalletAccount } from '../measure/wallet/account.ts';
 import { balanceChangeOf } from '../measure/wallet/contents.ts';
 import type { Key, OperationId } from '../model.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import { PaymentFates } from './wallet-fates.ts';
+import { PaymentStatuses } from './payment-statuses.ts';
 import { amountPaidBy, receiptsOf } from './wallet-receipts.ts';
 import type { Payment, WalletSnapshot } from './types.ts';
 
-const isUndecided = (fate: Payment['fate']): boolean => fate === 'in-flight' || fate === 'in-doubt';
+const isUndecided = (status: Payment['status']): boolean =>
+  status === 'in-flight' || status === 'in-doubt';
 
 /**
  * For each account, the background payments that were in doubt at the last snapshot, and how much of
@@ -24,12 +25,12 @@ const doubts = new WeakMap<WalletAccount, { read: number; payments: OperationId[
 function undecidedBackgroundPayments(
   simulation: Simulation,
   account: WalletAccount,
-  fates: PaymentFates,
+  statuses: PaymentStatuses,
 ): OperationRecord[] {
   const undecidedAmong = (ids: Iterable<OperationId>): OperationRecord[] =>
     [...ids]
       .map((id) => simulation.operation(id)!)
-      .filter((payment) => !payment.byHand && isUndecided(fates.of(payment)));
+      .filter((payment) => !payment.byHand && isUndecided(statuses.of(payment)));
   const { unanswered, waiting } = account;
   const { read, payments } = doubts.get(account) ?? { read: 0, payments: [] };
   for (let at = read; at < unanswered.length; at++) payments.push(unanswered.at(at)!);
@@ -38,15 +39,19 @@ function undecidedBackgroundPayments(
   return [...inDoubt, ...undecidedAmong(waiting)];
 }
 
-function paymentOf(simulation: Simulation, record: OperationRecord, fates: PaymentFates): Payment {
+function paymentOf(
+  simulation: Simulation,
+  record: OperationRecord,
+  statuses: PaymentStatuses,
+): Payment {
   const { clients } = simulation.scenario;
-  const fate = fates.of(record);
-  const replacement = fate === 'lost' ? fates.replacementOf(record) : undefined;
+  const status = statuses.of(record);
+  const replacement = status === 'lost' ? statuses.replacementOf(record) : undefined;
   return {
     id: record.id,
     client: clients[record.client]!.id,
     amount: amountPaidBy(record),
-    fate,
+    status,
     ...(replacement && { replacedBy: clients[replacement.client]!.id }),
   };
 }
@@ -65,21 +70,21 @@ export function walletSnapshotOf(
   const account = simulation.requests.measurer.wallets.audit.accountOf(service, key);
   // A flow changes accounts through calls between services, which are not clients' requests.
   if (!account || simulation.flows) return null;
-  const fates = new PaymentFates(simulation, service, key, account);
+  const statuses = new PaymentStatuses(simulation, service, key, account);
   const requests = simulation.manualOperations.filter(
     (record) => record.service === service && record.op.key === key,
   );
   const payments = requests
     .filter(({ op }) => op.f !== 'read')
-    .map((record) => paymentOf(simulation, record, fates));
-  const backgroundChanges = undecidedBackgroundPayments(simulation, account, fates).map(
+    .map((record) => paymentOf(simulation, record, statuses));
+  const backgroundChanges = undecidedBackgroundPayments(simulation, account, statuses).map(
     balanceChangeOf,
   );
-  const changesOf = (hasFate: (fate: Payment['fate']) => boolean): number[] =>
-    payments.filter(({ fate }) => hasFate(fate)).map(({ amount }) => -amount);
+  const changesOf = (hasStatus: (status: Payment['status']) => boolean): number[] =>
+    payments.filter(({ status }) => hasStatus(status)).map(({ amount }) => -amount);
 
   const openingBalance = simulation.initialContent(service, key).data ?? 0;
-  const paidChanges = changesOf((fate) => fate === 'paid' || fate === 'lost');
+  const paidChanges = changesOf((status) => status === 'paid' || status === 'lost');
   const certain = openingBalance + account.backgroundChange + sumOf(paidChanges);
   const possible = [...changesOf(isUndecided), ...backgroundChanges];
   return {

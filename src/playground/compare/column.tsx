@@ -187,7 +187,7 @@ function ReceiptLine({ phone: { client } }: { readonly phone: PhoneState }) {
   const text = receipt && receiptText(words, receipt);
   const name = personName(words, client);
   // A check has no amount of its own, so the balance that it was told says more than "Checked".
-  const isAnsweredCheck = receipt?.amount === null && receipt.told !== null;
+  const isAnsweredCheck = receipt?.amount === null && receipt.balance !== null;
   return (
     <li>
       <ClientBadge client={client} isAlone />

@@ -42,7 +42,7 @@ function unansweredSentences(
   const reason = text.why[isInLog ? 'inLog' : effect.why];
   // An entry that has lost an election stays in doubt until it is overwritten, as in the sum.
   const isInDoubt = snapshot.wallet?.payments.some(
-    ({ id, fate }) => id === operation.id && fate === 'in-doubt',
+    ({ id, status }) => id === operation.id && status === 'in-doubt',
   );
   return [
     text[isInDoubt ? 'open' : effect.result](payment),

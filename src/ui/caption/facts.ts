@@ -70,7 +70,7 @@ function replicasAgree({ replicas }: Snapshot): boolean {
 }
 
 const lostPayments = ({ wallet }: Snapshot) =>
-  wallet?.payments.filter(({ fate }) => fate === 'lost') ?? [];
+  wallet?.payments.filter(({ status }) => status === 'lost') ?? [];
 
 function unansweredHeadline(snapshot: Snapshot): Headline {
   const { answered, wrong } = snapshot.counts;
@@ -188,11 +188,11 @@ function lossReason(snapshot: Snapshot): Reason {
 
 /** Returns what is worth saying when the counts need no explanation, or null if nothing is. */
 function remarkOf(snapshot: Snapshot): Reason | null {
-  const doubtful = snapshot.wallet?.payments.findLast(({ fate }) => fate === 'in-doubt');
+  const doubtful = snapshot.wallet?.payments.findLast(({ status }) => status === 'in-doubt');
   if (doubtful) return { kind: 'inDoubt', client: doubtful.client, amount: doubtful.amount };
   const unanswered = snapshot.wallet?.receipts.filter(({ status }) => status === 'timed-out');
   const paid = snapshot.wallet?.payments.findLast(
-    ({ id, fate }) => fate === 'paid' && unanswered!.some((receipt) => receipt.id === id),
+    ({ id, status }) => status === 'paid' && unanswered!.some((receipt) => receipt.id === id),
   );
   if (paid) return { kind: 'paidUnanswered', client: paid.client, amount: paid.amount };
   const small = sidesTooSmallToPay(snapshot);

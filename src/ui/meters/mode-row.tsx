@@ -52,18 +52,18 @@ function ConflictChoice({ text }: ModeRowProps) {
   return (
     <div className="conflict-choice" role="radiogroup" aria-labelledby={labelId}>
       <span id={labelId}>{text.conflict}</span>
-      {CONFLICT_RULES.map((rule) => {
-        const isDisabled = rule === 'keep-both' && !canKeepBoth;
+      {CONFLICT_RULES.map((choice) => {
+        const isDisabled = choice === 'keep-both' && !canKeepBoth;
         return (
-          <label key={rule} title={isDisabled ? text.tooBusyToKeep : undefined}>
+          <label key={choice} title={isDisabled ? text.tooBusyToKeep : undefined}>
             <input
               type="radio"
               name={name}
-              checked={rule === chosen}
+              checked={choice === chosen}
               disabled={isDisabled}
-              onChange={() => changeSettings(conflictChanges(rule), 'ap')}
+              onChange={() => changeSettings(conflictChanges(choice), 'ap')}
             />
-            {text.rules[rule]}
+            {text.rules[choice]}
           </label>
         );
       })}

@@ -29,9 +29,9 @@ export const Sum = memo(function Sum({ wallet, text }: SumProps) {
   return (
     <section className="sum" aria-label={text.label}>
       <p data-dense={isDense || undefined} style={{ '--digits': width } as CSSProperties}>
-        {terms.map(({ value, label, look }) => (
-          <span key={label} className="sum-term" data-look={look}>
-            {look === 'struck' ? <s>{value}</s> : <b>{value}</b>} <small>{label}</small>{' '}
+        {terms.map(({ value, label, kind }) => (
+          <span key={label} className="sum-term" data-kind={kind}>
+            {kind === 'struck' ? <s>{value}</s> : <b>{value}</b>} <small>{label}</small>{' '}
           </span>
         ))}
       </p>

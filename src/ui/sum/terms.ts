@@ -3,7 +3,7 @@
  * true balance. The terms that are not struck out add up to the result.
  */
 import { groups, sum } from 'd3-array';
-import type { Payment, PaymentFate, WalletSnapshot } from '../../engine/internal.ts';
+import type { Payment, PaymentStatus, WalletSnapshot } from '../../engine/internal.ts';
 import type { DashboardMessages } from '../meters/text/en.ts';
 import type { Messages } from '../text/en.ts';
 import { rupees } from '../text/format.ts';
@@ -13,12 +13,12 @@ export interface SumTerm {
   readonly value: string;
   readonly label: string;
   /** An `open` term may or may not be subtracted, and a `struck` term is not. */
-  readonly look: 'plain' | 'lost' | 'open' | 'struck';
+  readonly kind: 'plain' | 'lost' | 'open' | 'struck';
 }
 
 type SumMessages = DashboardMessages['sum'];
 
-const LOOKS: Readonly<Record<PaymentFate, SumTerm['look']>> = {
+const KINDS: Readonly<Record<PaymentStatus, SumTerm['kind']>> = {
   paid: 'plain',
   lost: 'lost',
   'in-flight': 'open',
@@ -30,9 +30,9 @@ const LOOKS: Readonly<Record<PaymentFate, SumTerm['look']>> = {
 /** Formats a balance with the same minus sign as the sum's operators. */
 const balanceText = (balance: number): string => rupees(balance).replace('-', '−');
 
-/** Returns the term for payments that have the same payer and the same fate. */
+/** Returns the term for payments that have the same payer and the same status. */
 function paymentTerm(words: Messages, text: SumMessages, payments: readonly Payment[]): SumTerm {
-  const { client, fate, amount } = payments[0]!;
+  const { client, status, amount } = payments[0]!;
   const isRepeated = payments.length > 1 && payments.every((other) => other.amount === amount);
   const total = sum(payments, (payment) => payment.amount);
   const size = isRepeated
@@ -41,8 +41,8 @@ function paymentTerm(words: Messages, text: SumMessages, payments: readonly Paym
   const name = personName(words, client);
   return {
     value: `${total < 0 ? '+' : '−'} ${size}`,
-    label: fate === 'paid' ? name : `${name}, ${text.fates[fate]}`,
-    look: LOOKS[fate],
+    label: status === 'paid' ? name : `${name}, ${text.statuses[status]}`,
+    kind: KINDS[status],
   };
 }
 
@@ -51,24 +51,24 @@ function backgroundTerms(text: SumMessages, { background }: WalletSnapshot): Sum
   const { paid, open } = background;
   const size =
     open === 0 ? rupees(paid) : text.between({ first: rupees(paid), second: rupees(paid + open) });
-  return [{ value: `− ${size}`, label: text.strangers, look: 'plain' }];
+  return [{ value: `− ${size}`, label: text.strangers, kind: 'plain' }];
 }
 
 function resultText(text: SumMessages, { trueBalance, payments, background }: WalletSnapshot) {
   const first = balanceText(trueBalance.most);
   const second = balanceText(trueBalance.least);
   if (first === second) return first;
-  const openCount = payments.filter(({ fate }) => LOOKS[fate] === 'open').length;
+  const openCount = payments.filter(({ status }) => KINDS[status] === 'open').length;
   const hasTwoValues = openCount === 1 && !background?.open;
   return hasTwoValues ? text.either({ first, second }) : text.between({ first, second });
 }
 
 export function sumTermsOf(words: Messages, text: SumMessages, wallet: WalletSnapshot): SumTerm[] {
-  const grouped = groups(wallet.payments, ({ client, fate }) => `${client} ${fate}`);
+  const grouped = groups(wallet.payments, ({ client, status }) => `${client} ${status}`);
   return [
-    { value: balanceText(wallet.openingBalance), label: text.opening, look: 'plain' },
+    { value: balanceText(wallet.openingBalance), label: text.opening, kind: 'plain' },
     ...backgroundTerms(text, wallet),
     ...grouped.map(([, payments]) => paymentTerm(words, text, payments)),
-    { value: `= ${resultText(text, wallet)}`, label: text.result, look: 'plain' },
+    { value: `= ${resultText(text, wallet)}`, label: text.result, kind: 'plain' },
   ];
 }

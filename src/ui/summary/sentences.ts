@@ -17,7 +17,6 @@ import type { MeterContent } from '../wording/meters.ts';
 import { requestedAmountOf } from '../wording/phone-text.ts';
 import type { PhoneResultText } from '../wording/phone-text.ts';
 import { sideTitle } from '../wording/sides.ts';
-import { displayedServiceSettings } from '../../worker/shared/groups.ts';
 import type { SummaryText } from './text/en.ts';
 
 export interface SummaryTextContext {
@@ -39,18 +38,19 @@ export const modeText = ({ words, text }: SummaryTextContext, state: State): str
 
 export function sidesText({ words, text }: SummaryTextContext, state: State): string {
   const { scenario, summary } = state;
-  if (summary.groups.length < 2)
-    return text.together({ places: namesOf(words, summary.replicaHosts) });
-  const { hosts } = displayedServiceSettings(scenario);
-  const sides = summary.groups.map((group) =>
+  const { sides: all, replicas } = summary.snapshot;
+  if (all.length < 2) return text.together({ places: namesOf(words, summary.replicaHosts) });
+  const sides = all.map((side) =>
     text.side({
-      name: sideTitle(words, scenario, group),
+      name: sideTitle(words, scenario, side),
       places: namesOf(
         words,
-        hosts.filter((host) => group.hosts.includes(host)),
+        replicas.flatMap(({ host, status }) =>
+          status === 'up' && side.hosts.includes(host) ? host : [],
+        ),
       ),
-      have: group.replicaCount,
-      total: group.totalReplicas,
+      have: side.working,
+      total: side.total,
     }),
   );
   return [text.partition, ...sides].join(' ');

@@ -7,7 +7,7 @@ import { list } from '../text/format.ts';
 import { cutName, placeName } from '../text/names.ts';
 import { currentMode, isConsensusMode } from '../../app/run/main-service.ts';
 import type { PartitionSide, State } from '../../app/state/state.ts';
-import { hasVoterMajority, displayedServiceSettings } from '../../worker/shared/groups.ts';
+import { hasVoterMajority } from '../../worker/shared/groups.ts';
 import { sideId, sideName } from './sides.ts';
 
 /** The parts of the app's state from which a run's caption is built. */
@@ -38,9 +38,6 @@ function majoritySide(state: CaptionInput): PartitionSide | undefined {
 
 export const withoutHosts = (hosts: readonly string[], out: readonly string[]): readonly string[] =>
   hosts.filter((host) => !out.includes(host));
-
-export const workingHosts = ({ scenario, summary }: CaptionInput): readonly string[] =>
-  withoutHosts(displayedServiceSettings(scenario).hosts, summary.downHosts);
 
 /** Returns a sentence that says that recent requests went unanswered, or '' if none did. */
 export function unansweredSinceText(

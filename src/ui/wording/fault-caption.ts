@@ -13,7 +13,7 @@ import { latestMissedTargetText } from './miss-text.ts';
 export function faultCaption(words: Messages, state: CaptionInput): CaptionText {
   // If clients are stranded (they can reach no replica), do not name the cut-off side. The sentence
   // about the stranded clients already names that place.
-  const namesSide = !state.summary.strandedSites?.length;
+  const namesSide = state.summary.snapshot.cutOffClients.strandedSites.length === 0;
   const faults = describeActiveFaults(words, state).map(({ kind, sentence }) =>
     kind === 'partition' && namesSide
       ? words.free.cutOff({ cutName: cutOffPartName(words, state) })

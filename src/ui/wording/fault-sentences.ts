@@ -1,6 +1,7 @@
 /** Builds a short sentence for each active fault, so that a caption can name them all. */
+import type { ActiveFault, Snapshot } from '../../engine/internal.ts';
 import type { Messages } from '../text/en.ts';
-import { hostNameList, hostsAsSubject, withoutHosts, workingHosts } from './caption-facts.ts';
+import { hostNameList, hostsAsSubject, withoutHosts } from './caption-facts.ts';
 import type { CaptionInput } from './caption-facts.ts';
 
 export interface FaultDescription {
@@ -14,11 +15,11 @@ type Sentence = (subject: ReturnType<typeof hostsAsSubject>) => string;
 const about = (words: Messages, hosts: readonly string[], sentence: Sentence): string[] =>
   hosts.length > 0 ? [sentence(hostsAsSubject(words, hosts))] : [];
 
+const targetsOf = ({ faults }: Snapshot, ...kinds: ActiveFault['kind'][]): string[] =>
+  faults.flatMap(({ kind, targets }) => (kinds.includes(kind) ? targets : []));
+
 const isAmong = (pairs: readonly Pair[], from: string, to: string): boolean =>
   pairs.some(([a, b]) => a === from && b === to);
-
-export const isOneWay = (pairs: readonly Pair[]): boolean =>
-  !pairs.some(([from, to]) => isAmong(pairs, to, from));
 
 function pairSentences(words: Messages, pairs: readonly Pair[]): string[] {
   const senders = [...new Set(pairs.map(([from]) => from))];
@@ -33,7 +34,10 @@ function pairSentences(words: Messages, pairs: readonly Pair[]): string[] {
 
 function blockSentences(words: Messages, { scenario, summary }: CaptionInput): string[] {
   const { fault } = words;
-  const pairs = [...summary.faults.blocked, ...summary.faults.held];
+  const pairs = targetsOf(summary.snapshot, 'block', 'hold').map((pair): Pair => {
+    const [from, to] = pair.split(' ');
+    return [from!, to!];
+  });
   const hosts = scenario.hosts.map(({ id }) => id);
   // With only two hosts, "A cannot send" and "B cannot receive" describe the same fault, so just
   // name the pairs.
@@ -50,19 +54,14 @@ function blockSentences(words: Messages, { scenario, summary }: CaptionInput): s
   ];
 }
 
-function cableSentences({ fault }: Messages, { scenario, summary }: CaptionInput): string[] {
-  const kinds = scenario.fibres.flatMap(({ id, loss: usual = 0 }) => {
-    const now = summary.faults.fibres[id];
-    if (!now || id in summary.cutPositions) return [];
-    return [
-      now.stormUntil !== null && 'storm',
-      now.loss > usual && 'lossy',
-      now.extra > 0 && 'slow',
-    ];
-  });
-  return (['storm', 'lossy', 'slow'] as const).flatMap((kind) => {
-    const cableCount = kinds.filter((other) => other === kind).length;
-    return cableCount > 0 ? fault[kind]({ cableCount }) : [];
+const CABLE_SENTENCES = { storm: 'storm', loss: 'lossy', extra: 'slow' } as const;
+
+/** Describes the degraded cables. A cable that is also cut carries nothing, so it is left out. */
+function cableSentences({ fault }: Messages, snapshot: Snapshot): string[] {
+  const cut = targetsOf(snapshot, 'cut');
+  return (['storm', 'loss', 'extra'] as const).flatMap((kind) => {
+    const cableCount = targetsOf(snapshot, kind).filter((id) => !cut.includes(id)).length;
+    return cableCount > 0 ? fault[CABLE_SENTENCES[kind]]({ cableCount }) : [];
   });
 }
 
@@ -71,33 +70,29 @@ function cableSentences({ fault }: Messages, { scenario, summary }: CaptionInput
  */
 export function describeActiveFaults(words: Messages, state: CaptionInput): FaultDescription[] {
   const { fault } = words;
-  const { scenario, summary } = state;
-  const { faults, groups, strandedSites = [], hostsCutFromClients = [] } = summary;
-  const working = workingHosts(state);
-  const down = scenario.hosts.flatMap(({ id }) => (summary.downHosts.includes(id) ? id : []));
-  const paused = down.filter((host) => faults.hosts[host]?.paused);
-  const unasked = working.filter((host) => hostsCutFromClients.includes(host));
-  const slowDisks = working.filter((host) => faults.hosts[host]?.diskExtra);
-  const skewed = scenario.hosts.flatMap(({ id, clockOffset: usual = 0 }) =>
-    (faults.hosts[id]?.clockOffset ?? usual) === usual ? [] : id,
-  );
+  const { snapshot } = state.summary;
+  const { strandedSites, unreachedHosts } = snapshot.cutOffClients;
+  const hostsWith = (kind: ActiveFault['kind']): string[] =>
+    state.scenario.hosts.flatMap(({ id }) => (targetsOf(snapshot, kind).includes(id) ? id : []));
+  const down = targetsOf(snapshot, 'crash', 'pause');
+  const isPartition = snapshot.sides.length > 1;
   const stranded = {
     names: hostNameList(words, strandedSites),
     isPlural: strandedSites.length > 1,
   };
-  const cableCount = Object.keys(summary.cutPositions).length;
-  const isDetour = cableCount > 0 && groups.length < 2 && strandedSites.length === 0;
+  const cableCount = targetsOf(snapshot, 'cut').length;
+  const isDetour = cableCount > 0 && !isPartition && strandedSites.length === 0;
   const sentences: [FaultDescription['kind'], string[]][] = [
-    ['partition', groups.length > 1 ? [fault.partition] : []],
-    ['down', about(words, withoutHosts(down, paused), fault.crashed)],
-    ['down', about(words, paused, fault.paused)],
+    ['partition', isPartition ? [fault.partition] : []],
+    ['down', about(words, hostsWith('crash'), fault.crashed)],
+    ['down', about(words, hostsWith('pause'), fault.paused)],
     ['block', blockSentences(words, state)],
     ['clients', strandedSites.length > 0 ? [fault.stranded(stranded)] : []],
-    ['clients', about(words, unasked, fault.cutFromClients)],
+    ['clients', about(words, withoutHosts(unreachedHosts, down), fault.cutFromClients)],
     ['detour', isDetour ? [fault.cut({ cableCount })] : []],
-    ['cable', cableSentences(words, state)],
-    ['disk', about(words, slowDisks, fault.slowDisk)],
-    ['skew', about(words, skewed, fault.wrongClock)],
+    ['cable', cableSentences(words, snapshot)],
+    ['disk', about(words, withoutHosts(hostsWith('disk'), down), fault.slowDisk)],
+    ['skew', about(words, hostsWith('skew'), fault.wrongClock)],
   ];
   return sentences.flatMap(([kind, all]) => all.map((sentence) => ({ kind, sentence })));
 }

@@ -11,11 +11,15 @@ export interface ReceiptText {
   readonly detail: string;
 }
 
-function toldText({ phone: { receipt: text } }: Messages, receipt: Receipt, told: number): string {
+function balanceText(
+  { phone: { receipt: text } }: Messages,
+  receipt: Receipt,
+  balance: number,
+): string {
   const { rightBalance, isWrong, amount } = receipt;
-  if (rightBalance !== null) return text.toldWrong({ told, rightBalance });
-  if (isWrong) return text.toldStale({ told });
-  return amount === null ? text.told({ told }) : text.toldLeft({ told });
+  if (rightBalance !== null) return text.corrected({ balance, rightBalance });
+  if (isWrong) return text.wrong({ balance });
+  return amount === null ? text.balance({ balance }) : text.balanceLeft({ balance });
 }
 
 function answerStatus({ phone, outcome }: Messages, { status, amount, isLost }: Receipt): string {
@@ -27,7 +31,7 @@ function answerStatus({ phone, outcome }: Messages, { status, amount, isLost }: 
 }
 
 export function receiptText(words: Messages, receipt: Receipt): ReceiptText {
-  const { status, amount, told, isWrong, isLost } = receipt;
+  const { status, amount, balance, isWrong, isLost } = receipt;
   const { outcome } = words;
   const text = words.phone.receipt;
   if (status === 'waiting') {
@@ -47,6 +51,6 @@ export function receiptText(words: Messages, receipt: Receipt): ReceiptText {
   return {
     tone: isLost ? 'refused' : answerTone,
     status: answerStatus(words, receipt),
-    detail: told === null ? '' : toldText(words, receipt, told),
+    detail: balance === null ? '' : balanceText(words, receipt, balance),
   };
 }

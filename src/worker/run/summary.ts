@@ -300,7 +300,7 @@ export function summarizeRun(
     ...(flows && { flows }),
     ...hostDetailsOf(simulation, focus, operations, flows),
     ...blockTreeOf(simulation, service),
-    ...faultEffectsOf(simulation, focus, figures.faultsChangedAt),
+    ...faultEffectsOf(simulation),
     leader: leaderOf(simulation, service),
     ...(simulation.resolution !== EMPTY_RESOLUTION && { resolution: simulation.resolution }),
     ...absentTargetOf(simulation, figures.outcomes.window.since),

@@ -33,13 +33,6 @@ export type Election =
 export interface FaultEffects {
   /** The hosts that have crashed or are paused. */
   readonly downHosts: readonly string[];
-  /** The sites whose clients have no replica on their side of a cut. */
-  readonly strandedSites?: readonly string[];
-  /**
-   * The hosts that a partition separates from their clients. Those clients keep sending requests to
-   * them, although another replica is on the clients' side.
-   */
-  readonly hostsCutFromClients?: readonly string[];
   readonly election?: Election;
   /** The latest period without a leader. The object is empty until that period has ended. */
   readonly leaderless?: Partial<LeaderlessGap>;

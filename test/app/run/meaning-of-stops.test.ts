@@ -212,7 +212,7 @@ test('a payment’s result is not forgotten while another phone pays again and a
   const others = [1, 2, 3, 4].map((nth) => pay(3 * SECOND + nth * ms(200), 'ravi', 1));
   const busy = { ...crashed, interventions: [...crashed.interventions, ...others] };
   const { payments } = stateAt(busy, 6 * SECOND).summary.snapshot.wallet!;
-  expect(payments[0]).toMatchObject({ client: 'asha', fate: 'paid' });
+  expect(payments[0]).toMatchObject({ client: 'asha', status: 'paid' });
 });
 
 test('a leader that returns and is elected again is not said to have committed before its crash', () => {

@@ -7,7 +7,7 @@ import type { Simulation } from '../../../src/engine/simulation/simulation.ts';
 import { countPeople } from '../../../src/engine/snapshot/counts.ts';
 import { snapshotOf } from '../../../src/engine/snapshot/snapshot.ts';
 import type {
-  PaymentFate,
+  PaymentStatus,
   Receipt,
   Snapshot,
   WalletSnapshot,
@@ -24,7 +24,7 @@ const STEP = ms(230);
 /** By this time, hinted handoff and anti-entropy have made the replicas agree. */
 const SETTLED_BY = REPAIRED_BY + 12 * SECOND;
 
-const NEXT_FATES: Readonly<Record<PaymentFate, readonly PaymentFate[]>> = {
+const NEXT_FATES: Readonly<Record<PaymentStatus, readonly PaymentStatus[]>> = {
   'in-flight': ['in-flight', 'in-doubt', 'paid', 'lost', 'declined', 'failed'],
   'in-doubt': ['in-doubt', 'paid', 'lost', 'failed'],
   paid: ['paid', 'lost'],
@@ -33,9 +33,11 @@ const NEXT_FATES: Readonly<Record<PaymentFate, readonly PaymentFate[]>> = {
   failed: ['failed'],
 };
 
-/** Returns the payments that have one of the given fates, as a bit mask. */
-const paymentsWith = ({ payments }: WalletSnapshot, ...fates: PaymentFate[]): number =>
-  payments.filter(({ fate }) => fates.includes(fate)).reduce((all, { amount }) => all | amount, 0);
+/** Returns the payments that have one of the given statuses, as a bit mask. */
+const paymentsWith = ({ payments }: WalletSnapshot, ...statuses: PaymentStatus[]): number =>
+  payments
+    .filter(({ status }) => statuses.includes(status))
+    .reduce((all, { amount }) => all | amount, 0);
 
 /** Returns the payments in each running owner's balance, as bit masks. */
 function heldByOwners(simulation: Simulation): number[] {
@@ -101,20 +103,20 @@ function expectSumToMatch(simulation: Simulation, wallet: WalletSnapshot, recoun
 function expectReceiptToMatch(simulation: Simulation, receipt: Receipt, recount: AnswerRecount) {
   const request = simulation.operation(receipt.id)!;
   if (!recount.answers.includes(request)) {
-    expect(receipt).toMatchObject({ told: null, isWrong: false, rightBalance: null });
+    expect(receipt).toMatchObject({ balance: null, isWrong: false, rightBalance: null });
     return;
   }
   const told = recount.toldIn(request);
   const missed = recount.missedBy(request);
   const rightBalance = missed === 0 ? null : told - missed;
-  expect(receipt).toMatchObject({ told, isWrong: missed !== 0, rightBalance });
+  expect(receipt).toMatchObject({ balance, isWrong: missed !== 0, rightBalance });
   // *Why?* must give the same amount as the phone.
   expect(judgedRequestOf(simulation, request).shouldBe ?? null).toBe(rightBalance);
 }
 
 function expectOnlyAllowedChanges(before: WalletSnapshot, after: WalletSnapshot): void {
-  before.payments.forEach(({ fate, amount }, nth) =>
-    expect(NEXT_FATES[fate], `₹${amount} was ${fate}`).toContain(after.payments[nth]!.fate),
+  before.payments.forEach(({ status, amount }, nth) =>
+    expect(NEXT_FATES[status], `₹${amount} was ${status}`).toContain(after.payments[nth]!.status),
   );
   for (const receipt of after.receipts) {
     const old = before.receipts.find(({ id }) => id === receipt.id);
@@ -124,7 +126,7 @@ function expectOnlyAllowedChanges(before: WalletSnapshot, after: WalletSnapshot)
 }
 
 test('the people, the sum and the receipts agree with a recount, at every moment of drawn runs', async () => {
-  const fatesSeen = new Set<PaymentFate>();
+  const statusesSeen = new Set<PaymentStatus>();
   let mostPayments = 0;
   await forAll(sized(40, 1500), drawnRuns(), (run) => {
     const simulation = simulationOf(run);
@@ -147,7 +149,7 @@ test('the people, the sum and the receipts agree with a recount, at every moment
       // Paxos can choose a payment before any replica stores it.
       const subtracted = paymentsWith(wallet, 'paid', 'lost') & ~recount.knownBefore(Infinity);
       if (!usesPaxos(run)) expect(subtracted & ~held.ever, 'subtracted, but never held').toBe(0);
-      for (const { fate } of wallet.payments) fatesSeen.add(fate);
+      for (const { status } of wallet.payments) statusesSeen.add(status);
     }
     // The replicas now hold exactly the payments that are paid and not lost.
     expect(new Set(heldByOwners(simulation))).toEqual(new Set([paymentsWith(wallet, 'paid')]));
@@ -155,7 +157,7 @@ test('the people, the sum and the receipts agree with a recount, at every moment
     if (!usesPaxos(run)) expect(paymentsWith(wallet, 'in-flight', 'in-doubt')).toBe(0);
     mostPayments = Math.max(mostPayments, wallet.payments.length);
   });
-  expect([...fatesSeen].toSorted()).toEqual(Object.keys(NEXT_FATES).toSorted());
+  expect([...statusesSeen].toSorted()).toEqual(Object.keys(NEXT_FATES).toSorted());
   expect(mostPayments).toBeGreaterThan(10);
 });
 

@@ -22,17 +22,17 @@ const STORY = [cutSouth(3), pay(6, 'asha', 100), pay(10, 'ravi', 300), repair(14
 const SOUTHERN_LEADER: Setting = { path: 'leader', value: 'nariman-point' };
 
 const balancesOf = ({ replicas }: Snapshot) => replicas.map(({ value }) => value);
-const fatesOf = ({ wallet }: Snapshot) => wallet!.payments.map(({ fate }) => fate);
+const statusesOf = ({ wallet }: Snapshot) => wallet!.payments.map(({ status }) => status);
 const everywhere = (balance: number): number[] => Array.from({ length: 5 }, () => balance);
 const exactly = (balance: number) => ({ least: balance, most: balance });
 
-/** Advances in steps of a millisecond until the first payment has the given fate. */
-function runUntilFate(simulation: Simulation, fate: string): Snapshot {
+/** Advances in steps of a millisecond until the first payment has the given status. */
+function runUntilStatus(simulation: Simulation, status: string): Snapshot {
   for (let at = simulation.now / 1e6; at < 20; at += 0.001) {
     const snapshot = snapshotAt(simulation, at);
-    if (fatesOf(snapshot)[0] === fate) return snapshot;
+    if (statusesOf(snapshot)[0] === status) return snapshot;
   }
-  throw new Error(`the payment never became ${fate}`);
+  throw new Error(`the payment never became ${status}`);
 }
 
 describe('cut the south, let Asha and Ravi pay, and repair', () => {
@@ -42,7 +42,7 @@ describe('cut the south, let Asha and Ravi pay, and repair', () => {
     expect(countPeople(afterAsha)).toEqual({ asked: 15, answered: 9, right: 9, wrong: 0 });
     expect(afterAsha.wallet).toMatchObject({ trueBalance: exactly(1000), background: null });
     const repaired = snapshotAt(simulation, 20);
-    expect(fatesOf(repaired)).toEqual(['failed', 'paid']);
+    expect(statusesOf(repaired)).toEqual(['failed', 'paid']);
     expect(balancesOf(repaired)).toEqual(everywhere(700));
     expect(repaired.wallet!.trueBalance).toEqual(exactly(700));
   });
@@ -54,8 +54,8 @@ describe('cut the south, let Asha and Ravi pay, and repair', () => {
     const afterRavi = snapshotAt(simulation, 13);
     expect(countPeople(afterRavi)).toMatchObject({ answered: 15, right: 0 });
     const [asha, ravi] = afterRavi.wallet!.receipts;
-    expect(asha).toMatchObject({ amount: 100, told: 900, isWrong: false, rightBalance: null });
-    expect(ravi).toMatchObject({ amount: 300, told: 700, isWrong: true, rightBalance: 600 });
+    expect(asha).toMatchObject({ amount: 100, balance: 900, isWrong: false, rightBalance: null });
+    expect(ravi).toMatchObject({ amount: 300, balance: 700, isWrong: true, rightBalance: 600 });
 
     const repaired = snapshotAt(simulation, 20);
     expect(balancesOf(repaired)).toEqual(everywhere(700));
@@ -64,8 +64,8 @@ describe('cut the south, let Asha and Ravi pay, and repair', () => {
       openingBalance: 1000,
       trueBalance: exactly(600),
       payments: [
-        { client: 'asha', amount: 100, fate: 'lost', replacedBy: 'ravi' },
-        { client: 'ravi', amount: 300, fate: 'paid' },
+        { client: 'asha', amount: 100, status: 'lost', replacedBy: 'ravi' },
+        { client: 'ravi', amount: 300, status: 'paid' },
       ],
       receipts: [{ ...asha, isLost: true }, ravi],
     });
@@ -81,7 +81,7 @@ describe('cut the south, let Asha and Ravi pay, and repair', () => {
     const repaired = snapshotAt(simulation, 20);
     expect(balancesOf(repaired)).toEqual(everywhere(600));
     expect(countPeople(repaired)).toMatchObject({ answered: 15, right: 15 });
-    expect(fatesOf(repaired)).toEqual(['paid', 'paid']);
+    expect(statusesOf(repaired)).toEqual(['paid', 'paid']);
     expect(repaired.wallet!.trueBalance).toEqual(exactly(600));
     expect(countOutcomes(simulation).wholeRun).toMatchObject({
       verdict: 'notLinearizable',
@@ -104,28 +104,28 @@ test('keeping both payments can overdraw the wallet', () => {
   const snapshot = snapshotAt(mumbai('ap', actions, [RELATIVES, KEEP_BOTH]), 15);
   expect(balancesOf(snapshot)).toEqual(everywhere(-500));
   expect(snapshot.wallet!.trueBalance).toEqual(exactly(-500));
-  expect(snapshot.wallet!.receipts[1]).toMatchObject({ told: 300, rightBalance: -500 });
+  expect(snapshot.wallet!.receipts[1]).toMatchObject({ balance: 300, rightBalance: -500 });
   expect(countPeople(snapshot).right).toBe(15);
 });
 
 test('a declined payment is not subtracted', () => {
   const { wallet } = snapshotAt(mumbai('cp', [pay(3, 'asha', 1200)]), 5);
   expect(wallet).toMatchObject({
-    payments: [{ fate: 'declined' }],
+    payments: [{ status: 'declined' }],
     trueBalance: exactly(1000),
-    receipts: [{ status: 'declined', reason: 'insufficient', told: 1000, isWrong: false }],
+    receipts: [{ status: 'declined', reason: 'insufficient', balance: 1000, isWrong: false }],
   });
 });
 
 test('a payment in the logs of a minority stays in doubt until it is overwritten', () => {
   const actions = [cutSouth(3), pay(3.01, 'asha', 100), repair(10)];
   const simulation = mumbai('cp', actions, [RELATIVES, SOUTHERN_LEADER]);
-  expect(fatesOf(snapshotAt(simulation, 3.1))).toEqual(['in-flight']);
+  expect(statusesOf(snapshotAt(simulation, 3.1))).toEqual(['in-flight']);
   const inDoubt = snapshotAt(simulation, 9);
-  expect(fatesOf(inDoubt)).toEqual(['in-doubt']);
+  expect(statusesOf(inDoubt)).toEqual(['in-doubt']);
   expect(inDoubt.wallet!.trueBalance).toEqual({ least: 900, most: 1000 });
   const overwritten = snapshotAt(simulation, 13);
-  expect(fatesOf(overwritten)).toEqual(['failed']);
+  expect(statusesOf(overwritten)).toEqual(['failed']);
   expect(overwritten.wallet!.trueBalance).toEqual(exactly(1000));
   expect(overwritten.wallet!.receipts).toEqual(inDoubt.wallet!.receipts);
 });
@@ -138,18 +138,18 @@ test('a payment in a crashed replica’s log stays in doubt', () => {
   }));
   const actions = [cutSouth(3), pay(3.01, 'asha', 100), ...crashes, repair(6)];
   const snapshot = snapshotAt(mumbai('cp', actions, [RELATIVES, SOUTHERN_LEADER]), 10);
-  expect(fatesOf(snapshot)).toEqual(['in-doubt']);
+  expect(statusesOf(snapshot)).toEqual(['in-doubt']);
 });
 
 test('a committed payment stays paid when its leader crashes before it tells anybody', () => {
   const simulation = mumbai('cp', [pay(3, 'ravi', 300)], [SOUTHERN_LEADER]);
-  const committed = runUntilFate(simulation, 'paid');
+  const committed = runUntilStatus(simulation, 'paid');
   expect(committed.wallet!.receipts[0]!.status).toBe('waiting');
   const at = simulation.now + 1;
   simulation.intervene({ kind: 'crash', at, host: 'nariman-point', losesMessages: true });
   const crashed = snapshotAt(simulation, at / 1e6 + 0.05);
   expect(balancesOf(crashed)).toEqual([null, 600, 600, 600, 600]);
-  expect(fatesOf(crashed)).toEqual(['paid']);
+  expect(statusesOf(crashed)).toEqual(['paid']);
   expect(crashed.wallet!.trueBalance).toEqual(exactly(300));
 });
 
@@ -166,13 +166,13 @@ test('a payment that timed out is paid once somebody reads it, and lost once it 
     repair(10),
   ];
   const simulation = mumbai('tunable', actions, settings);
-  expect(fatesOf(snapshotAt(simulation, 6))).toEqual(['in-doubt']);
-  expect(fatesOf(snapshotAt(simulation, 7.5))).toEqual(['paid']);
+  expect(statusesOf(snapshotAt(simulation, 6))).toEqual(['in-doubt']);
+  expect(statusesOf(snapshotAt(simulation, 7.5))).toEqual(['paid']);
   const { wallet } = snapshotAt(simulation, 20);
   expect(wallet).toMatchObject({
-    payments: [{ fate: 'lost' }, { fate: 'paid' }],
+    payments: [{ status: 'lost' }, { status: 'paid' }],
     trueBalance: exactly(200),
-    receipts: [{ told: 500 }, { told: 300, isWrong: true, rightBalance: 200 }],
+    receipts: [{ balance: 500 }, { balance: 300, isWrong: true, rightBalance: 200 }],
   });
 });
 
@@ -203,7 +203,7 @@ test('a read of the true balance is not blamed after the checker has started afr
     'correct',
   ]);
   expect(judged[3]!.violation).toBeUndefined();
-  expect(wallet!.receipts[0]).toMatchObject({ told: 500, isWrong: false });
+  expect(wallet!.receipts[0]).toMatchObject({ balance: 500, isWrong: false });
   expect(countOutcomes(simulation).wholeRun).toMatchObject({
     anomalies: 2,
     verdict: 'notLinearizable',
@@ -214,16 +214,16 @@ test('a read of the true balance is not blamed after the checker has started afr
   );
 });
 
-/** Returns the fates that a payment goes through, as seen every 20 ms. */
-function fatesOverTime(run: Partial<Run>, amount: number, until: number): string[] {
+/** Returns the statuses that a payment goes through, as seen every 20 ms. */
+function statusesOverTime(run: Partial<Run>, amount: number, until: number): string[] {
   const simulation = simulationOf(run);
-  const fates: string[] = [];
+  const statuses: string[] = [];
   for (let at = 1; at < until; at += 0.02) {
     const { payments } = snapshotAt(simulation, at).wallet!;
-    const fate = payments.find((payment) => payment.amount === amount)?.fate;
-    if (fate && fate !== fates.at(-1)) fates.push(fate);
+    const status = payments.find((payment) => payment.amount === amount)?.status;
+    if (status && status !== statuses.at(-1)) statuses.push(status);
   }
-  return fates;
+  return statuses;
 }
 
 const slow = (at: number, path: string, delay: number): Intervention => ({
@@ -239,9 +239,9 @@ test('a confirmation that comes after the client has left does not revive an ove
     pay(2, 'asha', 100),
     pay(2.01, 'ravi', 300),
   ];
-  const fates = fatesOverTime({ mode: 'ap', interventions }, 100, 12);
-  expect(fates.at(-1)).toBe('failed');
-  expect(fates).not.toContain('lost');
+  const statuses = statusesOverTime({ mode: 'ap', interventions }, 100, 12);
+  expect(statuses.at(-1)).toBe('failed');
+  expect(statuses).not.toContain('lost');
 });
 
 test('a payment is not shown as lost while an abandoned payment can still bring it back', () => {
@@ -268,7 +268,7 @@ test('a payment is not shown as lost while an abandoned payment can still bring 
     settings,
     interventions,
   } as const;
-  expect(fatesOverTime(run, 16, 9).join()).not.toContain('lost,paid');
+  expect(statusesOverTime(run, 16, 9).join()).not.toContain('lost,paid');
   // The count of lost writes does report the loss, and then retracts it.
   const { measurer, lostWrites, history } = simulated(run, seconds(9)).requests;
   const isLatas = ({ version }: { version: number }) => history.operation(version)!.client === 3;

@@ -112,7 +112,7 @@ test('the table stays while a payment is in doubt, and the panel says what a rep
   ui.until(({ playhead }) => playhead > timedOutAt + 1_000_000);
   expect(screen.getByRole('table', { name: text.gridLabel })).toBeVisible();
   act(() => ui.actions.repairAll());
-  ui.until(({ summary }) => summary.snapshot.wallet!.payments[0]!.fate !== 'in-doubt');
+  ui.until(({ summary }) => summary.snapshot.wallet!.payments[0]!.status !== 'in-doubt');
   expect(screen.getByRole('dialog')).toHaveTextContent(/yet paid|was never paid/);
 });
 

@@ -84,14 +84,13 @@ function checkSnapshot(snapshot: Snapshot, truth: Truth): void {
     sides.map((side) => [side, upAmong(side).length]),
   );
   const listed = snapshot.faults.flatMap(({ kind, targets }) =>
-    targets.map((target) => (kind === 'storm' ? kind : `${kind} ${target}`)),
+    targets.map((target) => `${kind} ${target}`),
   );
-  const active = [...faults].map((fault) => (fault.startsWith('storm') ? 'storm' : fault));
-  expect(new Set(listed)).toEqual(new Set(active));
+  expect(new Set(listed)).toEqual(faults);
 }
 
 const lostAmountOf = ({ wallet }: Snapshot): number =>
-  wallet!.payments.reduce((sum, { fate, amount }) => sum + (fate === 'lost' ? amount : 0), 0);
+  wallet!.payments.reduce((sum, { status, amount }) => sum + (status === 'lost' ? amount : 0), 0);
 
 function isHeadlineTrue(headline: Headline, snapshot: Snapshot, truth: Truth): boolean {
   const { asked, answered, right, wrong } = snapshot.counts;
@@ -183,16 +182,16 @@ function isReasonTrue(reason: Reason, { wallet }: Snapshot, truth: Truth): boole
       return wrong.length > 0 && wrong.every(({ op }) => op.f !== 'read');
     case 'lacksLost':
     case 'erased':
-      return simulation.measures().lostWrites.length > 0 || hasPayment({ fate: 'lost' });
+      return simulation.measures().lostWrites.length > 0 || hasPayment({ status: 'lost' });
     case 'replaced':
-      return hasPayment({ fate: 'lost', client: reason.loser, replacedBy: reason.winner });
+      return hasPayment({ status: 'lost', client: reason.loser, replacedBy: reason.winner });
     case 'keptAll':
-      return !hasPayment({ fate: 'lost' });
+      return !hasPayment({ status: 'lost' });
     case 'inDoubt':
-      return hasPayment({ fate: 'in-doubt', client: reason.client, amount: reason.amount });
+      return hasPayment({ status: 'in-doubt', client: reason.client, amount: reason.amount });
     case 'paidUnanswered':
       return (
-        hasPayment({ fate: 'paid', client: reason.client, amount: reason.amount }) &&
+        hasPayment({ status: 'paid', client: reason.client, amount: reason.amount }) &&
         truth.finished.some(({ byHand, outcome }) => byHand && outcome === 'unknown')
       );
     case 'invitePayment':
@@ -232,10 +231,10 @@ function checkSum({ wallet }: Snapshot): void {
   const result = numbersIn(terms.pop()!.value);
   let [most] = numbersIn(opening!.value) as [number];
   let least = most;
-  for (const { value, look } of terms.filter((term) => term.look !== 'struck')) {
+  for (const { value, kind } of terms.filter((term) => term.kind !== 'struck')) {
     const times = Number(/(\d+) ×/.exec(value)?.[1] ?? 1);
     const amounts = numbersIn(value);
-    most -= look === 'open' ? 0 : times * amounts[0]!;
+    most -= kind === 'open' ? 0 : times * amounts[0]!;
     least -= times * amounts.at(-1)!;
   }
   expect([result[0], result.at(-1)]).toEqual([most, least]);

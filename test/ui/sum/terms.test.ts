@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import type { Payment, PaymentFate } from '../../../src/engine/internal.ts';
+import type { Payment, PaymentStatus } from '../../../src/engine/internal.ts';
 import { en as labels } from '../../../src/ui/meters/text/en.ts';
 import { sumTermsOf } from '../../../src/ui/sum/terms.ts';
 import { en } from '../../../src/ui/text/en.ts';
 
-const payment = (client: string, amount: number, fate: PaymentFate = 'paid'): Payment => ({
+const payment = (client: string, amount: number, status: PaymentStatus = 'paid'): Payment => ({
   id: 0,
   client,
   amount,
-  fate,
+  status,
 });
 
 function sumText(payments: Payment[], most: number, least = most): string {
@@ -19,7 +19,7 @@ function sumText(payments: Payment[], most: number, least = most): string {
     .join(' ');
 }
 
-test('payments are grouped by person and fate', () => {
+test('payments are grouped by person and status', () => {
   const lost = payment('ravi', 300, 'lost');
   expect(sumText([lost, payment('asha', 100), lost, lost, payment('asha', 50)], -50)).toBe(
     '− 3 × ₹300 Ravi, lost − ₹150 Asha = −₹50 true balance',

@@ -120,7 +120,7 @@ export const en = {
     strangers: 'strangers',
     either: (p: { first: string; second: string }) => `${p.first}, or ${p.second}`,
     between: (p: { first: string; second: string }) => `${p.first} to ${p.second}`,
-    fates: {
+    statuses: {
       lost: 'lost',
       'in-flight': 'sent',
       'in-doubt': 'in doubt',

@@ -98,7 +98,7 @@ export const hiLatn: DashboardMessages = {
     strangers: 'ajnabi',
     either: (p) => `${p.first}, ya ${p.second}`,
     between: (p) => `${p.first} se ${p.second}`,
-    fates: {
+    statuses: {
       lost: 'kho gaya',
       'in-flight': 'bheja',
       'in-doubt': 'atka hai',

@@ -97,7 +97,7 @@ export const hi: DashboardMessages = {
     strangers: 'अजनबी',
     either: (p) => `${p.first}, या ${p.second}`,
     between: (p) => `${p.first} से ${p.second}`,
-    fates: {
+    statuses: {
       lost: 'खो गया',
       'in-flight': 'भेजा',
       'in-doubt': 'अटका है',

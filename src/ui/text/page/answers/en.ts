@@ -35,11 +35,11 @@ export const en = {
       added: (p: { amount: number }) => `Added ${rupees(p.amount)}`,
       lost: (p: { status: string }) => `${p.status}, lost`,
       noAnswer: 'No answer',
-      told: (p: { told: number }) => `Told ${rupees(p.told)}.`,
-      toldLeft: (p: { told: number }) => `Told ${rupees(p.told)} was left.`,
-      toldWrong: (p: { told: number; rightBalance: number }) =>
-        `Told ${rupees(p.told)}; it was ${rupees(p.rightBalance)}.`,
-      toldStale: (p: { told: number }) => `Told ${rupees(p.told)}, wrongly.`,
+      balance: (p: { balance: number }) => `Told ${rupees(p.balance)}.`,
+      balanceLeft: (p: { balance: number }) => `Told ${rupees(p.balance)} was left.`,
+      corrected: (p: { balance: number; rightBalance: number }) =>
+        `Told ${rupees(p.balance)}; it was ${rupees(p.rightBalance)}.`,
+      wrong: (p: { balance: number }) => `Told ${rupees(p.balance)}, wrongly.`,
       nothingPaid: 'Nothing was paid.',
       nothingShown: 'No balance was shown.',
       cannotTell: 'Not told whether it paid.',

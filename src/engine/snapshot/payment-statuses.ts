@@ -14,7 +14,7 @@ import type { WalletAccount } from '../measure/wallet/account.ts';
 import type { WriteTraces } from '../measure/wallet/traces.ts';
 import type { Key, OperationId, ProtocolTypes, Value } from '../model.ts';
 import type { Simulation } from '../simulation/simulation.ts';
-import type { PaymentFate } from './types.ts';
+import type { PaymentStatus } from './types.ts';
 
 interface WalletTraces {
   /** The requests that may still be applied, and the unpaid payments that are part of a value. */
@@ -68,13 +68,13 @@ function tracesInMessage(simulation: Simulation, message: Flight): WriteTraces {
   return { requests, versions: protocol.versionsIn?.(payload as ProtocolTypes['Message']) ?? [] };
 }
 
-export class PaymentFates {
+export class PaymentStatuses {
   private readonly simulation: Simulation;
   private readonly service: number;
   private readonly key: Key;
   private readonly account: WalletAccount;
   private readonly losses: ReadonlyMap<OperationId, LostWrite>;
-  /** The traces are collected only if a fate depends on them, which is seldom. */
+  /** The traces are collected only if a status depends on them, which is seldom. */
   private cachedTraces: WalletTraces | null | undefined;
 
   constructor(simulation: Simulation, service: string, key: Key, account: WalletAccount) {
@@ -85,8 +85,8 @@ export class PaymentFates {
     this.losses = manualLossesOf(simulation, account);
   }
 
-  /** Returns a payment's fate. Losses are looked up only for the user's payments. */
-  of(payment: OperationRecord): PaymentFate {
+  /** Returns a payment's status. Losses are looked up only for the user's payments. */
+  of(payment: OperationRecord): PaymentStatus {
     const { id, outcome, byHand } = payment;
     if (this.account.isPaid(id)) return byHand && this.isErased(payment) ? 'lost' : 'paid';
     if (outcome === null) return 'in-flight';
