@@ -169,7 +169,7 @@ function checkMeanings(replay: Run, end: number, met: Set<string>): void {
       met.add(at === listed.at ? 'same stop' : 'stop followed');
     }
     if (misses.length === 0) continue;
-    expect(captionAt(replay, at)[0]).toMatch(/^Here .+ led|not at that stop|^A fault is skipped/);
+    expect(captionAt(replay, at)[1]).toMatch(/^Here .+ led|not at that stop|^A fault is skipped/);
     met.add('said');
   }
 }

@@ -3,7 +3,7 @@ import { INJECTABLE_BUGS } from '../../../../src/engine/internal.ts';
 import type { Scene } from '../../../../src/formats/lesson/scenes.ts';
 import { isTaughtBug } from '../../../../src/engine/internal.ts';
 import { lessonAt, played, runsOf } from './played.ts';
-import { captionAt } from '../../../app/run/free-play.ts';
+import { stateAt } from '../../../app/run/free-play.ts';
 
 const SCRIPTED = INJECTABLE_BUGS.map(({ name }) => name).filter((name) => isTaughtBug(name));
 
@@ -29,7 +29,7 @@ test.each(SCRIPTED)(
   },
 );
 
-test('the caption of the unpersisted vote’s run tells of the double vote', () => {
+test('the unpersisted vote’s run ends with the double vote that the map marks', () => {
   const { run, until } = runsOf(lessonAt('bug-vote-not-persisted'))[1]!;
-  expect(captionAt(run, until)[0]).toBe('BKC voted twice in term 1.');
+  expect(stateAt(run, until).summary.doubleVote).toMatchObject({ host: 'bkc', term: 1 });
 });
