@@ -52,7 +52,8 @@ export function backgroundClientCount(run: Run): number | undefined {
   const value = run.settings.findLast(({ path }) => path === SIZE)?.value;
   if (typeof value === 'number') return value;
   const level = trafficLevelOf(run);
-  return isTrafficLevel(level) ? TRAFFIC_CROWDS[level].size : undefined;
+  if (isTrafficLevel(level)) return TRAFFIC_CROWDS[level].size;
+  return isPlayground(run) ? 0 : undefined;
 }
 
 /**

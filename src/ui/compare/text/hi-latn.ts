@@ -60,7 +60,7 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
       `${p.hasDown ? 'har chalu replica se' : 'sabko'} ${p.time ? `lagbhag ${p.time} mein ` : ''}jawab mila${p.hasAnomalies ? ', par kuch jawab galat nikle' : ''}`,
   },
   people: (p) =>
-    `${p.asked} mein se ${p.answered} ko jawab mila${p.wrong > 0 ? `, aur ${p.answered} mein se ${p.right} jawab sahi the` : ''}`,
+    `${p.asked} mein se ${p.answered} ko jawab mila${p.wrong > 0 ? `, aur ${p.answered} mein se ${p.right} jawab sahi nikle` : ''}`,
   onlyReads: {
     ever: 'Abhi sirf balance dekha gaya hai, isliye koi jawab galat ho hi nahi sakta tha.',
     sinceFault: 'Fault ke baad se sirf balance dekha gaya hai.',

@@ -13,9 +13,9 @@ const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
   },
   traffic: {
     off: 'Aur koi nahi',
-    relatives: 'Rishtedaar balance dekhein',
-    light: 'Ajnabi pay karein',
-    heavy: 'Bheed pay kare',
+    relatives: 'Rishtedaar balance dekhte hain',
+    light: 'Ajnabi pay karte hain',
+    heavy: 'Bahut se customers pay karte hain',
     scripted: 'Scripted',
     clients: (p) => `${p.clientCount} background clients`,
   },

@@ -13,9 +13,9 @@ const panelMessages = (nouns: ValueNounsHi): PanelMessages => ({
   },
   traffic: {
     off: 'और कोई नहीं',
-    relatives: 'रिश्तेदार बैलेंस देखें',
-    light: 'अजनबी पेमेंट करें',
-    heavy: 'भीड़ पेमेंट करे',
+    relatives: 'रिश्तेदार बैलेंस देखते हैं',
+    light: 'अजनबी पेमेंट करते हैं',
+    heavy: 'बहुत से ग्राहक पेमेंट करते हैं',
     scripted: 'स्क्रिप्ट',
     clients: (p) => `${p.clientCount} बैकग्राउंड क्लाइंट`,
   },

@@ -25,7 +25,7 @@ export const hiLatn: StoryMessages = {
     failed: (p) =>
       `${plural(p.count, 'request')} fail${p.downCount > 0 ? `, inmein ${count(p.downCount)} band replica par` : ''}`,
     wrong: (p) => `${count(p.count)} jawab galat`,
-    someFailed: 'kuch requests fail huin',
+    someFailed: 'kuch requests fail hui',
     someWrong: 'kuch jawab galat mile',
     fine: 'kuch nahi bigda',
   },
