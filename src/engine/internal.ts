@@ -78,7 +78,7 @@ export type { InspectedEntry, RaftInspection } from './protocol/raft/inspect.ts'
 export type { CallNote, RaftMessage, RaftNote, RaftTimer } from './protocol/raft/messages.ts';
 export type { RaftConfig } from './protocol/raft/settings.ts';
 export { raftTiming } from './protocol/raft/timing.ts';
-export type { ReadWriteAbility, ReplicaInspection } from './protocol/record.ts';
+export type { ReplicaInspection } from './protocol/record.ts';
 export type { ChainInspection } from './protocol/state-machine/blocks.ts';
 export type { TendermintMessage } from './protocol/tendermint/messages.ts';
 export type { TendermintInspection } from './protocol/tendermint/record.ts';

@@ -68,7 +68,7 @@ export interface PartitionSide {
 }
 
 /** A side of a partition that has just been repaired, and the writes that it lost. */
-export interface RepairedSide extends PartitionSide {
+interface RepairedSide extends PartitionSide {
   /**
    * How many of the writes that this side acknowledged were later lost. Only the time window of the
    * metrics is counted.
