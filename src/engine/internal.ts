@@ -272,6 +272,6 @@ export { createPreFaultWatcher, replayRunsIntoRows } from './what-if/rows.ts';
 export { operationOfManualRequest } from './workload/operations.ts';
 export type { ReadingCondition, ReadingValue } from './reading/conditions.ts';
 export { serviceQuorumSizesOf, type QuorumNeed } from './scenario/quorum-sizes.ts';
-export { NO_COUNTS, countPeople } from './snapshot/counts.ts';
+export { NO_COUNTS } from './snapshot/counts.ts';
 export { snapshotOf } from './snapshot/snapshot.ts';
 export type * from './snapshot/types.ts';

@@ -4,6 +4,7 @@ import type { OperationRecord } from '../history/history.ts';
 import { isAnsweredOutcome } from '../measure/outcomes/judge.ts';
 import type { RequestJudge } from '../measure/outcomes/judge.ts';
 import type { RequestOutcome } from '../measure/outcomes/types.ts';
+import type { Micros } from '../model.ts';
 import type { Scenario } from '../scenario/types.ts';
 import type { FinishedRequest, Person, RequestResult } from './types.ts';
 
@@ -21,6 +22,7 @@ function finishedRequestOf(
   scenario: Scenario,
   judge: RequestJudge,
   record: OperationRecord,
+  faultsChangedAt: Micros,
 ): FinishedRequest {
   const outcome = judge.outcome(record);
   return {
@@ -30,10 +32,15 @@ function finishedRequestOf(
     host: scenario.hosts[judge.replicaOf(record).host]!.id,
     reason: record.why ?? null,
     wasReplicaDown: judge.wasReplicaDown(record, outcome),
+    isBeforeLatestChange: judge.dueAt(record) < faultsChangedAt,
   };
 }
 
-export function peopleOf(scenario: Scenario, counter: OutcomeCounter): Person[] {
+export function peopleOf(
+  scenario: Scenario,
+  counter: OutcomeCounter,
+  faultsChangedAt: Micros,
+): Person[] {
   const { judge, lastRequests, includesRequest } = counter;
   const latest = lastRequests.read(judge, includesRequest);
   return scenario.clients.map(({ id, workload }, index) => {
@@ -41,7 +48,7 @@ export function peopleOf(scenario: Scenario, counter: OutcomeCounter): Person[] 
     return {
       client: id,
       isBackground: workload !== undefined,
-      latest: record ? finishedRequestOf(scenario, judge, record) : null,
+      latest: record ? finishedRequestOf(scenario, judge, record, faultsChangedAt) : null,
     };
   });
 }

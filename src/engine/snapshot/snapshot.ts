@@ -36,9 +36,9 @@ export function snapshotOf(
   const { scenario, now } = simulation;
   const counter = outcomeCounterFor(simulation, keySubset);
   const replicas = replicasOf(simulation, focus);
-  const people = peopleOf(scenario, counter);
-  const countsPeople = hasOnlyReaders(scenario, focus);
   const faultsChangedAt = counter.faults.faultChangeTimes.findLast((at) => at <= now) ?? 0;
+  const people = peopleOf(scenario, counter, faultsChangedAt);
+  const countsPeople = hasOnlyReaders(scenario, focus);
   const isPresent = live.now.window === null || live.now.window.kind === 'named';
   const requestCounts = isPresent ? countRequests(live.now) : NO_COUNTS;
   return {

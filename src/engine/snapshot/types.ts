@@ -24,6 +24,8 @@ export interface FinishedRequest {
   readonly reason: OutcomeReason | null;
   /** True if the request went unanswered while its replica was crashed or paused. */
   readonly wasReplicaDown: boolean;
+  /** True if the request was due before the latest fault or repair. */
+  readonly isBeforeLatestChange: boolean;
 }
 
 /** A client of the run. */
@@ -158,7 +160,7 @@ export interface WalletSnapshot {
 export interface PastTrouble {
   /**
    * The latest time at which a request to a working replica ended without an answer. It is null if
-   * none has since the latest fault began, or in the whole run if there has been no fault.
+   * none has since the system last went from healthy to faulty, or ever if it never did.
    */
   readonly unansweredAt: Micros | null;
   /** The wrong answers of the whole run, or null if there are none. */

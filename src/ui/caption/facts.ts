@@ -39,12 +39,15 @@ export type Reason =
     }
   | { readonly kind: 'invitePayment'; readonly client: string };
 
-/** Returns the latest requests of the background clients or, if there are none, of the phones. */
-function latestRequests({ people }: Snapshot): FinishedRequest[] {
+/**
+ * Returns the latest requests of the background clients or, if there are none, of the phones. If the
+ * meters count requests, they leave out those from before the latest fault or repair, so this does too.
+ */
+function latestRequests({ people, countsPeople }: Snapshot): FinishedRequest[] {
   const hasBackground = people.some(({ isBackground }) => isBackground);
-  return people.flatMap(({ isBackground, latest }) =>
-    isBackground === hasBackground && latest ? [latest] : [],
-  );
+  return people
+    .flatMap(({ isBackground, latest }) => (isBackground === hasBackground && latest) || [])
+    .filter(({ isBeforeLatestChange }) => countsPeople || !isBeforeLatestChange);
 }
 
 const sideOf = ({ sides }: Snapshot, { host }: FinishedRequest): SideSnapshot | undefined =>
@@ -68,6 +71,8 @@ function replicasAgree({ replicas }: Snapshot): boolean {
   const running = replicas.filter(({ status }) => status !== 'crashed');
   return new Set(running.map(({ value }) => value)).size === 1;
 }
+
+export const hasAsked = ({ people }: Snapshot): boolean => people.some(({ latest }) => latest);
 
 const lostPayments = ({ wallet }: Snapshot) =>
   wallet?.payments.filter(({ status }) => status === 'lost') ?? [];
@@ -103,6 +108,7 @@ function isHarmlessCut(snapshot: Snapshot): boolean {
   const { sides, wallet } = snapshot;
   return (
     sides.length > 1 &&
+    snapshot.past.unansweredAt === null &&
     wallet?.background === null &&
     sides.every((side) => side.working >= paymentQuorumOf(side)) &&
     snapshot.replicas.every(({ value }) => value === wallet.trueBalance.most)
@@ -121,7 +127,8 @@ export function headlineOf(snapshot: Snapshot): Headline {
   if (isHarmlessCut(snapshot)) return { kind: 'harmlessCut' };
   const hasHistory = past.unansweredAt !== null || past.wrongAnswers !== null;
   if (faults.length === 0 && !hasHistory && !wallet?.payments.length) return { kind: 'untouched' };
-  if (asked === 0) return { kind: faults.length > 0 ? 'notAsked' : 'untouched' };
+  if (asked === 0)
+    return { kind: faults.length > 0 || hasAsked(snapshot) ? 'notAsked' : 'untouched' };
   return { kind: right === answered ? 'allRight' : 'allAnswered' };
 }
 
@@ -163,7 +170,12 @@ function commonestFailure(snapshot: Snapshot, requests: readonly FinishedRequest
   return { kind: reason.kind, ...shortageOf(sides, reason.need) };
 }
 
-function wrongAnswerReason(snapshot: Snapshot, wrong: readonly FinishedRequest[]): Reason | null {
+function wrongAnswerReason(
+  snapshot: Snapshot,
+  requests: readonly FinishedRequest[],
+): Reason | null {
+  // A lost payment may have had the right answer when it was made.
+  const wrong = requests.filter(({ outcome }) => outcome !== 'lostWrite');
   if (wrong.length === 0) return null;
   if (wrong.every(({ outcome }) => outcome === 'agreed')) return { kind: 'lacksLost' };
   const side = onlySideOf(snapshot, wrong);

@@ -52,7 +52,7 @@ function hasFixedMode(state: State): boolean {
  * of a real service) is open, its strategies are offered instead.
  *
  * With `isAboveDashboard`, the "What if?" button and the steppers for R and W are left out, because
- * the dashboard has its own.
+ * the bottom bar has the button, and the dashboard has the steppers.
  */
 export function ModeRow({ isAboveDashboard = false }: { readonly isAboveDashboard?: boolean }) {
   const opening = useApp(inOpening);

@@ -27,9 +27,6 @@ const KINDS: Readonly<Record<PaymentStatus, SumTerm['kind']>> = {
   failed: 'struck',
 };
 
-/** Formats a balance with the same minus sign as the sum's operators. */
-const balanceText = (balance: number): string => rupees(balance).replace('-', '−');
-
 /** Returns the term for payments that have the same payer and the same status. */
 function paymentTerm(words: Messages, text: SumMessages, payments: readonly Payment[]): SumTerm {
   const { client, status, amount } = payments[0]!;
@@ -55,8 +52,8 @@ function backgroundTerms(text: SumMessages, { background }: WalletSnapshot): Sum
 }
 
 function resultText(text: SumMessages, { trueBalance, payments, background }: WalletSnapshot) {
-  const first = balanceText(trueBalance.most);
-  const second = balanceText(trueBalance.least);
+  const first = rupees(trueBalance.most);
+  const second = rupees(trueBalance.least);
   if (first === second) return first;
   const openCount = payments.filter(({ status }) => KINDS[status] === 'open').length;
   const hasTwoValues = openCount === 1 && !background?.open;
@@ -66,7 +63,7 @@ function resultText(text: SumMessages, { trueBalance, payments, background }: Wa
 export function sumTermsOf(words: Messages, text: SumMessages, wallet: WalletSnapshot): SumTerm[] {
   const grouped = groups(wallet.payments, ({ client, status }) => `${client} ${status}`);
   return [
-    { value: balanceText(wallet.openingBalance), label: text.opening, kind: 'plain' },
+    { value: rupees(wallet.openingBalance), label: text.opening, kind: 'plain' },
     ...backgroundTerms(text, wallet),
     ...grouped.map(([, payments]) => paymentTerm(words, text, payments)),
     { value: `= ${resultText(text, wallet)}`, label: text.result, kind: 'plain' },

@@ -56,10 +56,12 @@ export function sidesText({ words, text }: SummaryTextContext, state: State): st
   return [text.partition, ...sides].join(' ');
 }
 
-export const leaderText = (
-  { words, text }: SummaryTextContext,
-  { summary: { leader } }: State,
-): string => (leader === null ? '' : text.leader({ name: placeName(words, leader) }));
+/** Names each running replica that takes itself for the leader, as the signs on the map do. */
+export const leaderText = ({ words, text }: SummaryTextContext, { summary }: State): string =>
+  summary.snapshot.replicas
+    .filter(({ role, status }) => role === 'leader' && status === 'up')
+    .map(({ host }) => text.leader({ name: placeName(words, host) }))
+    .join(' ');
 
 /** Describes the cut cables and the other active faults. */
 export function networkText(
@@ -67,10 +69,8 @@ export function networkText(
   state: State,
   marked: readonly string[],
 ): string {
-  const { cutPositions } = state.summary;
-  const cables = [...new Set([...Object.keys(cutPositions), ...marked])].map((fibre) =>
-    fibreName(words, fibre),
-  );
+  const cut = state.summary.snapshot.faults.find(({ kind }) => kind === 'cut')?.targets ?? [];
+  const cables = [...new Set([...cut, ...marked])].map((fibre) => fibreName(words, fibre));
   return [
     cables.length === 0 ? text.noneCut : text.cut({ cables }),
     ...describeActiveFaults(words, state).map(

@@ -11,7 +11,7 @@ export const plural = (n: number, singular: string, many = `${singular}s`): stri
   `${count(n)} ${n === 1 ? singular : many}`;
 
 export function rupees(value: number): string {
-  return value < 0 ? `-₹${grouped.format(-value)}` : `₹${grouped.format(value)}`;
+  return value < 0 ? `−₹${grouped.format(-value)}` : `₹${grouped.format(value)}`;
 }
 
 /**

@@ -37,24 +37,6 @@ export const resultCountTexts = (
   });
 
 /**
- * Describes the unanswered requests that reduce availability in a time window. Normally each result
- * has its own count, as in "48 refused, 6 timed out".
- *
- * Those counts also include requests to a replica that was down, which do not reduce availability.
- * If there were such requests, the counts would be too high, so a single total is given instead.
- */
-export function unansweredCountText(
-  words: OutcomeMessages,
-  outcomes: Omit<Outcomes, 'sides'>,
-): string {
-  const count = outcomes.availability.closed - outcomes.availability.answered;
-  const results = UNANSWERED_RESULTS.filter((result) => outcomes[result] > 0);
-  return outcomes.refused + outcomes.timedOut === count
-    ? resultCountTexts(words, outcomes, results).join(', ')
-    : `${formatted(count)} ${resultName(words, ...(results.length > 0 ? results : UNANSWERED_RESULTS))}`;
-}
-
-/**
  * Returns the column heading for a count of `results`. Normally the heading names them all, as in
  * "refused or timed out".
  *

@@ -16,7 +16,7 @@ export const MIN_ANSWERS_FOR_P99 = 100;
 const BAD_BELOW = 0.25;
 
 /** Formats a share as a whole percentage, or with one decimal if rounding would wrongly give 0 or 100. */
-export function sharePercentText(share: number): string {
+function sharePercentText(share: number): string {
   const whole = Math.round(share * 100);
   if (whole === 100 && share < 1) return `${Math.floor(share * 1000) / 10}\u00a0%`;
   if (whole === 0 && share > 0) return `${Math.ceil(share * 1000) / 10}\u00a0%`;

@@ -35,7 +35,7 @@ export function slowedCablesText(words: Messages, scenario: Scenario): string | 
  * Returns a note that says which requests got no answer, and so have no latency. Returns null if
  * all requests were answered, or if none was.
  */
-export function excludedRequestsNote(
+function excludedRequestsNote(
   words: Messages,
   scenario: Scenario,
   { byPlace, sides = [] }: LatencyRequestCounts,

@@ -11,7 +11,7 @@ import type { DashboardMessages } from '../meters/text/en.ts';
 import type { Messages } from '../text/en.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
 import { availabilityText } from './figures.ts';
-import { compareReadWriteAvailability, windowLabelNamingCrash } from './outcomes.ts';
+import { windowLabelNamingCrash } from './outcomes.ts';
 import { sideTitle } from './sides.ts';
 
 export interface LiveTextContext {
@@ -19,8 +19,6 @@ export interface LiveTextContext {
   readonly text: DashboardMessages;
   readonly scenario: Scenario;
 }
-
-type RecentLane = RecentOutcomes['lanes'][number];
 
 /**
  * Returns the name of a lane. A lane is a group of clients: those on one side of a partition, those
@@ -67,15 +65,6 @@ export const answeredShareText = (
  * election.
  */
 export const MIN_ANSWERS_PER_KIND = 3;
-
-/**
- * Returns 'reads' or 'writes' if a side of the partition serves only that kind of request, and
- * otherwise undefined.
- */
-export function onlyServedKind(lane: RecentLane) {
-  const only = compareReadWriteAvailability(lane.reads, lane.writes)?.only;
-  return only && lane[only].answered >= MIN_ANSWERS_PER_KIND ? only : undefined;
-}
 
 export function faultName(
   { timeLine }: DashboardMessages,

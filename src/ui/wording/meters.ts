@@ -12,7 +12,7 @@ import { displayedDataOf } from '../../app/run/focus.ts';
 import { isConsensusMode } from '../../app/run/main-service.ts';
 import { hasClientsWithOwnWorkload } from '../../app/run/traffic.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
-import { sidesTooSmallToPay } from '../caption/facts.ts';
+import { hasAsked, sidesTooSmallToPay } from '../caption/facts.ts';
 import { count, formatWholeSeconds } from '../text/format.ts';
 import { availabilityText, isOverdrawn } from './figures.ts';
 import { MIN_ANSWERS_PER_KIND, timeWindowText } from './live.ts';
@@ -74,18 +74,20 @@ export const judgedOutcomesOf = ({ snapshot, wholeRun, live }: Metrics): Outcome
 function countedFigure(
   run: MeteredRun,
   [part, total]: readonly [number, number],
-  gloss: { readonly people: string; readonly requests: string },
+  gloss: Readonly<Record<'people' | 'requests' | 'latest', string>>,
   emptyGloss: string,
 ): Pick<MeterContent, 'figure' | 'statement' | 'gloss'> {
   const { text, metrics } = run;
   if (total === 0) return { figure: null, statement: null, gloss: emptyGloss };
-  const when = lowerFirst(timeWindowText(run, metrics.live.now));
+  const { snapshot, live } = metrics;
+  // Without traffic, the counted requests can be minutes old, so they are not called "now".
+  const isUntimed = !live.now.window && !snapshot.people.some(({ isBackground }) => isBackground);
+  const when = lowerFirst(timeWindowText(run, live.now));
+  const ofRequests = isUntimed ? gloss.latest : text.counted({ what: gloss.requests, when });
   return {
     figure: { part: count(part), ...text.outOf({ total: count(total) }) },
     statement: null,
-    gloss: metrics.snapshot.countsPeople
-      ? gloss.people
-      : text.counted({ what: gloss.requests, when }),
+    gloss: snapshot.countsPeople ? gloss.people : ofRequests,
   };
 }
 
@@ -108,6 +110,7 @@ function availabilityVerdict({ text, metrics }: MeteredRun): GradedText {
   const { snapshot, live } = metrics;
   const { asked, answered } = snapshot.counts;
   if (hasFailureAtWorkingReplica(metrics)) return { grade: 'bad', text: verdict.failed };
+  if (answered < asked) return { grade: 'none', text: verdict.onlyDown };
   // A lesson or a system may name a time span, and is then judged on that span alone.
   if (live.now.window?.kind !== 'named') {
     const { unansweredAt } = snapshot.past;
@@ -120,7 +123,6 @@ function availabilityVerdict({ text, metrics }: MeteredRun): GradedText {
         text: verdict.failedUntil({ time: formatWholeSeconds(unansweredAt) }),
       };
   }
-  if (answered < asked) return { grade: 'none', text: verdict.onlyDown };
   // Give no verdict while a side has only pending requests. Timeouts take longer than answers, so
   // those requests may still fail.
   const isWaiting = live.now.lanes.some(({ closed, waiting }) => closed === 0 && waiting > 0);
@@ -152,12 +154,13 @@ function availabilityNotes({ words, text, scenario, metrics }: MeteredRun): stri
 }
 
 export function availabilityMeterContent(run: MeteredRun): MeterContent {
-  const { term, gloss, notAsked } = run.text.availability;
+  const { term, gloss, notAsked, notAskedSince } = run.text.availability;
+  const emptyGloss = hasAsked(run.metrics.snapshot) ? notAskedSince : notAsked;
   const { asked, answered } = run.metrics.snapshot.counts;
   const toneOfCount = answered < asked ? 'refused' : 'right';
   return {
     term,
-    ...countedFigure(run, [answered, asked], gloss, notAsked),
+    ...countedFigure(run, [answered, asked], gloss, emptyGloss),
     tone: asked === 0 ? 'plain' : toneOfCount,
     notes: run.metrics.snapshot.countsPeople ? [] : availabilityNotes(run),
     verdict: availabilityVerdict(run),

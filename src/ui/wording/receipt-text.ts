@@ -39,10 +39,11 @@ export function receiptText(words: Messages, receipt: Receipt): ReceiptText {
     return { tone: 'plain', status: doing, detail: '' };
   }
   if (status === 'refused' || status === 'timed-out') {
+    const isRefusedByReplica = status === 'refused' && receipt.reason !== 'replica-down';
     const ofPayment = status === 'refused' ? text.nothingPaid : text.cannotTell;
     return {
       tone: 'refused',
-      status: status === 'refused' ? outcome.failed : text.noAnswer,
+      status: isRefusedByReplica ? outcome.failed : text.noAnswer,
       detail: amount === null ? text.nothingShown : ofPayment,
     };
   }

@@ -88,12 +88,7 @@ function phoneOf(
     repliedAt: initial === null && repliedAt === 0 ? null : repliedAt,
     ...(latest !== undefined && { asOf: latest }),
     lastOperation,
-    ...(judged && {
-      judged: {
-        outcome: judged.outcome,
-        ...(judged.shouldBe !== undefined && { shouldBe: judged.shouldBe }),
-      },
-    }),
+    ...(judged && { judged: { outcome: judged.outcome } }),
     ...(awaitsOtherKey && { awaitsOtherKey }),
     staleFor: staleDurationOf(simulation, focus, known, repliedAt),
     session: simulation.session(index),

@@ -108,7 +108,7 @@ export interface PhoneState {
    * The engine's verdict on `lastOperation`, once that operation has finished. Only the simulator
    * knows this, not the client.
    */
-  readonly judged?: Pick<JudgedRequest, 'outcome' | 'shouldBe'>;
+  readonly judged?: Pick<JudgedRequest, 'outcome'>;
   /** True if the client is still waiting for a reply about a key other than `key`. */
   readonly awaitsOtherKey?: true;
   /** How long the client's last known balance has been stale, in µs, or null. Only the simulator knows this. */

@@ -53,9 +53,12 @@ function truthOf(simulation: Simulation) {
     finished.findLast((request) => request.client === client),
   );
   const hasBackground = scenario.clients.some(({ workload }) => workload);
-  const counted = latest.flatMap((request, client) =>
-    request && !!scenario.clients[client]!.workload === hasBackground ? [request] : [],
-  );
+  const hasRelatives = run.settings.some(({ value }) => value === 'relatives');
+  const changedAt = outcomeCounterFor(simulation).read().faultsChangedAt;
+  const counted = latest
+    .filter((_, client) => !!scenario.clients[client]!.workload === hasBackground)
+    .flatMap((request) => request ?? [])
+    .filter((request) => hasRelatives || judge.dueAt(request) >= changedAt);
   const values = network.hosts.flatMap((_, slot) => simulation.held(slot, 'wallet')?.data ?? []);
   return { ...network, simulation, faults, finished, latest, counted, values };
 }
@@ -99,9 +102,13 @@ function isHeadlineTrue(headline: Headline, snapshot: Snapshot, truth: Truth): b
   const isAllRight = isAllAnswered && wrong === 0;
   switch (headline.kind) {
     case 'untouched':
-      return isAllRight && faults.size === 0;
+      return (
+        isAllRight &&
+        faults.size === 0 &&
+        finished.every(({ byHand, op }) => !byHand || op.f === 'read')
+      );
     case 'notAsked':
-      return asked === 0 && faults.size > 0;
+      return asked === 0 && (faults.size > 0 || finished.length > 0);
     case 'noneAnswered':
       return asked > 0 && answered === 0;
     case 'someUnanswered':

@@ -115,7 +115,7 @@ test('without traffic, a second cut does not report the first cut’s requests a
     [],
   );
   expect(caption[0]).toBe(headline.notAsked);
-  expect(availability).toMatchObject({ figure: null, gloss: labels.availability.notAsked });
+  expect(availability).toMatchObject({ figure: null, gloss: labels.availability.notAskedSince });
 });
 
 test('the caption of data that is not money does not speak of money', () => {

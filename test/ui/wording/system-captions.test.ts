@@ -22,7 +22,7 @@ test.each([
     'demo plain',
     around('mumbai'),
     25,
-    /^Some recent requests got no answer\. Network partition\. Mumbai is cut off from every replica\.$/,
+    /^Some requests got no answer\. Network partition\. Mumbai is cut off from every replica\.$/,
   ],
   [
     'upi-evening',
@@ -36,9 +36,9 @@ test.each([
     'demo dual-write',
     () => [{ kind: 'crash', at: 4 * SECOND, host: 'orders' }],
     9,
-    /^No recent request got an answer\. orders has crashed\./i,
+    /^The latest requests got no answer\. orders has crashed\./i,
   ],
-  ['merging', 'likes cp', around('delhi', 8), 10, /^Recent requests were all answered/],
+  ['merging', 'likes cp', around('delhi', 8), 10, /^The latest requests were all answered/],
 ] as const)(
   'in the plain scenario of %s (%s), the caption follows from who answers',
   (name, strategy, faults, seconds, expected) => {

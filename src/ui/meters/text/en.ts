@@ -20,7 +20,12 @@ export const en = {
   outOf: (p: { total: string }) => ({ before: '', after: `of ${p.total}` }),
   availability: {
     term: 'Availability',
-    gloss: { people: 'relatives got an answer', requests: 'requests answered' },
+    gloss: {
+      people: 'relatives got an answer',
+      requests: 'requests answered',
+      latest: 'latest requests answered',
+    },
+    notAskedSince: 'No request since the change',
     notAsked: 'Nobody has asked yet',
     of: (p: { answered: number; closed: number }) => `${count(p.answered)} of ${count(p.closed)}`,
     verdict: {
@@ -41,7 +46,11 @@ export const en = {
   },
   consistency: {
     term: 'Consistency',
-    gloss: { people: 'answers were right', requests: 'answers right' },
+    gloss: {
+      people: 'answers were right',
+      requests: 'answers right',
+      latest: 'latest answers were right',
+    },
     notAnswered: 'No answer to check',
     oneStale: (p: Moment) => `One answer was stale at ${p.time}`,
     oneWrong: (p: Moment) => `One answer was wrong at ${p.time}`,

@@ -7,7 +7,12 @@ export const hiLatn: DashboardMessages = {
   outOf: (p) => ({ before: `${p.total} mein se`, after: '' }),
   availability: {
     term: 'Availability',
-    gloss: { people: 'rishtedaaron ko jawab mila', requests: 'requests ko jawab mila' },
+    gloss: {
+      people: 'rishtedaaron ko jawab mila',
+      requests: 'requests ko jawab mila',
+      latest: 'pichhli requests ko jawab mila',
+    },
+    notAskedSince: 'Badlav ke baad request nahi',
     notAsked: 'Abhi kisi ne nahi poocha',
     of: (p) => `${count(p.closed)} mein se ${count(p.answered)}`,
     verdict: {
@@ -28,7 +33,11 @@ export const hiLatn: DashboardMessages = {
   },
   consistency: {
     term: 'Consistency',
-    gloss: { people: 'jawab sahi mile', requests: 'jawab sahi mile' },
+    gloss: {
+      people: 'jawab sahi mile',
+      requests: 'jawab sahi mile',
+      latest: 'pichhle jawab sahi mile',
+    },
     notAnswered: 'Jaanchne ko jawab nahi',
     oneStale: (p) => `${p.time} par ek jawab stale tha`,
     oneWrong: (p) => `${p.time} par ek jawab galat tha`,

@@ -7,7 +7,12 @@ export const hi: DashboardMessages = {
   outOf: (p) => ({ before: `${p.total} में से`, after: '' }),
   availability: {
     term: 'Availability',
-    gloss: { people: 'रिश्तेदारों को जवाब मिला', requests: 'रिक्वेस्ट को जवाब मिला' },
+    gloss: {
+      people: 'रिश्तेदारों को जवाब मिला',
+      requests: 'रिक्वेस्ट को जवाब मिला',
+      latest: 'पिछली रिक्वेस्ट को जवाब मिला',
+    },
+    notAskedSince: 'बदलाव के बाद रिक्वेस्ट नहीं',
     notAsked: 'अभी किसी ने नहीं पूछा',
     of: (p) => `${count(p.closed)} में से ${count(p.answered)}`,
     verdict: {
@@ -28,7 +33,7 @@ export const hi: DashboardMessages = {
   },
   consistency: {
     term: 'Consistency',
-    gloss: { people: 'जवाब सही थे', requests: 'जवाब सही थे' },
+    gloss: { people: 'जवाब सही थे', requests: 'जवाब सही थे', latest: 'पिछले जवाब सही थे' },
     notAnswered: 'जाँचने को कोई जवाब नहीं',
     oneStale: (p) => `${p.time} पर एक जवाब stale था`,
     oneWrong: (p) => `${p.time} पर एक जवाब ग़लत था`,

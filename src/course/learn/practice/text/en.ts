@@ -63,7 +63,7 @@ export const en = {
     revisit: 'Worth another look before you go on:',
   },
   modes: {
-    cp: 'right, or refuse',
+    cp: 'never wrong',
     ap: 'always answer',
     letters: 'A read needs R replicas. A payment reads R, then writes W.',
     tunable: (p: Numbers<'read' | 'write'>) => `Tunable: N = 5, R = ${p.read}, W = ${p.write}`,

@@ -64,7 +64,7 @@ export const hiLatn: PracticeMessages = {
     revisit: 'Aage badhne se pehle yeh dobara dekh lijiye:',
   },
   modes: {
-    cp: 'sahi jawab, warna mana',
+    cp: 'kabhi galat nahi',
     ap: 'jawab zaroor',
     letters: 'Read ko R replicas chahiye, payment ko R aur W dono.',
     tunable: (p) => `Tunable: N = 5, R = ${p.read}, W = ${p.write}`,

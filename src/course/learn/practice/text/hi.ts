@@ -62,7 +62,7 @@ export const hi: PracticeMessages = {
     revisit: 'आगे बढ़ने से पहले यह दोबारा देख लीजिए:',
   },
   modes: {
-    cp: 'सही जवाब, वरना मना',
+    cp: 'कभी ग़लत नहीं',
     ap: 'जवाब ज़रूर',
     letters: 'Read को R replica चाहिए, पेमेंट को R और W दोनों।',
     tunable: (p) => `Tunable: N = 5, R = ${p.read}, W = ${p.write}`,

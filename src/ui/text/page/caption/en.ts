@@ -41,7 +41,7 @@ export const en = {
   headline: {
     oneWallet: (p: { replicaCount: number }) => `One wallet, ${plural(p.replicaCount, 'replica')}.`,
     oneOf: (p: { walletCount: number }) => `The map shows one of ${p.walletCount} wallets.`,
-    notAsked: 'Nobody has asked since the fault.',
+    notAsked: 'Nobody has asked since the last change.',
     harmlessCut: 'The cut harms nobody until a payment.',
     sideUnanswered: (p: { sideName: string }) => `No answers in ${p.sideName}.`,
     agreedOnLoss: (p: Amount) => `Replicas agree, but ${rupees(p.amount)} is lost.`,
@@ -61,13 +61,13 @@ export const en = {
     },
     /** The same headlines for a run whose meters count requests. */
     requests: {
-      allRight: 'Recent requests got the right answer.',
-      allAnswered: 'Recent requests were all answered.',
-      someWrong: 'Some recent answers were wrong.',
-      allWrong: 'Every recent answer was wrong.',
-      someUnanswered: 'Some recent requests got no answer.',
+      allRight: 'The latest answers were right.',
+      allAnswered: 'The latest requests were all answered.',
+      someWrong: 'Some of the latest answers were wrong.',
+      allWrong: 'The latest answers were all wrong.',
+      someUnanswered: 'Some requests got no answer.',
       unansweredAndWrong: 'Some got no answer, some a wrong one.',
-      noneAnswered: 'No recent request got an answer.',
+      noneAnswered: 'The latest requests got no answer.',
     },
   },
   /** The sentences that explain a headline. They follow the sentences about the faults. */

@@ -26,7 +26,7 @@ export const hiLatn: CaptionMessages = {
   headline: {
     oneWallet: (p) => `Ek wallet, ${plural(p.replicaCount, 'replica')}.`,
     oneOf: (p) => `Map par ${p.walletCount} mein se ek wallet hai.`,
-    notAsked: 'Fault ke baad kisi ne kuch nahi poocha.',
+    notAsked: 'Badlav ke baad kisi ne nahi poocha.',
     harmlessCut: 'Payment hone tak cut se nuksaan nahi.',
     sideUnanswered: (p) => `${upperFirst(p.sideName)} mein jawab nahi mil raha.`,
     agreedOnLoss: (p) => `Replicas sehmat, par ${rupees(p.amount)} gayab.`,
@@ -65,7 +65,7 @@ export const hiLatn: CaptionMessages = {
     overload: 'Replica ki queue bhari hui thi.',
     refused: 'Requests mana kar di gayi.',
     sideMisses: (p) => `${upperFirst(p.sideName)} ke jawabon mein ek payment chhoota hai.`,
-    eachSideMisses: 'Har side se koi payment chhoota hai.',
+    eachSideMisses: 'Har side tak koi na koi payment nahi pahuncha.',
     notReached: 'Unke replica se ek payment chhoot gaya tha.',
     lacksLost: 'Unke balance mein khoya hua payment gina nahi gaya.',
     sameBalance: 'Do payments ek hi balance se shuru hue.',

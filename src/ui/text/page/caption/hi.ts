@@ -26,7 +26,7 @@ export const hi: CaptionMessages = {
   headline: {
     oneWallet: (p) => `एक वॉलेट, ${p.replicaCount} replica।`,
     oneOf: (p) => `मैप पर ${p.walletCount} में से एक वॉलेट है।`,
-    notAsked: 'ख़राबी के बाद किसी ने कुछ नहीं पूछा।',
+    notAsked: 'बदलाव के बाद किसी ने कुछ नहीं पूछा।',
     harmlessCut: 'पेमेंट होने तक कट से नुक़सान नहीं।',
     sideUnanswered: (p) => `${p.sideName} में जवाब नहीं मिल रहा।`,
     agreedOnLoss: (p) => `Replica सहमत हैं, पर ${rupees(p.amount)} ग़ायब।`,
@@ -65,7 +65,7 @@ export const hi: CaptionMessages = {
     overload: 'Replica की queue भरी हुई थी।',
     refused: 'रिक्वेस्ट मना कर दी गईं।',
     sideMisses: (p) => `${p.sideName} के जवाबों में एक पेमेंट छूटा है।`,
-    eachSideMisses: 'हर हिस्से से कोई पेमेंट छूटा है।',
+    eachSideMisses: 'हर हिस्से तक कोई न कोई पेमेंट नहीं पहुँचा।',
     notReached: 'उनके replica से एक पेमेंट छूट गया था।',
     lacksLost: 'उनके बैलेंस में खोया हुआ पेमेंट गिना नहीं गया।',
     sameBalance: 'दो पेमेंट एक ही बैलेंस से शुरू हुए।',

@@ -57,7 +57,7 @@ export const en = {
   },
   bets: {
     paid: 'Will it be paid?',
-    left: 'Left in the end?',
+    left: 'What will be left?',
     yes: 'Yes',
     no: 'No',
     right: (p: { correctAnswer: string }) => `You were right: ${p.correctAnswer}.`,

@@ -38,7 +38,7 @@ export const hiLatn: OpeningMessages = {
       `Ab har replica mein ${rupees(p.finalBalance)} hain. Jo confirm hua tha, woh sab bacha hai.`,
     end: 'Network partition mein ya toh har jawab sahi hoga (CP), ya har request ka jawab milega (AP).',
     relativesArrive: (p) =>
-      `Ab ${p.size} rishtedaar balance dekhte rahenge. Wallet phir ${rupees(p.balance)} se shuru hai.`,
+      `Ab ${p.size} rishtedaar balance dekhte rahenge. Wallet mein phir se ${rupees(p.balance)} honge.`,
     endNot: 'Dono saath nahi. Yahi CAP hai.',
     letters: [
       { term: 'Consistency', gloss: 'linearizable, jaise ek hi copy ho' },

@@ -37,7 +37,7 @@ export const hi: OpeningMessages = {
       `अब हर replica में ${rupees(p.finalBalance)} हैं। जो कन्फ़र्म हुआ था, वह सब बचा है।`,
     end: 'Network partition में या तो हर जवाब सही होगा (CP), या हर रिक्वेस्ट का जवाब मिलेगा (AP)।',
     relativesArrive: (p) =>
-      `अब ${p.size} रिश्तेदार बैलेंस देखते रहेंगे। वॉलेट फिर ${rupees(p.balance)} से शुरू है।`,
+      `अब ${p.size} रिश्तेदार बैलेंस देखते रहेंगे। वॉलेट में फिर से ${rupees(p.balance)} होंगे।`,
     endNot: 'दोनों साथ नहीं। यही CAP है।',
     letters: [
       { term: 'Consistency', gloss: 'linearizable, जैसे एक ही कॉपी हो' },
