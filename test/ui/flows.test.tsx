@@ -215,12 +215,12 @@ it('for a CRDT wallet, the UI shows how much each city’s payments have changed
   });
   await tag('Delhi: −₹150 here');
   ui.actions.play(false);
-  await ui.eventually(() => expect(trail()).toHaveTextContent('₹300 − ₹150 − ₹200 = -₹50'));
+  await ui.eventually(() => expect(trail()).toHaveTextContent('₹300 − ₹150 − ₹200 = −₹50'));
   ui.actions.play(true);
   press('0');
   ui.until(({ summary }) => summary.belowZero?.['mumbai']?.includes('wallet') === true);
   await tag(/^Mumbai: .*below zero$/);
-  await find.button(/^Mumbai.*-₹50, Divya \+ Kabir/);
+  await find.button(/^Mumbai.*−₹50, Divya \+ Kabir/);
 });
 
 it('the saga’s diagram shows that a refund is lost at the cut, while the order is cancelled', async () => {

@@ -3,9 +3,9 @@
  * views each choose which counts to show, but they all use this wording.
  */
 import { resultsCountedBy } from '../../engine/internal.ts';
-import type { Outcomes, Readings, RequestResult, SystemText } from '../../engine/internal.ts';
+import type { Readings, RequestResult, SystemText } from '../../engine/internal.ts';
 import { upperFirst } from './datatypes/record.ts';
-import { count as formatted, list } from './format.ts';
+import { list } from './format.ts';
 import type { OutcomeMessages } from './page/outcomes/en.ts';
 
 export type ProblemResult = Exclude<RequestResult, 'ok' | 'declined'>;

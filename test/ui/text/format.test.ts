@@ -19,7 +19,7 @@ describe('formatting of numbers, amounts and other values in UI text', () => {
   it('groups digits in the Indian style (lakh, crore)', () => {
     expect(rupees(100_000)).toBe('₹1,00,000');
     expect(rupees(12_345_678)).toBe('₹1,23,45,678');
-    expect(rupees(-400)).toBe('-₹400');
+    expect(rupees(-400)).toBe('−₹400');
   });
 
   it('inserts digit-group separators into any amount without changing its digits', async () => {

@@ -236,7 +236,7 @@ describe('a witness', () => {
     // A stops for 2 hours and B is spared them: 95 requests a second more, at ₹1 each.
     const { result } = layoutChangeText(en, { ...today, change })!;
     expect(result).toMatch(/losses of all cities together rise by ₹6,80,000/);
-    expect(result).not.toContain('-₹');
+    expect(result).not.toContain('−₹');
   });
 
   test('pays for itself from the hours of a lost site that it names', () => {
