@@ -7,11 +7,11 @@ import type { CompareMessages } from '../../ui/compare/text/en.ts';
 import { personInitial, personName } from '../../ui/text/names.ts';
 import { ToolIcon } from '../../ui/kit/icons/icons.tsx';
 import { LiveMap } from '../../ui/map/run/map-wiring.tsx';
+import { useLostPaymentText } from '../../ui/phones/last-result.tsx';
 import {
   ClientBadge,
   PhoneResultIcon,
   useDisplayedPhone,
-  useLostPaymentText,
   useShowsPhoneCards,
   useLastResultText,
 } from '../../ui/phones/phone-parts.tsx';

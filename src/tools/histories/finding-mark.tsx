@@ -2,7 +2,7 @@
  * The icon for a history's verdict. Each verdict has its own shape, so that colour is never the
  * only cue.
  */
-import { LinearizabilityIcon } from '../../ui/kit/icons/icons.tsx';
+import { LinearizabilityIcon } from '../../ui/kit/icons/linearizability.tsx';
 import type { HistoryFinding } from './worker/messages.ts';
 
 const TRACKS = { ok: 'fits', violated: 'contradicts', unknown: 'unknown' } as const;

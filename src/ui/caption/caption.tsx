@@ -4,15 +4,17 @@ import { useShallow } from 'zustand/shallow';
 import { useApp, useScreen, useShell } from '../kit/context.ts';
 import { ToolIcon } from '../kit/icons/icons.tsx';
 import { Slot } from '../kit/slot.tsx';
-import { linkGlossaryTerms } from '../kit/terms.tsx';
 import { plainCaption, spokenCaption } from '../wording/caption-text.ts';
 import { lazyModule } from '../../app/lazy-module.ts';
 import { useLazyMapPart } from '../map/components/lazy-parts.tsx';
 import { useFlowCaption } from './use-flow-caption.ts';
 import { inOpening, isBeforeFirstPrompt } from '../../app/player/guided.ts';
+import { currentPlayground } from '../../app/state/destinations.ts';
 import { announcementProps } from '../kit/announced.ts';
 import { RESULT_FOCUS_TARGET_PROPS } from '../kit/focus.ts';
 
+// The glossary links' few rules are part of the first stylesheet, which saves a request.
+import '../kit/terms.css';
 import './caption.css';
 
 /** The number of characters that fit on one line in the headline's font. */
@@ -28,6 +30,8 @@ const withNoBreakAmounts = (sentence: string): string => sentence.replaceAll(' â
  * own captions, so this module is fetched while the introduction plays.
  */
 export const runCaptionsModule = lazyModule(() => import('../wording/run-caption.ts'));
+/** The module that links glossary terms. Until it has loaded, a caption is plain text. */
+export const glossaryLinksModule = lazyModule(() => import('../kit/terms.tsx'));
 
 /**
  * Renders the caption that describes what is happening in the run.
@@ -40,10 +44,13 @@ export function Caption({ namesOnlyFaults = false }: { readonly namesOnlyFaults?
   const { words } = useShell();
   const flowCaption = useFlowCaption();
   const override = useScreen((state) => state.captionOverride);
-  const loaded = useLazyMapPart(
-    runCaptionsModule,
-    useApp((state) => !isBeforeFirstPrompt(state) && (state.notice ?? true)),
-  );
+  const wanted = useApp((state) => !isBeforeFirstPrompt(state) && (state.notice ?? true));
+  const loaded = useLazyMapPart(runCaptionsModule, wanted);
+  const glossaryLinks = useLazyMapPart(glossaryLinksModule, wanted);
+  // The playground keeps its controls to a minimum, so its caption has no links.
+  const isPlayground = useApp((state) => currentPlayground(state) !== null);
+  const withLinks = (sentence: string) =>
+    glossaryLinks && !isPlayground ? glossaryLinks.linkGlossaryTerms(sentence) : sentence;
   const text = useApp(
     useShallow((state) => {
       const customText = override ?? flowCaption;
@@ -74,14 +81,12 @@ export function Caption({ namesOnlyFaults = false }: { readonly namesOnlyFaults?
       {...announcementProps({ text: spokenCaption(text) })}
     >
       <span className="caption-first">
-        {linkGlossaryTerms(withNoBreakAmounts(text.main))}
-        {text.aside !== null && (
-          <small className="caption-aside"> {linkGlossaryTerms(text.aside)}</small>
-        )}
+        {withLinks(withNoBreakAmounts(text.main))}
+        {text.aside !== null && <small className="caption-aside"> {withLinks(text.aside)}</small>}
       </span>
       {text.secondLine !== null && (
         <small className="caption-second">
-          {linkGlossaryTerms(text.secondLine)}
+          {withLinks(text.secondLine)}
           <Slot name="captionEnd" />
         </small>
       )}

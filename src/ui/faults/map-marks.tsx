@@ -1,16 +1,14 @@
 import { oneWayBlockIntervention } from '../../engine/internal.ts';
 import type { RunSummary } from '../../app/state/state.ts';
-import { cutMarkSizePx, pointOnCable } from '../map/render/cable-curve.ts';
+import {
+  RECEIVER_OFFSET_PER_MILLE,
+  cutMarkSizePx,
+  pointOnCable,
+} from '../map/render/cable-curve.ts';
 import type { CableCurve } from '../map/render/cable-curve.ts';
 import { polylinePath } from '../map/render/geometry.ts';
 import type { MapLayout } from '../map/render/layout.ts';
-import {
-  RECEIVER_OFFSET_PER_MILLE,
-  chevronPath,
-  stopMarkPath,
-  straightCurve,
-  wavePath,
-} from '../map/render/fault-marks.ts';
+import { chevronPath, stopMarkPath, straightCurve, wavePath } from '../map/render/fault-marks.ts';
 import type { TagModel } from '../map/render/map-model.ts';
 import { hostIsolation } from './connectivity.ts';
 import type { FaultTextContext } from '../wording/fault-text-context.ts';

@@ -10,17 +10,12 @@ import { personInitial, personName } from '../text/names.ts';
 import { useApp, useShell, useMessages } from '../kit/context.ts';
 import { hasFlows } from '../wording/has-flows.ts';
 import { displayValueText, signValueText } from '../kit/value-text.ts';
-import {
-  operationAgeText,
-  isUnanswered,
-  operationResultText,
-  type PhoneResultText,
-} from '../wording/phone-text.ts';
-import { OutcomeMark } from '../kit/icons/icons.tsx';
-import type { OutcomeMarkKind } from '../kit/icons/icons.tsx';
+import { operationResultText, type PhoneResultText } from '../wording/phone-text.ts';
 import { hostOfOperation, clientLocationOf, sideOfClient } from '../wording/client-location.ts';
 import { isPlayground } from '../../app/state/destinations.ts';
 import { inLesson } from '../../app/player/guided.ts';
+import { OutcomeMark } from '../kit/icons/icons.tsx';
+import type { OutcomeMarkKind } from '../kit/icons/icons.tsx';
 import { ANOMALY_OUTCOMES } from '../../engine/internal.ts';
 
 const WRONG_OUTCOMES = [...ANOMALY_OUTCOMES, 'agreed'];
@@ -58,21 +53,6 @@ export function useLastResultText({
   return ticket?.mark === 'checked' && judged?.outcome === 'staleRead'
     ? { ...ticket, mark: 'stale', headline: words.outcome.stale }
     : ticket;
-}
-
-/**
- * Returns the text that replaces "Paid" if the client's last payment has been lost, or null
- * otherwise.
- */
-export function useLostPaymentText(phone: PhoneState): PhoneResultText | null {
-  const { outcome: text } = useMessages();
-  const { lastOperation } = phone;
-  const ticket = useLastResultText(phone);
-  const isLost = useApp(({ summary }) =>
-    summary.lostWrites.some(({ version }) => version === lastOperation?.id),
-  );
-  if (!isLost || !lastOperation || ticket?.mark !== 'paid') return null;
-  return { mark: 'failed', headline: text.lost, detail: text.wasConfirmed, refusedBy: null };
 }
 
 /** Renders the icon for a client's last result. An answer that was judged wrong gets no tick. */
@@ -188,29 +168,6 @@ export function ValueAge(props: {
       <span className="only-phone">{short}</span>
     </span>
   );
-}
-
-/**
- * Once a failed request is this old, in µs, it is labelled with its age. Without the label, an old
- * failure could be mistaken for the current state of the system.
- */
-const OLD_RESULT_AGE = 3_000_000;
-
-/**
- * Shows how long ago the client's last request failed, once the failure is a few seconds old.
- * Lessons do not show this age, because they already give the time of every request.
- */
-export function ResultAge({ phone: { lastOperation: last } }: { readonly phone: PhoneState }) {
-  const words = useMessages();
-  const age = useApp((state) =>
-    last &&
-    isUnanswered(last) &&
-    state.playhead - last.finishedAt >= OLD_RESULT_AGE &&
-    !state.guided
-      ? operationAgeText(words, last, state.playhead).replaceAll(' ', '\u00a0')
-      : null,
-  );
-  return age && <small className="result-age"> ({age})</small>;
 }
 
 export function PhoneBalance({

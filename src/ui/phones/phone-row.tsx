@@ -8,8 +8,8 @@ import { latestFlowOf } from '../wording/use-flows.ts';
 import { GradeMark } from '../meters/grade-mark.tsx';
 import { useExplainLastRequest } from './use-explain.ts';
 import { PhoneButtons, loadFlowPhone } from './phone-buttons.tsx';
+import { ResultAge } from './last-result.tsx';
 import {
-  ResultAge,
   PhoneResultIcon,
   ValueAge,
   ClientBadge,

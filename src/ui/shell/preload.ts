@@ -5,7 +5,7 @@ import { preloadChunk } from '../kit/lazy.ts';
 import type { ChunkLoader } from '../kit/lazy.ts';
 import { loadPlacement } from '../kit/popup/use-placement.ts';
 import { loadBarTools } from '../bar/bar.tsx';
-import { runCaptionsModule } from '../caption/caption.tsx';
+import { glossaryLinksModule, runCaptionsModule } from '../caption/caption.tsx';
 import { loadDashboardView } from '../meters/dashboard-place.tsx';
 import { loadQuorumControls } from '../mode/mode.tsx';
 import { interactivePhonesModule } from '../phones/phones.tsx';
@@ -22,6 +22,7 @@ import { loadShareMessages } from '../share/text/load.ts';
 export async function preloadCommonPanels(language: Language): Promise<void> {
   await Promise.all([
     runCaptionsModule.load(),
+    glossaryLinksModule.load(),
     interactivePhonesModule.load(),
     mapOverlaysModule.load(),
     verdictModule.load(),

@@ -29,11 +29,8 @@ import { hasFlows } from '../wording/has-flows.ts';
 import { latencyLineText } from '../wording/latency-line.ts';
 import { useMeterReadings } from '../meters/use-readings.ts';
 import { useDashboardData } from '../meters/view.ts';
-import {
-  useLostPaymentText,
-  useLastResultText,
-  useShowsPhoneCards,
-} from '../phones/phone-parts.tsx';
+import { useLostPaymentText } from '../phones/last-result.tsx';
+import { useLastResultText, useShowsPhoneCards } from '../phones/phone-parts.tsx';
 import { useReceipt } from '../phones/use-receipt.ts';
 import { receiptText } from '../wording/receipt-text.ts';
 import {

@@ -2,8 +2,9 @@ import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { OperationRecord, Verdict as EngineVerdict } from '../../engine/internal.ts';
 import { countOperationOutcomes } from '../../app/run/recounts.ts';
-import { ToolIcon, LinearizabilityIcon } from '../kit/icons/icons.tsx';
-import type { LinearizabilityIconKind } from '../kit/icons/icons.tsx';
+import { ToolIcon } from '../kit/icons/icons.tsx';
+import { LinearizabilityIcon } from '../kit/icons/linearizability.tsx';
+import type { LinearizabilityIconKind } from '../kit/icons/linearizability.tsx';
 import { requestedAmountOf, balanceInReply } from '../wording/phone-text.ts';
 import { useActions, useApp, useMessages } from '../kit/context.ts';
 import {

@@ -5,12 +5,8 @@
 import type { CSSProperties } from 'react';
 import type { PhoneState } from '../../../app/state/state.ts';
 import { count } from '../../../ui/text/format.ts';
-import {
-  ClientBadge,
-  PhoneResultIcon,
-  useLostPaymentText,
-  usePhoneDisplay,
-} from '../../../ui/phones/phone-parts.tsx';
+import { useLostPaymentText } from '../../../ui/phones/last-result.tsx';
+import { ClientBadge, PhoneResultIcon, usePhoneDisplay } from '../../../ui/phones/phone-parts.tsx';
 import { TwoBalancesPicture } from '../../../ui/proof/two-balances.tsx';
 import type { ShownOutcomes } from '../../../worker/shared/metrics.ts';
 import { requestedAmountOf } from '../../../ui/wording/phone-text.ts';

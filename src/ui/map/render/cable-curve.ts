@@ -126,3 +126,6 @@ export const cableSection = (curve: CableCurve, from: number, to: number): Point
  */
 export const cutMarkSizePx = ({ length }: CableCurve, unit: number): number =>
   Math.max(0.55 * unit, Math.min(unit, length / 8));
+
+/** Distance of a "blocked" or "held" icon from the receiving node, in thousandths of the path's length. */
+export const RECEIVER_OFFSET_PER_MILLE = 300;

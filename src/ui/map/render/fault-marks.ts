@@ -11,9 +11,6 @@ import type { MapLayout } from './layout.ts';
 const STORM_UNITS = 5;
 const STORM_SHARE = 0.16;
 
-/** Distance of a "blocked" or "held" icon from the receiving node, in thousandths of the path's length. */
-export const RECEIVER_OFFSET_PER_MILLE = 300;
-
 /** Returns the radius in pixels of the storm, the area of the map in which cables lose messages. */
 export const stormRadius = ({ unitPx, width, height }: MapLayout): number =>
   Math.min(STORM_UNITS * unitPx, STORM_SHARE * Math.min(width, height));

@@ -8,11 +8,10 @@
  * are not shown.
  */
 import type { Scenario } from '../../../engine/internal.ts';
-import { RECEIVER_OFFSET_PER_MILLE } from '../render/fault-marks.ts';
+import { RECEIVER_OFFSET_PER_MILLE } from '../render/cable-curve.ts';
 import type { MessageDotModel } from '../render/map-model.ts';
 import type { FlightFrame, Frame } from '../../../app/state/app.ts';
 import type { RunSummary } from '../../../app/state/state.ts';
-import { matchesHostPair } from '../../wording/host-pairs.ts';
 import { SHAPE_BY_MESSAGE_CLASS } from './dots.ts';
 
 /**
@@ -66,10 +65,11 @@ function lossOf(
   const usual = flight.isDropped ? flight.positionPerMille : null;
   if (blocked.length === 0 || cutPositions[id] !== undefined) return usual;
   const hosts = hostsBySlot(scenario);
-  if (!blocked.some(matchesHostPair(hosts[flight.from] ?? '', hosts[flight.to] ?? '')))
-    return usual;
+  const isBlocked = (from?: string, to?: string): boolean =>
+    blocked.some(([sender, receiver]) => sender === from && receiver === to);
+  if (!isBlocked(hosts[flight.from], hosts[flight.to])) return usual;
   const isMarked =
-    blocked.some(flight.direction === 1 ? matchesHostPair(a, b) : matchesHostPair(b, a)) ||
+    (flight.direction === 1 ? isBlocked(a, b) : isBlocked(b, a)) ||
     scenario.cuts.some(({ oneWay, fibres }) => oneWay && fibres.includes(id));
   if (!isMarked) return undefined;
   return flight.direction === 1 ? 1000 - RECEIVER_OFFSET_PER_MILLE : RECEIVER_OFFSET_PER_MILLE;
