@@ -13,7 +13,10 @@ const QUIET_MS = 1000;
 
 export type MapName = 'mumbai' | 'india';
 
-export const playground = (scenario: MapName, traffic: 'round' | 'heavy', mode: Mode): Run => ({
+/** `relatives` is the default traffic, which only reads. At the other levels, strangers pay. */
+export type Traffic = 'relatives' | 'round' | 'heavy';
+
+export const playground = (scenario: MapName, traffic: Traffic, mode: Mode): Run => ({
   ...freshRun(scenario, mode),
   settings: [{ path: TRAFFIC_SETTING_PATH, value: traffic }],
 });

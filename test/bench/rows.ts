@@ -52,7 +52,7 @@ export const ROWS = {
   phone: {
     what: 'playing through a partition on a low-tier phone',
     measures: ['slow-phone'],
-    budgets: { frameP95Ms: 34, figuresEveryMs: 500 },
+    budgets: { frameP95Ms: 34, payingFrameP95Ms: 34, figuresEveryMs: 500 },
   },
   mode: {
     what: 'another mode after five minutes of light traffic',

@@ -1,4 +1,4 @@
-import type { Locator, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import { en as live } from '../../src/ui/meters/text/en.ts';
 import { en as words } from '../../src/ui/text/en.ts';
@@ -8,7 +8,7 @@ import { commandProcess } from '../cli/command.ts';
 import { expectHash, readShareLink } from './run-by-link.ts';
 import { axeViolations } from './steps/axe.ts';
 import { activate, reach } from './steps/controls.ts';
-import { availability, consistency, lowerQuorum, quorum, row } from './steps/dashboard.ts';
+import { consistency, figure, lowerQuorum, quorum, row, sum } from './steps/dashboard.ts';
 import { UserDriver, INPUT_METHODS } from './steps/faults.ts';
 import { layoutDefects } from './steps/layout-defects.ts';
 import * as on from './steps/page.ts';
@@ -21,7 +21,6 @@ import { sample, sized } from '../tiers.ts';
 
 /** How soon after the cut the dashboard must show its effect, in simulated seconds. */
 const WITHIN = 5;
-const NEAR = 0.1;
 
 const SIZES = [
   { width: 1920, height: 1080 },
@@ -31,14 +30,12 @@ const SIZES = [
 
 const MAPS = {
   mumbai: {
-    minority: words.groups.south,
-    majority: words.groups.north,
+    onMajoritySide: 9,
     replicas: 5,
     line: (page: Page) => lineAcross(page, MUMBAI_CUTS[0]!.fibres),
   },
   india: {
-    minority: 'Delhi',
-    majority: 'Mumbai',
+    onMajoritySide: 10,
     replicas: 9,
     line: (page: Page) => loopAround(page, 'delhi', 30),
   },
@@ -49,13 +46,6 @@ const SAMPLE = ['india touch 360'];
 const now = async (page: Page): Promise<number> =>
   Number(await page.getByRole('slider').getAttribute('aria-valuenow'));
 
-/** Reads "40 %" and "2 of 5" alike. */
-async function shareOf(figure: Locator): Promise<number> {
-  const [, part, whole = 100] =
-    /^([\d.]+)(?: of (\d+))?/.exec((await figure.locator('b').textContent())!) ?? [];
-  return Number(part) / Number(whole);
-}
-
 async function expectAllInView(visit: Visit): Promise<void> {
   const { page } = visit;
   await expect(on.panel(visit)).toHaveCount(0);
@@ -64,8 +54,8 @@ async function expectAllInView(visit: Visit): Promise<void> {
     page.getByRole('group', { name: visit.words.mode.ask }),
     row(visit, 'availability'),
     row(visit, 'consistency'),
-    // On a small phone, Tunable's steppers take the place of the latency.
-    row(visit, 'latency').or(quorum(visit, 'W')).last(),
+    sum(visit),
+    page.locator('.mode-row'),
     page.locator('.run-lane').last(),
   ];
   await Promise.all(parts.map((part) => expect(part).toBeInViewport({ ratio: 0.99 })));
@@ -90,16 +80,27 @@ async function nextMode(visit: Visit, user: UserDriver, mode: 'ap' | 'tunable'):
 
 async function tradeOff(user: UserDriver, map: keyof typeof MAPS): Promise<void> {
   const { page } = user;
-  const { minority, majority, replicas, line } = MAPS[map];
+  const { onMajoritySide, replicas, line } = MAPS[map];
   const visit = await on.freePlay(page, { traffic: true });
   if (map === 'india') {
     await user.press(await reach(visit, 'india'));
     await expect(user.sign('delhi')).toBeVisible();
   }
-  await expect(consistency(visit)).toHaveText(live.consistency.guaranteed);
-  await expect(row(visit, 'latency')).toContainText(/\d\sms/);
-  const small = availability(visit, minority);
-  const large = availability(visit, majority);
+  const answered = figure(visit, 'availability');
+  const right = figure(visit, 'consistency');
+  const pay = (phone: number) =>
+    user.press(
+      page
+        .locator('.wallet-phone')
+        .nth(phone)
+        .getByRole('button', { name: /: pay ₹/ }),
+    );
+  await expect(answered).toHaveText('15 of 15');
+  await expect(consistency(visit)).toHaveText(words.outcomes.verdict.linearizable);
+  // Mumbai's cables are slowed down, so only India shows a latency.
+  const latency = page.getByRole('region', { name: live.latency.term });
+  if (map === 'india') await expect(latency).toContainText(/\d\sms/);
+  else await expect(latency).toHaveCount(0);
 
   await test.step('CP: the minority is unavailable and the majority available', async () => {
     if (user.way === 'keyboard') await page.keyboard.press('1');
@@ -108,43 +109,45 @@ async function tradeOff(user: UserDriver, map: keyof typeof MAPS): Promise<void>
       await expectInsideMap(page, points);
       await draw(await user.pen(), points);
     }
-    await expect(small).toBeAttached();
+    await expect(on.caption(visit)).toContainText(words.fault.partition);
     const cutAt = await now(page);
     await expect
       .poll(() => now(page), { intervals: [100], timeout: 60_000 })
       .toBeGreaterThanOrEqual(cutAt + WITHIN);
-    const [refused, answered] = await Promise.all([shareOf(small), shareOf(large)]);
-    expect(refused).toBeLessThanOrEqual(NEAR);
-    expect(answered).toBeGreaterThanOrEqual(1 - NEAR);
-    await expect(consistency(visit)).toHaveText(live.consistency.guaranteed);
+    expect((await answered.textContent())!.trim()).toBe(`${onMajoritySide} of 15`);
+    await expect(right).toHaveText(`${onMajoritySide} of ${onMajoritySide}`);
+    await expect(consistency(visit)).toHaveText(words.outcomes.verdict.linearizable);
     await expect(row(visit, 'availability')).toContainText(live.availability.verdict.failed);
     await expectAllInView(visit);
   });
 
   await test.step('AP: both sides are available, with violations', async () => {
     await nextMode(visit, user, 'ap');
+    await expect(on.caption(visit)).toContainText(words.headline.harmlessCut);
+    await pay(0);
+    await expect(on.caption(visit)).toContainText(words.headline.relatives.someWrong);
+    await pay(1);
+    await expect(right).toHaveText('0 of 15');
+    await expect(answered).toHaveText('15 of 15');
     await expect(consistency(visit)).toHaveText(words.outcomes.verdict.notLinearizable);
-    for (const side of [small, large]) {
-      await expect.poll(() => shareOf(side)).toBeGreaterThanOrEqual(1 - NEAR);
-    }
     await expectAllInView(visit);
   });
 
   await test.step('Tunable: lower quorums answer everybody, and lose writes', async () => {
     await nextMode(visit, user, 'tunable');
-    await expect(on.caption(visit)).toContainText(/^Only .* reads and pays|^No quorum/);
-    await expect.poll(() => shareOf(small)).toBeLessThanOrEqual(NEAR);
+    await expect(on.caption(visit)).toContainText(/Only \d replicas are in reach/);
+    await expect(answered).toHaveText(`${onMajoritySide} of 15`);
     for (const letter of ['R', 'W'] as const)
       for (let size = Math.floor(replicas / 2); size >= 2; size--) {
         await expect(lowerQuorum(visit, letter)).toBeInViewport({ ratio: 1 });
         await user.press(lowerQuorum(visit, letter));
         await expect(quorum(visit, letter)).toContainText(`${letter} ${size}`);
       }
-    await expect.poll(() => shareOf(small)).toBeGreaterThanOrEqual(1 - NEAR);
-    await expect(on.caption(visit)).toContainText('One wallet, two balances.');
+    await expect(answered).toHaveText('15 of 15');
+    await expect(on.caption(visit)).toContainText(words.headline.relatives.allWrong);
     await expectAllInView(visit);
     await user.press(await reach(visit, 'repair'));
-    await expect(on.caption(visit)).toContainText(/payments? (is |are )?lost/);
+    await expect(on.caption(visit)).toContainText(/Replicas agree, but ₹\d00 is lost/);
   });
 
   await test.step('the link replays with the same hash on the command line', async () => {
@@ -158,12 +161,14 @@ async function tradeOff(user: UserDriver, map: keyof typeof MAPS): Promise<void>
   });
 }
 
-/** Cuts off South Mumbai under light traffic, and pauses playback once that side's availability appears. */
+/** Cuts off South Mumbai with the default traffic, lets both phones pay, and pauses playback. */
 async function partitioned(page: Page, language: Language): Promise<Visit> {
   const visit = await on.freePlay(page, { traffic: true, language });
   await expect(consistency(visit)).toHaveAttribute('data-grade', 'good');
   await page.keyboard.press('1');
-  await expect(availability(visit, visit.words.groups.south)).toContainText('%');
+  await expect(figure(visit, 'availability').locator('span')).toHaveText('9');
+  for (const key of ['q', 'w']) await page.keyboard.press(key);
+  await expect(on.ticket(visit, 'ravi')).toContainText('₹700');
   // CP refuses at once. In a replay under Tunable, the same requests end only at their deadline.
   const refusedAt = await now(page);
   await expect.poll(() => now(page)).toBeGreaterThanOrEqual(refusedAt + 1.5);

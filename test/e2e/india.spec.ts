@@ -7,7 +7,7 @@ import { en as hands } from '../../src/ui/faults/text/en.ts';
 import { rupees } from '../../src/ui/text/format.ts';
 import { openRun, pay, replayed, runOf } from './run-by-link.ts';
 import { activate, reach } from './steps/controls.ts';
-import { quorum } from './steps/dashboard.ts';
+import { quorum, sum } from './steps/dashboard.ts';
 import { CATALOGUES } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import { draw, finger, lineAcross, mouse } from './steps/strokes.ts';
@@ -52,14 +52,14 @@ test('@touch on the India map, dragging across network links partitions Delhi @p
 
   const pen = info.project.name === 'touch' ? await finger(page) : mouse(page);
   await draw(pen, await lineAcross(page, DELHI_OFF));
-  await expect(on.caption({ page })).toContainText('Delhi has no majority and must refuse');
+  await expect(on.caption({ page })).toContainText(words.fault.partition);
   await expect(on.chip({ page }, 'delhi')).toContainText('3 of 9');
 
   await activate({ page }, 'undo');
   await expect(on.caption({ page })).toContainText(words.free.act);
   await page.keyboard.press('2');
   await expect(page.getByText(/Rerouted via Bengaluru, \+28\s*ms/)).toBeVisible();
-  await expect(on.caption({ page })).toContainText('messages go the long way round');
+  await expect(on.caption({ page })).toContainText(words.fault.cut({ cableCount: 1 }));
 
   await activate({ page }, 'mumbai');
   await expect(page.locator('.map-sign')).toHaveCount(5);
@@ -126,7 +126,7 @@ test('with Delhi partitioned, LOCAL_QUORUM accepts writes in both cities and the
   const node = replayed(run, 4_000_000);
   expect(node.history.map(({ outcome }) => outcome)).toEqual(['ok', 'ok']);
   await openRun(page, run, 4_000_000);
-  await expect(on.caption({ page })).toContainText('One wallet, two balances.');
+  await expect(on.caption({ page })).toContainText(words.headline.requests.someWrong);
   for (const letter of ['R', 'W'] as const)
     await expect(quorum({ page }, letter)).toContainText('LOCAL_QUORUM');
   await expect(page.locator('.map-chip')).toHaveCount(2);
@@ -138,7 +138,7 @@ test('with Delhi partitioned, LOCAL_QUORUM accepts writes in both cities and the
   for (const place of ['mumbai', 'delhi']) {
     await expect(sign(page, place)).toHaveAccessibleName(new RegExp(held(`${place}-1`)));
   }
-  await expect(on.caption({ page })).toContainText(/₹400 \+ ₹300|₹300 \+ ₹400/);
+  await expect(sum({ page })).toContainText(/₹400 Meera.*₹300 Kabir/);
 });
 
 test('choosing heavy traffic with the keyboard overloads slow replicas @prove', async ({

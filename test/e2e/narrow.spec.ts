@@ -7,7 +7,7 @@ import { lerpPoint } from '../../src/ui/map/render/geometry.ts';
 import type { Point } from '../../src/ui/map/render/geometry.ts';
 import { ISLAND_CITY, expectHash, openRun, pay, replayed, runOf } from './run-by-link.ts';
 import { activate, reach } from './steps/controls.ts';
-import { availability } from './steps/dashboard.ts';
+import { figure } from './steps/dashboard.ts';
 import { fastForwardTo } from './steps/fast-forward.ts';
 import { CATALOGUES, presetLanguage } from './steps/languages.ts';
 import { layoutDefects } from './steps/layout-defects.ts';
@@ -79,16 +79,13 @@ test.describe('on a 360x640 touch screen', () => {
     const visit = await cutFree(page);
     await expect(async () => {
       await on.payButton(visit, 'asha', 100).click();
-      await expect(on.ticket(visit, 'asha')).toContainText(REFUSED, { timeout: 4000 });
+      await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.failed, { timeout: 4000 });
     }).toPass();
-    await expect(availability(visit, words.groups.north)).toContainText('–');
+    await expect(figure(visit, 'availability')).toHaveText(/^0 of \d/);
     await activate({ ...visit, person: 'ravi' }, 'check');
-    await expect(availability(visit, words.groups.north)).toContainText('1 of 1');
+    await expect(figure(visit, 'availability')).toHaveText(/^1 of \d/);
     await on.button(visit, 'Asha').tap();
-    await on
-      .phone(visit, 'asha')
-      .getByRole('button', { name: /refused by/ })
-      .tap();
+    await on.phone(visit, 'asha').getByRole('button', { name: REFUSED }).tap();
     await expect(
       on.panel(visit).getByText(placeName(words, 'nariman-point')).first(),
     ).toBeVisible();

@@ -1,12 +1,11 @@
 import { MUMBAI_CUTS, MUMBAI_FIBRES } from '../../src/engine/scenario/library/mumbai.ts';
-import { en as live } from '../../src/ui/meters/text/en.ts';
 import { en as words } from '../../src/ui/text/en.ts';
 import { formatSpeed, list } from '../../src/ui/text/format.ts';
-import { fibreName, shortPlaceName } from '../../src/ui/text/names.ts';
+import { fibreName } from '../../src/ui/text/names.ts';
 import { en as panels } from '../../src/ui/text/panels/en.ts';
 import { en as proof } from '../../src/ui/proof/text/en.ts';
 import { activate, control, reach } from './steps/controls.ts';
-import { consistency, openCount, row, ROWS } from './steps/dashboard.ts';
+import { consistency, openCount, row, ROWS, sum } from './steps/dashboard.ts';
 import * as on from './steps/page.ts';
 import type { Visit } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
@@ -82,18 +81,18 @@ async function crisis(visit: Visit): Promise<void> {
   await atSpeed(visit, 1);
   await (await reach(visit, 'amount')).selectOption('50');
   await on.payButton(visit, 'asha', 50).click();
-  await expect(on.ticket(visit, 'asha')).toContainText(on.paidLeaving(visit, 950));
+  await expect(on.ticket(visit, 'asha')).toContainText(on.paidLeaving(visit, 50, 950));
   await (await reach(visit, 'amount')).selectOption('400');
   await press(visit, 'Escape');
   await press(visit, '1');
   await expectCut(visit, ISLAND);
   await press(visit, 'q');
-  // The payment fails at once if the south has detected the partition; otherwise it stays pending.
+  // The payment fails at once if the south has detected the partition; otherwise it times out.
   await expect(on.ticket(visit, 'asha')).toContainText(
-    new RegExp(`^(${words.outcome.failed}|${words.outcome.pending})`),
+    new RegExp(`^(${words.outcome.failed}|${words.phone.receipt.noAnswer})`),
   );
   await press(visit, 'w');
-  await expect(on.ticket(visit, 'ravi')).toContainText(on.paidLeaving(visit, 650));
+  await expect(on.ticket(visit, 'ravi')).toContainText(on.paidLeaving(visit, 300, 650));
   await activate({ ...visit, person: 'ravi' }, 'check');
   await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.checked);
 }
@@ -135,7 +134,7 @@ test('the playground starts with its main controls alone, and each number lists 
     await expectRows(visit, [RAVI_300, RAVI_CHECKS]);
   });
   await test.step('clicking the number of answers or a balance lists the operations behind it', async () => {
-    await expect(consistency(visit)).toHaveText(live.consistency.guaranteed);
+    await expect(consistency(visit)).toHaveText(words.outcomes.verdict.linearizable);
     await openCount(visit, '2 correct');
     await expectRows(visit, [RAVI_300, RAVI_CHECKS]);
     await activate(visit, 'balance');
@@ -154,11 +153,12 @@ test('switching the consistency mode replays the same faults and payments @every
   const before = await about(visit);
   await press(visit, 'm');
   await expect(on.modeRadio(visit, 'ap')).toBeChecked();
-  await expect(on.ticket(visit, 'asha')).toContainText(on.paidLeaving(visit, 550));
-  await expect(on.ticket(visit, 'ravi')).toContainText('₹650');
-  await expect(on.caption(visit)).toContainText(
-    words.caption.overspent({ payments: '₹400 + ₹300', available: 550 }),
+  await expect(on.ticket(visit, 'asha')).toContainText(on.paidLeaving(visit, 400, 550));
+  await expect(on.ticket(visit, 'ravi')).toContainText(
+    words.phone.receipt.corrected({ balance: 650, rightBalance: 250 }),
   );
+  await expect(on.caption(visit)).toContainText(words.headline.requests.someWrong);
+  await expect(sum(visit)).toContainText('₹250 true balance');
   await openCount(visit, `${words.groups.south}: 1 of 1`);
   await expectRows(visit, [[asha, pays({ amount: 400 }), words.outcome.paid]]);
   await test.step('See why shows the evidence for the violation', async () => {
@@ -233,8 +233,7 @@ test('switching the consistency mode updates the URL and can be undone like any 
   const at = await pay.boundingBox();
   await expect(async () => {
     await pay.click();
-    const refused = words.outcome.refusedBy({ place: shortPlaceName(words, 'nariman-point') });
-    await expect(on.ticket(visit, 'asha')).toContainText(refused, { timeout: 4000 });
+    await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.failed, { timeout: 4000 });
   }).toPass();
   expect(await pay.boundingBox()).toEqual(at);
   await press(visit, 'Space');

@@ -50,7 +50,10 @@ export async function followLink(
 
 /** Expects the result of `runOf('ap')` once both clients have paid, in a page or in an embed's frame. */
 export async function expectOverdraft(view: Page | FrameLocator): Promise<void> {
-  await expect(view.locator('p.caption')).toContainText('₹400 + ₹300 was paid');
+  await expect(view.locator('p.caption')).toContainText(en.headline.requests.someWrong);
+  await expect(view.getByRole('region', { name: 'True balance' })).toContainText(
+    /[−-]₹200 true balance/,
+  );
   await expect(view.getByRole('region', { name: 'Live metrics' })).toContainText(
     'Not linearizable',
   );

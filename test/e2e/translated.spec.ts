@@ -43,13 +43,12 @@ test('in a translated page the figures stay current, and every destination works
   await translate(page);
   await on.modeRadioLabel(visit, 'ap').click();
   await page.keyboard.press('1');
+  await on.payButton(visit, 'asha', 100).click();
   await expect(page.getByText('Not linearizable', { exact: true })).toBeVisible();
   await on.modeRadioLabel(visit, 'cp').click();
-  // The share and the verdict are text nodes beside an icon, which React updates in place.
-  await expect(page.locator('[data-meter=availability] li b').last()).toHaveText(
-    /^\d{1,2}(\s%| of \d)$/,
-  );
-  await expect(page.locator('.meter-verdict').last()).toHaveText('Linearizable, guaranteed');
+  // The count and the verdict are text nodes beside other elements, which React updates in place.
+  await expect(page.locator('[data-meter=availability] .meter-figure')).toHaveText('9 of 15');
+  await expect(page.locator('.meter-verdict').last()).toHaveText('Linearizable');
   await untilTranslated(page, '.meter-verdict');
   await activate(visit, 'repair');
   await activate(visit, 'inspect');

@@ -55,7 +55,7 @@ test('on a small phone the grid of R and W and its conclusion fit the screen, an
   );
   expect(sideways).toEqual([]);
   await on.button(visit, words.buttons.close).tap();
-  await expect(on.ticket(visit, 'asha')).toContainText(on.paidLeaving(visit, 100));
+  await expect(on.ticket(visit, 'asha')).toContainText(on.paidLeaving(visit, 400, 100));
 });
 
 test('the quorum panel’s example run shows a consistency violation even though its quorums overlap @prove', async ({
@@ -67,9 +67,12 @@ test('the quorum panel’s example run shows a consistency violation even though
   const visit = visiting(page);
   await expect(page.locator('.toast')).toContainText(text.watch);
   await expect(consistency(visit)).toHaveText(words.outcomes.verdict.noAnswers);
-  await expect(on.caption(visit)).toContainText(
+  await expect(consistency(visit)).toHaveText(words.outcomes.verdict.notLinearizable);
+  await on.button(visit, words.verdict.seeWhy).click();
+  await expect(on.panel(visit)).toContainText(
     'Vashi’s till saw ₹500, later BKC’s till saw the older ₹600.',
   );
+  await page.keyboard.press('Escape');
   const pinned = decodeLink(PARTIAL_WRITE_RUN_FRAGMENT);
   expect((await readShareLink(page)).link.run).toEqual(
     pinned.ok && { ...pinned.value.run, engineRevision: ENGINE_REVISION },

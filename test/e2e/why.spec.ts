@@ -17,7 +17,7 @@ import {
 } from './run-by-link.ts';
 import { expectAccessible } from './steps/axe.ts';
 import { control } from './steps/controls.ts';
-import { consistency, dashboard, finding } from './steps/dashboard.ts';
+import { consistency, dashboard } from './steps/dashboard.ts';
 import { fastForwardTo } from './steps/fast-forward.ts';
 import { CATALOGUES, presetLanguage, sampleLanguage } from './steps/languages.ts';
 import { closeBanner } from './steps/open-panel.ts';
@@ -80,7 +80,7 @@ for (const language of sampleLanguage('hi')) {
     const { words } = visit;
     const text = PROOFS[language];
     await expect(consistency(visit)).toHaveAttribute('data-grade', 'bad');
-    const violation = (await finding(visit).textContent())!;
+    const violation = (await consistency(visit).textContent())!;
     await press(whyButton(visit));
     const panel = on.panel(visit);
     const clientName = personName(words, 'asha');
@@ -103,12 +103,12 @@ for (const language of sampleLanguage('hi')) {
     await expectLit(page, 1);
     await expect(page.locator('.moment-message[data-died]')).toBeVisible();
     await expect(page.locator('.moment-copies .map-tag')).toContainText(rupees(100));
-    await expect(finding(visit)).not.toContainText(violation);
+    await expect(consistency(visit)).not.toContainText(violation);
     await expect(control(visit, 'play')).toBeVisible();
     await expectAccessible(page);
 
     await press(page.getByRole('button', { name: text.backTo({ time: MOMENT }) }));
-    await expect(finding(visit)).toContainText(violation);
+    await expect(consistency(visit)).toContainText(violation);
     await expectLit(page, 0);
     if (language === 'en') await expectHash(page, replayed(LOST_REPLICATION, MOMENT).traceHash());
 

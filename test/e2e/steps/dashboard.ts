@@ -21,9 +21,13 @@ export const row = (on: On, name: (typeof ROWS)[number]): Locator =>
     exact: true,
   });
 
-/** Locates a side's bar. On a phone it is there for screen readers alone. */
-export const availability = (on: On, side: string): Locator =>
-  row(on, 'availability').getByRole('listitem').filter({ hasText: side });
+/** Locates a meter's count, such as "9 of 15". */
+export const figure = (on: On, name: (typeof ROWS)[number]): Locator =>
+  row(on, name).locator('.meter-figure');
+
+/** Locates the subtraction that gives the true balance. */
+export const sum = (on: On): Locator =>
+  dashboard(on).getByRole('region', { name: DASHBOARDS[on.language ?? 'en'].sum.label });
 
 /** Locates the verdict, such as "Linearizable". */
 export const consistency = (on: On): Locator => row(on, 'consistency').locator('.meter-verdict');
@@ -34,9 +38,6 @@ export async function openCount(on: On, name: string | RegExp): Promise<void> {
   const totals = on.page.getByRole('region', { name: DASHBOARDS[on.language ?? 'en'].totals });
   await totals.getByRole('button', { name }).click();
 }
-
-/** Locates the notes below the figure of consistency. */
-export const finding = (on: On): Locator => row(on, 'consistency').locator('.meter-details');
 
 /** Locates what the stepper of R or W shows. */
 export const quorum = ({ page }: On, letter: 'R' | 'W'): Locator =>

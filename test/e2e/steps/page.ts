@@ -117,9 +117,9 @@ export const balance = (on: Visit, person: Person, amount: number): Locator =>
 
 export const ticket = (on: Visit, person: Person): Locator => phone(on, person).getByRole('status');
 
-/** How a phone in the playground begins its answer to a confirmed payment. */
-export const paidLeaving = ({ words }: Visit, balanceLeft: number): string =>
-  `${rupees(balanceLeft)} ${words.outcome.paid}`;
+/** A phone's receipt for a confirmed payment that left the right balance. */
+export const paidLeaving = ({ words }: Visit, amount: number, balance: number): string =>
+  `${words.phone.receipt.paid({ amount })} ${words.phone.receipt.balanceLeft({ balance })}`;
 
 export const payButton = (on: Visit, person: Person, amount: number): Locator =>
   phone(on, person).getByRole('button', {
