@@ -6,5 +6,6 @@ const LazyMenu = lazyComponent(async () => (await import('./map-switch.tsx')).Ma
 
 /** Renders the menu of maps in free play. Its code is loaded lazily, because the opening has no such menu. */
 export function MapChoiceSlot() {
-  return useApp(currentPlayground) !== null && <LazyMenu />;
+  // Behind a page the map is hidden, and the menu's download would delay that page.
+  return useApp((state) => !state.page && currentPlayground(state) !== null) && <LazyMenu />;
 }
