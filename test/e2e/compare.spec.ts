@@ -115,7 +115,7 @@ test('in the side-by-side view, a partition and a payment apply to all compared 
   await pay(visit, 'asha', 100).click();
   await expect(system(page, 2, 2).getByText(words.outcome.paid)).toBeVisible();
   // The payment may fail or stay pending; it just must not be acknowledged.
-  const refused = new RegExp(`${words.outcome.failed}|${words.outcome.pending}`);
+  const refused = new RegExp(`${words.outcome.failed}|${words.phone.receipt.noAnswer}`);
   await expect(system(page, 1, 2).getByText(refused)).toBeVisible();
   await pay(visit, 'ravi', 300).click();
   await expect(system(page, 1, 2).getByText(words.outcome.paid)).toBeVisible();
@@ -125,10 +125,10 @@ test('in the side-by-side view, a partition and a payment apply to all compared 
     const cp = system(page, 1, 2);
     const ap = system(page, 2, 2);
     await expect(ap.getByRole('figure')).toContainText('Asha pays ₹100: confirmed, then lost');
-    await expect(ap.getByText(words.outcome.lost)).toBeVisible();
-    await expect(row(ap, 'consistency')).toContainText('1 payment erased');
-    await expect(row(cp, 'availability')).toContainText('South 0 of 1');
-    await expect(row(cp, 'consistency')).toContainText('Linearizable, guaranteed');
+    await expect(ap.getByText('Paid ₹100, lost')).toBeVisible();
+    await expect(row(ap, 'consistency')).toContainText(words.outcomes.verdict.notLinearizable);
+    await expect(row(cp, 'availability')).toContainText(/Not available/);
+    await expect(row(cp, 'consistency')).toContainText(words.outcomes.verdict.linearizable);
   };
   await expectFigures();
   await page.keyboard.press(' ');
@@ -264,7 +264,9 @@ test('on a small screen, a swipe or a button switches between two compared runs 
   await expect(first.locator('.map-stage')).toBeInViewport({ ratio: 0.9 });
   await pay(visit, 'asha', 100).click();
   await expect(
-    row(page.getByRole('list', { name: says.ends }), 'availability').filter({ hasText: /1\s*of 1/ }),
+    row(page.getByRole('list', { name: says.ends }), 'availability').filter({
+      hasText: /1\s*of 1/,
+    }),
   ).toHaveCount(2);
   await page.getByRole('button', { name: 'What if?' }).click();
   await expect(page.getByRole('tab', { name: 'Replicas' })).toBeVisible();

@@ -147,7 +147,7 @@ async function tradeOff(user: UserDriver, map: keyof typeof MAPS): Promise<void>
     await expect(on.caption(visit)).toContainText(words.headline.relatives.allWrong);
     await expectAllInView(visit);
     await user.press(await reach(visit, 'repair'));
-    await expect(on.caption(visit)).toContainText(/Replicas agree, but ₹\d00 is lost/);
+    await expect(on.caption(visit)).toContainText(words.headline.agreedOnLoss({ amount: 100 }));
   });
 
   await test.step('the link replays with the same hash on the command line', async () => {

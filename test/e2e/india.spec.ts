@@ -148,8 +148,10 @@ test('choosing heavy traffic with the keyboard overloads slow replicas @prove', 
   await activate({ page }, 'play');
   const visit = { page, words, language: 'en' } as const;
   await (await reach(visit, 'traffic')).press('ArrowDown');
-  await expect(await reach(visit, 'traffic')).toHaveValue('light');
-  await page.keyboard.press('ArrowDown');
+  for (const level of ['relatives', 'light']) {
+    await expect(await reach(visit, 'traffic')).toHaveValue(level);
+    await page.keyboard.press('ArrowDown');
+  }
   await expect(await reach(visit, 'traffic')).toHaveValue('heavy');
   const panel = await openSettings(page, 'crowd');
   await panel.getByRole('radio', { name: '1 ms' }).check();

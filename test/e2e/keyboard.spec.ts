@@ -89,18 +89,19 @@ test('the opening is played to its end by keyboard, and then each act of the pla
   await answer(en.doors.free);
   await waitForFreePlay(page);
   await expect.poll(() => focusDefect(page)).toBeNull();
-  await expectHeard('Availability: Available for now; 100');
+  await expectHeard('Availability: Available; 15 of 15');
 
   await toTop(page);
   await press(page, 'Tab', 'Enter', 'Tab');
   await answer(summary.cutOff({ name: en.cuts['island-city'] }));
-  await expectHeard('South has 2 of 5', /North 100.%, South 0.%/, 'Consistency: Linearizable');
+  await expectHeard(
+    'South has 2 of 5',
+    'Availability: Not available; 9 of 15',
+    'Consistency: Linearizable',
+  );
   await toTop(page);
   await press(page, 'Tab', 'Tab', 'Enter', 'ArrowRight', 'ArrowRight', 'ArrowLeft');
-  await expectHeard(
-    /^(?!.*Tunable).*Mode AP/,
-    /Availability: Available[^.]*North 100.%, South 100.%/,
-  );
+  await expectHeard(/^(?!.*Tunable).*Mode AP/, 'Availability: Available; 15 of 15');
   await toTop(page);
   await press(page, 'Tab', 'Tab', 'Tab', 'Enter');
   await answer(en.bar.repairAll);

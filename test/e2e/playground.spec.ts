@@ -164,7 +164,9 @@ test('switching the consistency mode replays the same faults and payments @every
   await test.step('See why shows the evidence for the violation', async () => {
     await on.button(visit, words.verdict.seeWhy).click();
     const why = on.panel(visit);
-    await expect(why).toContainText(words.verdict.paidFrom({ sold: 700, available: 550 }));
+    await expect(why).toContainText(
+      words.verdict.double({ firstClient: asha, secondClient: ravi, startBalance: 950 }),
+    );
     const missed = { clientName: asha, amount: 400, reader: ravi, place: 'Andheri' };
     const fibres = ISLAND.map((id) => fibreName(words, id));
     // Accept either cause: depending on timing, the payment's replication message is dropped at the cut or never sent.

@@ -40,7 +40,7 @@ test('a presentation remote steps forward and back through the opening @prove', 
   await fastForwardTo(page, 'end');
   await page.getByRole('button', { name: words.doors.free, exact: true }).click();
   await expect(stage).toHaveAttribute('data-step', 'free');
-  await expect(page.locator('.wallet-phone .mark-paid')).toHaveCount(0);
+  await expect(page.locator('.wallet-phone output')).toHaveCount(0);
 });
 
 // CI covers this in test/course/teach/presenter/presenter.test.tsx ("stepping forwards and backwards skips").
@@ -56,7 +56,7 @@ test('outside the opening, a presentation remote steps forward and back through 
   await expect(on.caption({ page })).toHaveText('Next: Asha pays ₹100.');
   const play = control({ page }, 'play');
   await page.keyboard.press('w');
-  await expect(page.locator('.wallet-phone .mark-paid')).toBeVisible();
+  await expect(page.locator('.wallet-phone[data-client=ravi] output')).toContainText('Paid');
   const caption = on.caption({ page });
   await page.keyboard.press('PageUp');
   await expect(caption).toHaveText(/^Ravi is told/);
