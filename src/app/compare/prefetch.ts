@@ -58,7 +58,7 @@ const isOneRun = ({ guided, comparedRuns, fatalError }: State): boolean =>
   !inOpening({ guided }) && comparedRuns.length === 0 && fatalError === null;
 
 /**
- * True if the dashboard also charts the run in another mode, for comparison. False during a lesson, where the chart
+ * True if Inspect also charts the run in another mode, for comparison. False during a lesson, where the chart
  * would give away the answer.
  */
 const isOtherModeShown = (state: State): boolean =>
@@ -112,9 +112,12 @@ export class ModePrefetcher {
     const { outgoingRun, checkpoint } = this.session;
     this.failedRuns = this.failedRuns.filter((run) => (run.retryMs -= elapsedMs) > 0);
     for (const { client } of this.runs) client.tick(elapsedMs);
-    // Pause prefetching while the main run is loading.
-    if (checkpoint && !outgoingRun) this.advanceRuns(elapsedMs);
-    if (!this.store.getState().playing) this.publish();
+    const { playing, panel } = this.store.getState();
+    // Pause prefetching while the main run is loading. Also pause it while the device drops frames,
+    // unless a panel is open: only the charts in Inspect show the other mode.
+    const isTooCostly = playing && panel === null && this.budget.isJerky;
+    if (checkpoint && !outgoingRun && !isTooCostly) this.advanceRuns(elapsedMs);
+    if (!playing) this.publish();
   }
 
   get isWaiting(): boolean {

@@ -1,4 +1,4 @@
-import { useId } from 'react';
+import { memo, useId } from 'react';
 import { canKeepBothPayments, conflictChanges, conflictRuleOf } from '../../app/run/conflict.ts';
 import type { ConflictRule } from '../../app/run/conflict.ts';
 import {
@@ -23,7 +23,7 @@ const CONFLICT_RULES: readonly ConflictRule[] = ['last-write-wins', 'keep-both']
  * Shows what matters about the current mode: the size of a majority under CP, the rule for conflicts
  * under AP, and the quorum sizes under Tunable. The row has the same height in every mode.
  */
-export function CurrentModeRow({ text }: ModeRowProps) {
+export const CurrentModeRow = memo(function CurrentModeRow({ text }: ModeRowProps) {
   const mode = useApp(currentMode);
   const hasFixedLevels = hasConsistencyLevels(mode) && !isTunableMode(mode);
   const offersRules = useApp(({ run }) => isPlayground(run));
@@ -34,7 +34,7 @@ export function CurrentModeRow({ text }: ModeRowProps) {
       {isTunableMode(mode) && <LazyQuorumControls />}
     </div>
   );
-}
+});
 
 function Majority({ text }: ModeRowProps) {
   const side = useApp(({ summary }) => summary.snapshot.sides[0]);
