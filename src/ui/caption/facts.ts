@@ -9,7 +9,14 @@ import type { FinishedRequest, SideSnapshot, Snapshot } from '../../engine/inter
 
 export type Headline =
   | { readonly kind: 'untouched' | 'notAsked' | 'noneAnswered' | 'someUnanswered' }
-  | { readonly kind: 'unansweredAndWrong' | 'allWrong' | 'someWrong' | 'harmlessCut' }
+  | {
+      readonly kind:
+        | 'unansweredAndWrong'
+        | 'unansweredOrWrong'
+        | 'allWrong'
+        | 'someWrong'
+        | 'harmlessCut';
+    }
   | { readonly kind: 'allRight' | 'allAnswered' }
   | { readonly kind: 'sideUnanswered'; readonly side: SideSnapshot }
   | { readonly kind: 'lostWrites'; readonly count: number }
@@ -80,7 +87,7 @@ const lostPayments = ({ wallet }: Snapshot) =>
 function unansweredHeadline(snapshot: Snapshot): Headline {
   const { answered, wrong } = snapshot.counts;
   if (answered === 0) return { kind: 'noneAnswered' };
-  if (wrong > 0) return { kind: 'unansweredAndWrong' };
+  if (wrong > 0) return { kind: wrong === answered ? 'unansweredOrWrong' : 'unansweredAndWrong' };
   const requests = latestRequests(snapshot);
   const unanswered = requests.filter(({ result }) => result === 'unanswered');
   const side = onlySideOf(snapshot, unanswered);
@@ -221,6 +228,7 @@ export function reasonOf(snapshot: Snapshot, headline: Headline): Reason | null 
     case 'someUnanswered':
     case 'sideUnanswered':
     case 'unansweredAndWrong':
+    case 'unansweredOrWrong':
       return commonestFailure(snapshot, withResult('unanswered'));
     case 'allWrong':
     case 'someWrong':

@@ -6,7 +6,7 @@ import { LatencyLine } from './latency-line.tsx';
 import { MetersWithText } from './meters.tsx';
 import { CurrentModeRow } from './mode-row.tsx';
 import { ReplayedNote } from './replayed-note.tsx';
-import { useDashboardData } from './view.ts';
+import { replayedPartOf, useDashboardData } from './view.ts';
 import './dashboard.css';
 
 /** Shows the playground's live metrics: the mode's own row, the two meters, the latency and the sum. */
@@ -15,9 +15,9 @@ export function Dashboard({ text }: { readonly text: DashboardMessages }) {
   const isSystem = useShell().system !== undefined;
   // The explanation behind "Why?" is not available during a replay, so disable the figures until
   // the replay ends.
-  const isFilling = useApp((state) => state.replayProgress !== null);
+  const isFilling = useApp((state) => replayedPartOf(state) !== null);
   const wallet = useApp(
-    ({ replayProgress, summary }) => (replayProgress?.metrics ?? summary).snapshot.wallet,
+    (state) => (replayedPartOf(state)?.metrics ?? state.summary).snapshot.wallet,
   );
   return (
     <section className="dashboard" data-filling={isFilling || undefined} aria-label={text.label}>

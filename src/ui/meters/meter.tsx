@@ -42,18 +42,17 @@ export function Meter({ kind, reading, label, heading, action }: MeterProps) {
   );
 }
 
-const NO_FIGURE: MeterFigure = { before: '', part: '–', after: '' };
+const NO_FIGURE: MeterFigure = { part: '–', outOf: '' };
 
 function Figure({ figure }: { readonly figure: MeterFigure | null }) {
-  const { before, part, after } = figure ?? NO_FIGURE;
+  const { part, outOf } = figure ?? NO_FIGURE;
   // The stylesheet shrinks a long count to fit. It takes the width in digits of the large type,
-  // which is about twice the size of the words around it.
-  const digits = Math.max(2, part.length) + (before.length + after.length) / 2;
+  // which is about twice the size of the text after it.
+  const digits = Math.max(2, part.length) + outOf.length / 2;
   return (
     <p className="meter-figure" style={{ '--digits': digits } as CSSProperties}>
-      {before && <small>{before} </small>}
       <span>{part}</span>
-      {after && <small> {after}</small>}{' '}
+      <small>{outOf}</small>{' '}
     </p>
   );
 }

@@ -1,5 +1,6 @@
 import { useShallow } from 'zustand/shallow';
 import { currentMode } from '../../app/run/main-service.ts';
+import type { State } from '../../app/state/state.ts';
 import type { DashboardMessages } from './text/en.ts';
 import { metricsOf } from '../../worker/shared/metrics.ts';
 import { useApp, useMessages } from '../kit/context.ts';
@@ -13,14 +14,18 @@ export interface DashboardViewProps {
 }
 
 /**
- * Returns the scenario, metrics and text that the dashboard displays. During a replay, the metrics
- * are those of the part that has been replayed so far.
+ * Returns the part of the run that has been replayed so far, if the dashboard shows it during a
+ * replay. Counts of people must equal the figures on the map, so they wait for the replay's end.
  */
+export const replayedPartOf = ({ replayProgress }: State): State['replayProgress'] =>
+  replayProgress?.metrics.snapshot.countsPeople ? null : replayProgress;
+
+/** Returns the scenario, metrics and text that the dashboard displays. */
 export function useDashboardData(text: DashboardMessages): DashboardData {
   const [scenario, metrics, mode] = useApp(
     useShallow((state) => [
-      (state.replayProgress ?? state).scenario,
-      state.replayProgress?.metrics ?? metricsOf(state.summary),
+      (replayedPartOf(state) ?? state).scenario,
+      replayedPartOf(state)?.metrics ?? metricsOf(state.summary),
       currentMode(state),
     ]),
   );

@@ -9,7 +9,7 @@ import type { SumTerm } from './terms.ts';
 import './sum.css';
 
 /** A sum that is wider than this many digits is set as running text, which can wrap. */
-const MAX_DIGITS_IN_ONE_ROW = 44;
+const MAX_DIGITS_IN_ONE_ROW = 42;
 
 /** Estimates a term's width in digits. A label's letters are about 0.6 digits wide. */
 const widthOf = ({ value, label }: SumTerm): number =>

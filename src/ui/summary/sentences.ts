@@ -127,7 +127,7 @@ export function lostWritesText(
 
 function meterText({ text }: SummaryTextContext, reading: MeterContent): string {
   const { term, figure, statement, gloss, notes, verdict } = reading;
-  const count = figure && [figure.before, figure.part, figure.after].filter(Boolean).join(' ');
+  const count = figure && figure.part + figure.outOf;
   const counted = [statement ?? count, gloss].filter(Boolean).join(' ');
   const parts = [verdict.text, counted, ...notes].filter(Boolean);
   return text.figure({

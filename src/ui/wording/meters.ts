@@ -20,6 +20,7 @@ import type { LiveTextContext } from './live.ts';
 import { compareReadWriteAvailability, reasonForNeutralVerdict } from './outcomes.ts';
 import type { GradedText, Verdicts } from './outcomes.ts';
 import { hasPlainWallets } from './plain-wallets.ts';
+import { sideId, sideName } from './sides.ts';
 
 /**
  * The colour of a meter, named after the request outcome that has the same colour. `plain` is for a
@@ -27,11 +28,10 @@ import { hasPlainWallets } from './plain-wallets.ts';
  */
 type MeterTone = 'right' | 'refused' | 'stale' | 'plain';
 
-/** A count such as "9 of 15". Depending on the language, the total stands before or after `part`. */
+/** A count such as "9 of 15", in which `part` is "9" and `outOf` is " of 15". */
 export interface MeterFigure {
-  readonly before: string;
   readonly part: string;
-  readonly after: string;
+  readonly outOf: string;
 }
 
 /** What the availability meter or the consistency meter shows. */
@@ -85,7 +85,7 @@ function countedFigure(
   const when = lowerFirst(timeWindowText(run, live.now));
   const ofRequests = isUntimed ? gloss.latest : text.counted({ what: gloss.requests, when });
   return {
-    figure: { part: count(part), ...text.outOf({ total: count(total) }) },
+    figure: { part: count(part), outOf: text.outOf({ total: count(total) }) },
     statement: null,
     gloss: snapshot.countsPeople ? gloss.people : ofRequests,
   };
@@ -101,11 +101,21 @@ function hasFailureAtWorkingReplica({ snapshot, live }: Metrics): boolean {
   );
 }
 
+/** Says where a payment would fail. It names no place if a payment would fail everywhere. */
+function failingPaymentText({ words, text, scenario, metrics: { snapshot } }: MeteredRun): string {
+  const small = sidesTooSmallToPay(snapshot);
+  const isEverywhere = snapshot.sides.every((side) => side.working === 0 || small.includes(side));
+  const ids = small.map((side) => sideId(scenario, side));
+  const sideNames = isEverywhere ? null : sideName(words, scenario, ids, 'sentence');
+  return text.availability.verdict.paymentWouldFail({ sideNames });
+}
+
 /**
  * Gives the tick only if every request to a working replica since the latest fault was answered,
  * including the user's own.
  */
-function availabilityVerdict({ text, metrics }: MeteredRun): GradedText {
+function availabilityVerdict(run: MeteredRun): GradedText {
+  const { text, metrics } = run;
   const { verdict } = text.availability;
   const { snapshot, live } = metrics;
   const { asked, answered } = snapshot.counts;
@@ -116,11 +126,11 @@ function availabilityVerdict({ text, metrics }: MeteredRun): GradedText {
     const { unansweredAt } = snapshot.past;
     // Relatives never pay, so their answers say nothing about payments.
     if (snapshot.countsPeople && sidesTooSmallToPay(snapshot).length > 0)
-      return { grade: 'partial', text: verdict.paymentWouldFail };
+      return { grade: 'partial', text: failingPaymentText(run) };
     if (unansweredAt !== null)
       return {
         grade: 'partial',
-        text: verdict.failedUntil({ time: formatWholeSeconds(unansweredAt) }),
+        text: verdict.lastFailure({ time: formatWholeSeconds(unansweredAt) }),
       };
   }
   // Give no verdict while a side has only pending requests. Timeouts take longer than answers, so
@@ -218,9 +228,9 @@ function consistencyVerdict({ text, metrics }: MeteredRun, { consistency }: Verd
     return consistency.grade === 'good' ? { ...consistency, grade: 'none' } : consistency;
   const isWholeRun = metrics.live.now.window?.kind !== 'named';
   if (consistency.grade !== 'bad' || !wrongAnswers || !isWholeRun) return consistency;
-  const { oneStale, oneWrong, wrongUntil } = text.consistency;
+  const { oneStale, oneWrong, lastWrong } = text.consistency;
   const ofOne = wrongAnswers.areAllStale ? oneStale : oneWrong;
-  const sentence = wrongAnswers.count === 1 ? ofOne : wrongUntil;
+  const sentence = wrongAnswers.count === 1 ? ofOne : lastWrong;
   return { grade: 'partial', text: sentence({ time: formatWholeSeconds(wrongAnswers.latestAt) }) };
 }
 

@@ -39,11 +39,11 @@ export function receiptText(words: Messages, receipt: Receipt): ReceiptText {
     return { tone: 'plain', status: doing, detail: '' };
   }
   if (status === 'refused' || status === 'timed-out') {
-    const isRefusedByReplica = status === 'refused' && receipt.reason !== 'replica-down';
+    const failure = receipt.reason === 'replica-down' ? text.replicaDown : outcome.failed;
     const ofPayment = status === 'refused' ? text.nothingPaid : text.cannotTell;
     return {
       tone: 'refused',
-      status: isRefusedByReplica ? outcome.failed : text.noAnswer,
+      status: status === 'refused' ? failure : text.noAnswer,
       detail: amount === null ? text.nothingShown : ofPayment,
     };
   }

@@ -57,6 +57,7 @@ function headlineText(words: Messages, state: CaptionInput, headline: Headline):
     case 'noneAnswered':
     case 'someUnanswered':
     case 'unansweredAndWrong':
+    case 'unansweredOrWrong':
     case 'allWrong':
     case 'someWrong':
     case 'allRight':

@@ -120,7 +120,9 @@ function isHeadlineTrue(headline: Headline, snapshot: Snapshot, truth: Truth): b
         counted.every(({ host, isAnswered }) => headline.side.hosts.includes(host) !== isAnswered)
       );
     case 'unansweredAndWrong':
-      return !isAllAnswered && wrong > 0;
+      return !isAllAnswered && wrong > 0 && right > 0;
+    case 'unansweredOrWrong':
+      return !isAllAnswered && wrong > 0 && right === 0;
     case 'allWrong':
       return isAllAnswered && wrong > 0 && right === 0;
     case 'someWrong':
@@ -212,7 +214,7 @@ function checkMeters(readings: ReturnType<typeof readingsOf>, snapshot: Snapshot
   const { availability, consistency } = readings;
   const { asked, answered, right, wrong } = snapshot.counts;
   const { finished, simulation } = truth;
-  const countOn = ({ figure }: typeof availability) => figure && `${figure.part} ${figure.after}`;
+  const countOn = ({ figure }: typeof availability) => figure && figure.part + figure.outOf;
   if (asked > 0) expect(countOn(availability)).toBe(`${answered} of ${asked}`);
   if (right + wrong > 0) expect(countOn(consistency)).toBe(`${right} of ${right + wrong}`);
 

@@ -59,7 +59,7 @@ test('under CP the caption names the side without answers, and the verdict later
 
   const after = screenAt(17, 'cp', CUT);
   expect(after.caption[0]).toBe(headline.relatives.allRight);
-  expect(after.availability.verdict.text).toMatch(/^Not available until 1[12]\ss$/);
+  expect(after.availability.verdict.text).toMatch(/^A request last failed at 1[12]\ss$/);
 });
 
 test('if a slow disk silences the majority, the headline says that nobody is answered', () => {
@@ -73,7 +73,7 @@ test('people at a crashed replica count as not answered, and the verdict excuses
   const crashes = ['worli', 'nariman-point'].flatMap((host) => outage(host, ms(3001), 20 * SECOND));
   const { availability } = screenAt(8, 'ap', [...CUT, ...crashes]);
   expect(availability).toMatchObject({
-    figure: { part: '9', after: 'of 15' },
+    figure: { part: '9', outOf: ' of 15' },
     verdict: { grade: 'none', text: verdict.onlyDown },
   });
 });
@@ -86,7 +86,7 @@ test('a side that can read but not pay gets no tick', () => {
   ]);
   expect(availability).toMatchObject({
     figure: { part: '15' },
-    verdict: { grade: 'partial', text: verdict.paymentWouldFail },
+    verdict: { grade: 'partial', text: verdict.paymentWouldFail({ sideNames: 'the south' }) },
   });
   expect(caption[1]).toContain(reason.tooFewToPay({ need: 3, have: 2, isUneven: false }));
 });
@@ -94,7 +94,7 @@ test('a side that can read but not pay gets no tick', () => {
 test('once a short cut has healed, the verdict on its stale answers is about the past', () => {
   const { consistency } = screenAt(17, 'ap', [...CUT, pay(6 * SECOND, 'asha', 100)]);
   expect(consistency).toMatchObject({ figure: { part: '15' }, hasExplanation: true });
-  expect(consistency.verdict.text).toMatch(/^Wrong answers until 1[123]\ss$/);
+  expect(consistency.verdict.text).toMatch(/^An answer was last wrong at 1[123]\ss$/);
 });
 
 test('keeping both payments can overdraw the wallet', () => {

@@ -16,8 +16,8 @@ interface OtherMode {
 export const en = {
   label: 'Live metrics',
   headline: 'Headline figures',
-  /** The words around a meter's large number, as in "9 of 15". */
-  outOf: (p: { total: string }) => ({ before: '', after: `of ${p.total}` }),
+  /** The text after a meter's large number, as in "9 of 15". */
+  outOf: (p: { total: string }) => ` of ${p.total}`,
   availability: {
     term: 'Availability',
     gloss: {
@@ -31,9 +31,10 @@ export const en = {
     verdict: {
       available: 'Available',
       failed: 'Not available',
-      failedUntil: (p: Moment) => `Not available until ${p.time}`,
-      paymentWouldFail: 'A payment would fail here',
-      onlyDown: 'CAP excuses a replica that is down',
+      lastFailure: (p: Moment) => `A request last failed at ${p.time}`,
+      paymentWouldFail: (p: { sideNames: string | null }) =>
+        p.sideNames ? `A payment would fail in ${p.sideNames}` : 'A payment would fail',
+      onlyDown: 'Only replicas that are down fail, which CAP allows',
       untested: 'No verdict yet',
       waiting: 'Waiting for answers',
     },
@@ -54,7 +55,7 @@ export const en = {
     notAnswered: 'No answer to check',
     oneStale: (p: Moment) => `One answer was stale at ${p.time}`,
     oneWrong: (p: Moment) => `One answer was wrong at ${p.time}`,
-    wrongUntil: (p: Moment) => `Wrong answers until ${p.time}`,
+    lastWrong: (p: Moment) => `An answer was last wrong at ${p.time}`,
     mergingGloss: 'data that merges',
     orderedGloss: 'writes in one order',
     why: 'Why?',

@@ -4,7 +4,7 @@ import type { DashboardMessages } from './en.ts';
 export const hiLatn: DashboardMessages = {
   label: 'Live metrics',
   headline: 'Khaas numbers',
-  outOf: (p) => ({ before: `${p.total} mein se`, after: '' }),
+  outOf: (p) => `/${p.total}`,
   availability: {
     term: 'Availability',
     gloss: {
@@ -18,9 +18,10 @@ export const hiLatn: DashboardMessages = {
     verdict: {
       available: 'Available',
       failed: 'Available nahi',
-      failedUntil: (p) => `${p.time} tak available nahi tha`,
-      paymentWouldFail: 'Yahan payment fail hoga',
-      onlyDown: 'CAP band replica se jawab nahi maangta',
+      lastFailure: (p) => `Aakhri baar ${p.time} par jawab nahi mila`,
+      paymentWouldFail: (p) =>
+        p.sideNames ? `Payment ${p.sideNames} mein fail hoga` : 'Payment fail hoga',
+      onlyDown: 'Sirf band replica chup hain; CAP mein iski chhoot hai',
       untested: 'Abhi koi faisla nahi',
       waiting: 'Jawab ka intezaar hai',
     },
@@ -41,7 +42,7 @@ export const hiLatn: DashboardMessages = {
     notAnswered: 'Jaanchne ko jawab nahi',
     oneStale: (p) => `${p.time} par ek jawab stale tha`,
     oneWrong: (p) => `${p.time} par ek jawab galat tha`,
-    wrongUntil: (p) => `${p.time} tak galat jawab aaye`,
+    lastWrong: (p) => `Aakhri galat jawab ${p.time} par aaya`,
     mergingGloss: 'merge hone wala data',
     orderedGloss: 'writes ek order mein',
     why: 'Kyun?',
@@ -96,7 +97,7 @@ export const hiLatn: DashboardMessages = {
   },
   modeRow: {
     majority: (p) => `Har jawab ko majority chahiye: ${p.total} mein se ${p.need} replicas.`,
-    conflict: 'Conflict mein',
+    conflict: 'Conflict par',
     rules: { 'last-write-wins': 'Aakhri write jeete', 'keep-both': 'Dono payments rahein' },
     tooBusyToKeep: 'Bhaari traffic mein itne payments rakhe nahi ja sakte.',
   },
@@ -108,11 +109,11 @@ export const hiLatn: DashboardMessages = {
     either: (p) => `${p.first}, ya ${p.second}`,
     between: (p) => `${p.first} se ${p.second}`,
     statuses: {
-      lost: 'kho gaya',
-      'in-flight': 'bheja',
+      lost: 'payment gayab',
+      'in-flight': 'raaste mein',
       'in-doubt': 'atka hai',
       declined: 'paise kam',
-      failed: 'nahi hua',
+      failed: 'fail',
     },
   },
   replayed: 'Wahi run, dobara chalaya',

@@ -4,7 +4,7 @@ import type { DashboardMessages } from './en.ts';
 export const hi: DashboardMessages = {
   label: 'लाइव आँकड़े',
   headline: 'मुख्य आँकड़े',
-  outOf: (p) => ({ before: `${p.total} में से`, after: '' }),
+  outOf: (p) => `/${p.total}`,
   availability: {
     term: 'Availability',
     gloss: {
@@ -18,9 +18,9 @@ export const hi: DashboardMessages = {
     verdict: {
       available: 'Available है',
       failed: 'Available नहीं',
-      failedUntil: (p) => `${p.time} तक available नहीं था`,
-      paymentWouldFail: 'यहाँ पेमेंट फ़ेल होगा',
-      onlyDown: 'CAP बंद replica से जवाब नहीं माँगता',
+      lastFailure: (p) => `आख़िरी बार ${p.time} पर जवाब नहीं मिला`,
+      paymentWouldFail: (p) => (p.sideNames ? `${p.sideNames} में पेमेंट फ़ेल होगा` : 'पेमेंट फ़ेल होगा'),
+      onlyDown: 'सिर्फ़ बंद replica चुप हैं; CAP में इसकी छूट है',
       untested: 'अभी कोई फ़ैसला नहीं',
       waiting: 'जवाब का इंतज़ार है',
     },
@@ -37,7 +37,7 @@ export const hi: DashboardMessages = {
     notAnswered: 'जाँचने को कोई जवाब नहीं',
     oneStale: (p) => `${p.time} पर एक जवाब stale था`,
     oneWrong: (p) => `${p.time} पर एक जवाब ग़लत था`,
-    wrongUntil: (p) => `${p.time} तक ग़लत जवाब आए`,
+    lastWrong: (p) => `आख़िरी ग़लत जवाब ${p.time} पर आया`,
     mergingGloss: 'merge होने वाला डेटा',
     orderedGloss: 'write एक क्रम में',
     why: 'क्यों?',
@@ -91,7 +91,7 @@ export const hi: DashboardMessages = {
   },
   modeRow: {
     majority: (p) => `हर जवाब को majority चाहिए: ${p.total} में से ${p.need} replica।`,
-    conflict: 'टकराव में',
+    conflict: 'Conflict पर',
     rules: { 'last-write-wins': 'आख़िरी write जीते', 'keep-both': 'दोनों पेमेंट रहें' },
     tooBusyToKeep: 'भारी ट्रैफ़िक में इतने पेमेंट रखे नहीं जा सकते।',
   },
@@ -103,11 +103,11 @@ export const hi: DashboardMessages = {
     either: (p) => `${p.first}, या ${p.second}`,
     between: (p) => `${p.first} से ${p.second}`,
     statuses: {
-      lost: 'खो गया',
-      'in-flight': 'भेजा',
+      lost: 'पेमेंट ग़ायब',
+      'in-flight': 'रास्ते में',
       'in-doubt': 'अटका है',
       declined: 'पैसे कम',
-      failed: 'नहीं हुआ',
+      failed: 'फ़ेल',
     },
   },
   replayed: 'वही रन, दोबारा चलाया',

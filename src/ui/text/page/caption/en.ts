@@ -57,6 +57,7 @@ export const en = {
       allWrong: 'Every relative gets a wrong answer.',
       someUnanswered: 'Some relatives get no answer.',
       unansweredAndWrong: 'Some get no answer, some a wrong one.',
+      unansweredOrWrong: 'Some get no answer, the rest wrong ones.',
       noneAnswered: 'No relative gets an answer.',
     },
     /** The same headlines for a run whose meters count requests. */
@@ -67,6 +68,7 @@ export const en = {
       allWrong: 'The latest answers were all wrong.',
       someUnanswered: 'Some requests got no answer.',
       unansweredAndWrong: 'Some got no answer, some a wrong one.',
+      unansweredOrWrong: 'Some got no answer, the rest wrong ones.',
       noneAnswered: 'The latest requests got no answer.',
     },
   },

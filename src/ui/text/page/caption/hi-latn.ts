@@ -41,6 +41,7 @@ export const hiLatn: CaptionMessages = {
       allWrong: 'Har rishtedaar ko galat jawab mila.',
       someUnanswered: 'Kuch rishtedaaron ko jawab nahi mila.',
       unansweredAndWrong: 'Kuch ko jawab nahi mila, kuch ko galat.',
+      unansweredOrWrong: 'Kuch ko jawab nahi mila, baaki ko galat.',
       noneAnswered: 'Kisi rishtedaar ko jawab nahi mila.',
     },
     requests: {
@@ -50,6 +51,7 @@ export const hiLatn: CaptionMessages = {
       allWrong: 'Haal ka har jawab galat tha.',
       someUnanswered: 'Kuch requests ko jawab nahi mila.',
       unansweredAndWrong: 'Kuch ko jawab nahi mila, kuch ko galat.',
+      unansweredOrWrong: 'Kuch ko jawab nahi mila, baaki ko galat.',
       noneAnswered: 'Haal mein kisi ko jawab nahi mila.',
     },
   },

@@ -41,6 +41,7 @@ export const hi: CaptionMessages = {
       allWrong: 'हर रिश्तेदार को ग़लत जवाब मिला।',
       someUnanswered: 'कुछ रिश्तेदारों को जवाब नहीं मिला।',
       unansweredAndWrong: 'कुछ को जवाब नहीं मिला, कुछ को ग़लत।',
+      unansweredOrWrong: 'कुछ को जवाब नहीं मिला, बाक़ी को ग़लत।',
       noneAnswered: 'किसी रिश्तेदार को जवाब नहीं मिला।',
     },
     requests: {
@@ -50,6 +51,7 @@ export const hi: CaptionMessages = {
       allWrong: 'हाल का हर जवाब ग़लत था।',
       someUnanswered: 'कुछ रिक्वेस्ट को जवाब नहीं मिला।',
       unansweredAndWrong: 'कुछ को जवाब नहीं मिला, कुछ को ग़लत।',
+      unansweredOrWrong: 'कुछ को जवाब नहीं मिला, बाक़ी को ग़लत।',
       noneAnswered: 'हाल में किसी को जवाब नहीं मिला।',
     },
   },
