@@ -9,17 +9,17 @@ export class ReplicaContacts implements CloneableObserver {
   /** The time of the latest message from each other replica of the service, by slot and then by sender. */
   heardAt: (Micros | undefined)[][] = [];
   /**
-   * The replicas that have refused a request, and have answered none since. A repair empties the
-   * set, because a refusal from before it says nothing about the present.
+   * The replicas that have refused a request, and have answered none since, each with its reason.
+   * A repair empties the map, because a refusal from before it says nothing about the present.
    */
-  refusing = new Set<Slot>();
+  refusing = new Map<Slot, Reply['why']>();
 
   stepped(now: Micros, slot: Slot, input: ReplicaInput<ProtocolTypes>): void {
     if (input.kind === 'deliver') (this.heardAt[slot] ??= [])[input.from] = now;
   }
 
-  responded(_now: Micros, slot: Slot, _id: OperationId, { outcome }: Reply): void {
-    if (outcome === 'failed') this.refusing.add(slot);
+  responded(_now: Micros, slot: Slot, _id: OperationId, { outcome, why }: Reply): void {
+    if (outcome === 'failed') this.refusing.set(slot, why);
     else if (outcome !== 'unknown') this.refusing.delete(slot);
   }
 
@@ -46,7 +46,7 @@ export class ReplicaContacts implements CloneableObserver {
   clone(): ReplicaContacts {
     const copy = new ReplicaContacts();
     copy.heardAt = this.heardAt.map((row) => row.slice());
-    copy.refusing = new Set(this.refusing);
+    copy.refusing = new Map(this.refusing);
     return copy;
   }
 }

@@ -1,6 +1,7 @@
 /** Builds the parts of a snapshot that describe the replicas, and the sides that they are on. */
 import { ReplicaContacts } from '../event-log/contacts.ts';
 import { SECOND } from '../model.ts';
+import type { OutcomeReason } from '../model.ts';
 import type { RaftInspection } from '../protocol/raft/inspect.ts';
 import { majorityThreshold } from '../quorum.ts';
 import { modePreset } from '../scenario/presets.ts';
@@ -12,6 +13,8 @@ import type { ReplicaSnapshot, SideSnapshot } from './types.ts';
 
 /** With more replicas than this, nobody could read when each of them heard from each of the others. */
 const MAX_LISTED_REPLICAS = 9;
+
+const LEADERLESS = new Set<OutcomeReason | undefined>(['no-leader', 'stepped-down']);
 
 /**
  * Returns what a replica with a log is waiting for. A follower without a leader holds requests while
@@ -59,9 +62,14 @@ export function replicasOf(
       const role = simulation.facts(slot)?.role === 'leader' ? 'leader' : 'follower';
       const runningStatus = paused ? 'paused' : 'up';
       const isWorking = up && !paused;
-      const refuses = isWorking && refusing.has(slot);
       const inside = hasLeader ? simulation.inside(slot) : undefined;
       const log = inside?.protocol === 'raft' ? (inside as RaftInspection) : undefined;
+      // A refusal for lack of a leader says nothing about the present once the replica knows one.
+      const hasFoundLeader = typeof log?.leader === 'number' && LEADERLESS.has(refusing.get(slot));
+      const refuses = isWorking && refusing.has(slot) && !hasFoundLeader;
+      const uncommittedWrites =
+        log?.entries.filter(({ kind, index }) => kind === 'command' && index > log.commitIndex)
+          .length ?? 0;
       const votersOf = () =>
         (simulation.deciders(service, key, [host]).at(-1) ?? hosts).map((voter) =>
           hosts.indexOf(voter),
@@ -77,9 +85,8 @@ export function replicasOf(
         role: up && hasLeader ? role : null,
         refuses,
         waiting: log && isWorking ? waitingOf(simulation, log, refuses, votersOf()) : null,
-        uncommittedWrites:
-          log?.entries.filter(({ kind, index }) => kind === 'command' && index > log.commitIndex)
-            .length ?? 0,
+        uncommittedWrites,
+        isRecovering: log?.commitIndex === 0 && uncommittedWrites > 0,
         lastHeard: listedHosts.flatMap((other, sender) => {
           const at = heardAt[slot]?.[sender] ?? null;
           return sender === id

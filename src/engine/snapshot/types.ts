@@ -44,8 +44,16 @@ export interface ReplicaSnapshot {
   readonly value: number | null;
   /** The role that the replica believes it has. It is null in a protocol without a leader. */
   readonly role: 'leader' | 'follower' | null;
-  /** True if the replica has refused a request since the latest repair, and has answered none since. */
+  /**
+   * True if the replica has refused a request since the latest repair, and has neither answered one
+   * nor found the leader that it lacked.
+   */
   readonly refuses: boolean;
+  /**
+   * True if the replica has writes in its log, and knows of none that is committed. After a restart,
+   * a Raft replica holds the opening value until the leader tells it how much of its log to apply.
+   */
+  readonly isRecovering: boolean;
   /**
    * While a replica with a log holds a request back, the number of replicas that it has heard from,
    * including itself, and the number that it needs. Otherwise null.

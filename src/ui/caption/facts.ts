@@ -27,6 +27,8 @@ interface Shortage {
   readonly need: number;
   readonly have: number;
   readonly isUneven: boolean;
+  /** The sides that have the shortage. */
+  readonly sides: readonly SideSnapshot[];
 }
 
 /** The reasons for which a request goes unanswered, other than a shortage of replicas. */
@@ -149,7 +151,7 @@ const RECORDED_FAILURES: Partial<Record<NonNullable<FinishedRequest['reason']>, 
 
 function shortageOf(sides: readonly SideSnapshot[], need: number): Shortage {
   const sizes = new Set(sides.map(({ working }) => working));
-  return { need, have: Math.max(...sizes), isUneven: sizes.size > 1 };
+  return { need, have: Math.max(...sizes), isUneven: sizes.size > 1, sides: [...new Set(sides)] };
 }
 
 function failureReason(snapshot: Snapshot, request: FinishedRequest): Reason {

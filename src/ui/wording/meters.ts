@@ -222,7 +222,8 @@ function consistencyNotes(run: MeteredRun, verdicts: Verdicts, isScripted: boole
  * happen if the write that the answer lacks was lost before the span that the checker judged.
  */
 function consistencyVerdict({ text, metrics }: MeteredRun, { consistency }: Verdicts): GradedText {
-  const { wrong } = metrics.snapshot.counts;
+  const { right, wrong } = metrics.snapshot.counts;
+  if (right + wrong === 0 && consistency.grade === 'good') return { ...consistency, grade: 'none' };
   const { wrongAnswers } = metrics.snapshot.past;
   if (wrong > 0)
     return consistency.grade === 'good' ? { ...consistency, grade: 'none' } : consistency;

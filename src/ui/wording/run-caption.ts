@@ -29,6 +29,7 @@ const nameOfSide = (words: Messages, { scenario }: CaptionInput, side: SideSnaps
 
 function untouchedText({ headline, free }: Messages, { scenario, summary }: CaptionInput): string {
   if (!hasPlainWallets(scenario)) return free.joined;
+  if (summary.snapshot.countsPeople) return headline.watched({ count: scenario.crowd!.size });
   const walletCount = Object.keys(displayedServiceSettings(scenario).initial).length;
   return walletCount > 1 && scenario.crowd?.key === undefined
     ? headline.oneOf({ walletCount })
@@ -66,11 +67,20 @@ function headlineText(words: Messages, state: CaptionInput, headline: Headline):
   }
 }
 
-function reasonText(words: Messages, state: CaptionInput, reason: Reason): string | null {
+/** `namesSide` is false if the headline already names the side that the reason is about. */
+function reasonText(
+  words: Messages,
+  state: CaptionInput,
+  reason: Reason,
+  namesSide: boolean,
+): string | null {
   const text = words.reason;
   if (reason.kind === 'tooFew' || reason.kind === 'tooFewToPay') {
     const isWrite = reason.kind === 'tooFewToPay' && !state.summary.snapshot.wallet;
-    return text[isWrite ? 'tooFewToWrite' : reason.kind](reason);
+    const [side, another] = reason.sides;
+    const isNamed = namesSide && !another && state.summary.snapshot.sides.length > 1;
+    const where = isNamed ? nameOfSide(words, state, side!) : undefined;
+    return text[isWrite ? 'tooFewToWrite' : reason.kind]({ ...reason, where });
   }
   if (reason.kind === 'sideMisses')
     return text.sideMisses({ sideName: nameOfSide(words, state, reason.side) });
@@ -106,7 +116,8 @@ export function captionOfRun(words: Messages, state: CaptionInput): HeadlineAndL
   const reason = reasonOf(snapshot, headline);
   const faults = describeActiveFaults(words, state).map(({ sentence }) => sentence);
   const sentences = [latestMissedTargetText(words, state), ...faults].filter(Boolean).join(' ');
-  const whole = `${sentences} ${(reason && reasonText(words, state, reason)) ?? ''}`.trim();
+  const whole =
+    `${sentences} ${(reason && reasonText(words, state, reason, headline.kind !== 'sideUnanswered')) ?? ''}`.trim();
   // Every fault must be named, so a line that is too long gives up its reason.
   const line = whole.length > LINE_LENGTH ? sentences : whole;
   return [headlineText(words, state, headline), line || idleLine(words, state)];

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Intervention, Mode, Simulation } from '../../../src/engine/internal.ts';
 import { replicasOf } from '../../../src/engine/snapshot/replicas.ts';
-import { ISLAND, SECOND, check, ms, partition, pay, runOf, simulated } from '../runs.ts';
+import { ISLAND, SECOND, check, ms, outage, partition, pay, runOf, simulated } from '../runs.ts';
 
 const replicasIn = (simulation: Simulation) =>
   replicasOf(simulation, { service: 'main', key: 'wallet' });
@@ -62,4 +62,30 @@ test('a replica remembers when it last heard from those that have fallen silent'
     expect(at).toBeGreaterThan(SECOND);
     expect(at).toBeLessThan(ms(2100));
   }
+});
+
+test('a restarted replica is recovering until the leader tells it what is committed', () => {
+  const interventions = [pay(2 * SECOND, 'asha', 100), ...outage('vashi', 3 * SECOND, 4 * SECOND)];
+  const vashiAt = (time: number) => replicasAt(time, 'cp', interventions).at(-1);
+  expect(vashiAt(4 * SECOND + 1)).toMatchObject({ value: 600, isRecovering: true });
+  expect(vashiAt(6 * SECOND)).toMatchObject({ value: 500, isRecovering: false });
+});
+
+test('a replica that refused for lack of a leader stops refusing once it knows one', () => {
+  const simulation = simulated(
+    runOf({
+      mode: 'cp',
+      settings: [{ path: 'traffic', value: 'relatives' }],
+      interventions: [{ kind: 'crash', at: 3 * SECOND, host: 'bkc', meant: { leaderOf: 'main' } }],
+    }),
+    3 * SECOND,
+  );
+  let hasRefused = false;
+  while (simulation.now < 6 * SECOND) {
+    simulation.runUntil(simulation.now + ms(10));
+    const refusing = replicasIn(simulation).filter(({ refuses }) => refuses);
+    hasRefused ||= refusing.length > 0;
+    expect(refusing.map(({ role }) => role)).not.toContain('leader');
+  }
+  expect(hasRefused).toBe(true);
 });

@@ -35,7 +35,7 @@ function screenAt(
 test('a cut under AP harms nobody until a payment, and the repair loses one of two', () => {
   const story = [...CUT, pay(6 * SECOND, 'asha', 100), pay(9 * SECOND, 'ravi', 300)];
   expect([2.9, 5.9, 8.9, 11.9, 17].map((at) => screenAt(at, 'ap', story).caption)).toEqual([
-    [headline.oneWallet({ replicaCount: 5 }), free.cutOne],
+    [headline.watched({ count: 15 }), free.cutOne],
     [headline.harmlessCut, `${fault.partition} ${reason.invitePayment({ clientName: 'Asha' })}`],
     [
       headline.relatives.someWrong,
@@ -88,7 +88,9 @@ test('a side that can read but not pay gets no tick', () => {
     figure: { part: '15' },
     verdict: { grade: 'partial', text: verdict.paymentWouldFail({ sideNames: 'the south' }) },
   });
-  expect(caption[1]).toContain(reason.tooFewToPay({ need: 3, have: 2, isUneven: false }));
+  expect(caption[1]).toContain(
+    reason.tooFewToPay({ need: 3, have: 2, isUneven: false, where: 'the south' }),
+  );
 });
 
 test('once a short cut has healed, the verdict on its stale answers is about the past', () => {

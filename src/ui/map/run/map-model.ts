@@ -212,9 +212,8 @@ function activityOf(
   if (replica?.status === 'crashed') return { statusLight: 'crashed', activity: map.down };
   if (replica?.status === 'paused') return { statusLight: 'paused', activity: map.paused };
   if (replica?.waiting) return { statusLight: 'running', activity: map.waiting(replica.waiting) };
-  return replica?.refuses && showsRefusals
-    ? { statusLight: 'refusing', activity: map.refusing }
-    : { statusLight: 'running' };
+  if (replica?.refuses && showsRefusals) return { statusLight: 'refusing', activity: map.refusing };
+  return { statusLight: 'running', ...(replica?.isRecovering && { activity: map.recovering }) };
 }
 
 function signs(

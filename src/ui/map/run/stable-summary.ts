@@ -9,11 +9,12 @@ const mapKeyOf = (summary: RunSummary): string =>
     summary.election && [summary.election.host],
     summary.ballots,
     summary.downHosts,
-    summary.snapshot.replicas.map(({ status, value, role, refuses, waiting }) => [
+    summary.snapshot.replicas.map(({ status, value, role, refuses, isRecovering, waiting }) => [
       status,
       value,
       role,
       refuses,
+      isRecovering,
       waiting,
     ]),
     summary.phones.map(({ client }) => client),

@@ -8,14 +8,19 @@ type Payment = { clientName: string; amount: number };
 type Cables = { cableCount: number };
 
 /** A request needs `need` replicas, and reaches `have`. With `isUneven`, some reach even fewer. */
-export type Shortage = { need: number; have: number; isUneven: boolean };
+export type Shortage = {
+  need: number;
+  have: number;
+  isUneven: boolean;
+  where?: string | undefined;
+};
 
 const has = (p: Subject): string => `${p.names} ${p.isPlural ? 'have' : 'has'}`;
 const is = (p: Subject): string => `${p.names} ${p.isPlural ? 'are' : 'is'}`;
 const cables = ({ cableCount }: Cables, singular: string, many: string): string =>
   cableCount === 1 ? `A cable ${singular}` : `${spellOutNumber(cableCount)} cables ${many}`;
 const shortage = (p: Shortage): string =>
-  `${p.isUneven ? 'At most' : 'Only'} ${plural(p.have, 'replica is', 'replicas are')} in reach`;
+  `${p.isUneven ? 'At most' : 'Only'} ${plural(p.have, 'replica is', 'replicas are')} in reach${p.where ? ` in ${p.where}` : ''}`;
 
 export const en = {
   /** Short sentences for the active faults. A caption's second line joins them. */
@@ -41,6 +46,7 @@ export const en = {
   headline: {
     oneWallet: (p: { replicaCount: number }) => `One wallet, ${plural(p.replicaCount, 'replica')}.`,
     oneOf: (p: { walletCount: number }) => `The map shows one of ${p.walletCount} wallets.`,
+    watched: (p: Count) => `${p.count} relatives keep checking one wallet.`,
     notAsked: 'Nobody has asked since the last change.',
     harmlessCut: 'The cut harms nobody until a payment.',
     sideUnanswered: (p: { sideName: string }) => `No answers in ${p.sideName}.`,
@@ -91,7 +97,7 @@ export const en = {
     sameBalance: 'Two payments started from the same balance.',
     replaced: (p: { loserName: string; winnerName: string }) =>
       `The last write wins, so ${p.winnerName}’s balance replaced ${p.loserName}’s.`,
-    erased: 'What was confirmed is now on no replica.',
+    erased: 'The replicas kept other writes instead.',
     keptAll: 'Every payment was kept, and together they exceed the balance.',
     inDoubt: (p: Payment) =>
       `${p.clientName}’s ${rupees(p.amount)} is in doubt: it may still take effect.`,

@@ -3,7 +3,7 @@ import { upperFirst } from '../../datatypes/record.ts';
 import type { CaptionMessages, Shortage } from './en.ts';
 
 const shortage = (p: Shortage): string =>
-  `${p.need} replicas chahiye, par pahunch ${p.isUneven ? 'zyada se zyada' : 'sirf'} ${p.have} tak hai`;
+  `${p.need} replicas chahiye, par ${p.where ? `${p.where} mein ` : ''}pahunch ${p.isUneven ? 'zyada se zyada' : 'sirf'} ${p.have} tak hai`;
 
 export const hiLatn: CaptionMessages = {
   fault: {
@@ -26,6 +26,7 @@ export const hiLatn: CaptionMessages = {
   headline: {
     oneWallet: (p) => `Ek wallet, ${plural(p.replicaCount, 'replica')}.`,
     oneOf: (p) => `Map par ${p.walletCount} mein se ek wallet hai.`,
+    watched: (p) => `${p.count} rishtedaar ek wallet dekh rahe hain.`,
     notAsked: 'Badlav ke baad kisi ne nahi poocha.',
     harmlessCut: 'Payment hone tak cut se nuksaan nahi.',
     sideUnanswered: (p) => `${upperFirst(p.sideName)} mein jawab nahi mil raha.`,
@@ -73,7 +74,7 @@ export const hiLatn: CaptionMessages = {
     sameBalance: 'Do payments ek hi balance se shuru hue.',
     replaced: (p) =>
       `Last write wins: ${p.winnerName} wale balance ne ${p.loserName} wale ko mita diya.`,
-    erased: 'Jo confirm hua tha, woh ab kisi replica par nahi hai.',
+    erased: 'Replicas ne unki jagah doosre writes rakhe.',
     keptAll: 'Har payment rakha gaya, aur unka jod balance se zyada hai.',
     inDoubt: (p) => `${p.clientName} ke ${rupees(p.amount)} atke hain: ab bhi kat sakte hain.`,
     paidUnanswered: (p) => `Jawab nahi mila, par ${p.clientName} ke ${rupees(p.amount)} kat gaye.`,

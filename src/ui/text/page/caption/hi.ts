@@ -3,7 +3,7 @@ import { spellOutNumber } from '../../grammar/hi.ts';
 import type { CaptionMessages, Shortage } from './en.ts';
 
 const shortage = (p: Shortage): string =>
-  `${p.need} replica चाहिए, पर पहुँच ${p.isUneven ? 'ज़्यादा से ज़्यादा' : 'सिर्फ़'} ${p.have} तक है`;
+  `${p.need} replica चाहिए, पर ${p.where ? `${p.where} में ` : ''}पहुँच ${p.isUneven ? 'ज़्यादा से ज़्यादा' : 'सिर्फ़'} ${p.have} तक है`;
 
 export const hi: CaptionMessages = {
   fault: {
@@ -26,6 +26,7 @@ export const hi: CaptionMessages = {
   headline: {
     oneWallet: (p) => `एक वॉलेट, ${p.replicaCount} replica।`,
     oneOf: (p) => `मैप पर ${p.walletCount} में से एक वॉलेट है।`,
+    watched: (p) => `${p.count} रिश्तेदार एक वॉलेट देख रहे हैं।`,
     notAsked: 'बदलाव के बाद किसी ने कुछ नहीं पूछा।',
     harmlessCut: 'पेमेंट होने तक कट से नुक़सान नहीं।',
     sideUnanswered: (p) => `${p.sideName} में जवाब नहीं मिल रहा।`,
@@ -72,7 +73,7 @@ export const hi: CaptionMessages = {
     lacksLost: 'उनके बैलेंस में खोया हुआ पेमेंट गिना नहीं गया।',
     sameBalance: 'दो पेमेंट एक ही बैलेंस से शुरू हुए।',
     replaced: (p) => `Last write wins: ${p.winnerName} वाले बैलेंस ने ${p.loserName} वाले को मिटा दिया।`,
-    erased: 'जो कन्फ़र्म हुआ था, वह अब किसी replica पर नहीं है।',
+    erased: 'Replica ने उनकी जगह दूसरे write रखे।',
     keptAll: 'हर पेमेंट रखा गया, और उनका जोड़ बैलेंस से ज़्यादा है।',
     inDoubt: (p) => `${p.clientName} के ${rupees(p.amount)} अटके हैं: अब भी कट सकते हैं।`,
     paidUnanswered: (p) => `जवाब नहीं मिला, पर ${p.clientName} के ${rupees(p.amount)} कट गए।`,

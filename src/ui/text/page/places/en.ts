@@ -194,6 +194,7 @@ export const en = {
       `${p.replyCount} of ${p.totalReplicas}`,
     down: 'down',
     paused: 'paused',
+    recovering: 'catching up',
     refusing: 'refuses',
     waiting: (p: { have: number; need: number }) => `waiting: ${p.have} of ${p.need}`,
     refuses: 'Refuses',

@@ -114,6 +114,7 @@ export const hiLatn: PlaceMessages = {
     gathered: (p) => `${p.totalReplicas} mein se ${p.replyCount}`,
     down: 'band',
     paused: 'ruka hua',
+    recovering: 'recover ho raha',
     refusing: 'mana kiya',
     waiting: (p) => `wait: ${p.need} mein se ${p.have}`,
     refuses: 'Abhi mana',

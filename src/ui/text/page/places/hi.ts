@@ -185,6 +185,7 @@ export const hi: PlaceMessages = {
     gathered: (p) => `${p.totalReplicas} में से ${p.replyCount}`,
     down: 'बंद',
     paused: 'रुका हुआ',
+    recovering: 'रिकवर हो रहा',
     refusing: 'मना किया',
     waiting: (p) => `इंतज़ार: ${p.need} में से ${p.have}`,
     refuses: 'अभी मना',
