@@ -284,7 +284,7 @@ test.describe('the page on a phone in landscape orientation', () => {
     await on.skip(visit);
     await expect.poll(() => tall('.map')).toBeGreaterThan(250);
     await expect(on.button(visit, en.bar.settings)).toBeInViewport({ ratio: 1 });
-    await expect(on.payButton(visit, 'asha', 400)).toBeInViewport({ ratio: 1 });
+    await expect(on.payButton(visit, 'asha', 100)).toBeInViewport({ ratio: 1 });
     await expect(on.modeRadioLabel(visit, 'ap')).toBeInViewport({ ratio: 1 });
     await expect(dashboard(visit)).toBeInViewport({ ratio: 0.98 });
   });

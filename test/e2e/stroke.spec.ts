@@ -86,7 +86,7 @@ test('cutting a link that has a detour reroutes messages, and a toast shows the 
   // The detour Worli - Nariman Point - BKC takes 17 + 20 ms; the link that was cut took 16 ms.
   const via = placeName(words, 'nariman-point');
   await expect(page.getByText(words.notices.rerouted({ via, extraLatency: 21_000 }))).toBeVisible();
-  await expect(on.caption(visit)).toContainText(words.free.rerouted({ cutCableCount: 1 }));
+  await expect(on.caption(visit)).toContainText(words.fault.cut({ cableCount: 1 }));
 
   await draw(mouse(page), await lineAcross(page, ['dadar-sion-rail']));
   await expectCut(visit, ['mahim-causeway', 'dadar-sion-rail']);
