@@ -223,6 +223,9 @@ const CORE: Group[] = [
     styles('ui/(kit/(page|panel/panel)|meters/(dashboard|latency-line|meters)|time-line/.*)'),
     styles('ui/map/components/map-(crowd|customers|tags)'),
     'ui/(choices/controls|kit/replaying|map/components/map-tags|meters/use-verdict|wording/latency)',
+    // Pages use these too, and must not have to download the `playground` chunk for them.
+    'ui/kit/buttons',
+    'app/run/(conflict|traffic-levels)',
   ),
   // The rest of the playground's first screen.
   code(

@@ -239,7 +239,9 @@ test('on a phone, the metrics of three compared runs stay aligned although their
   for (const count of [2, 3]) {
     await followLink(page, run!, 8_000_000, { comparedRuns: others.slice(0, count - 1) });
     await closeBanner(page);
-    await expect(page.locator('.lanes-ends [data-meter=availability] li')).toHaveCount(3 * count);
+    await expect(page.locator('.lanes-ends [data-meter=availability] .meter-figure')).toHaveCount(
+      count,
+    );
     for (const meter of await page.locator('.lanes-ends .meter').all())
       await expect(meter).toBeInViewport({ ratio: 0.99 });
   }

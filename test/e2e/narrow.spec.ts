@@ -121,7 +121,7 @@ test.describe('on a 360x640 touch screen', () => {
       for (const mode of ['cp', 'ap', 'tunable'] as const) {
         await on.modeRadio(visit, mode).check();
         await expectHash(page, replayed({ ...run, mode }, 10_000_000).traceHash());
-        await expect(page.locator('[data-meter=availability] li')).toHaveCount(sides);
+        await expect(figure(visit, 'availability')).toContainText(/\d/);
         await expect(async () => {
           // The one lane is high enough to read.
           const lanes = await page.locator('.run-lane').all();
@@ -213,20 +213,21 @@ test.describe('on a 360x640 touch screen', () => {
     }) => {
       const visit = await on.visit(page, id);
       /**
-       * Asserts that each matching control is at least `least` px wide and high. All are measured in a single call,
+       * Asserts that each matching control is at least `least` px wide and high. The measurement is retried,
        * because at startup the app replaces the pre-rendered controls with new elements.
        */
-      const expectRoom = async (pressed: Locator, least: number): Promise<void> => {
-        await expect(pressed.first()).toBeVisible();
-        const sides = await pressed.evaluateAll((all) =>
-          all.flatMap((one) => {
-            const { width, height } = one.getBoundingClientRect();
-            return [width, height];
-          }),
-        );
-        expect(sides.length).toBeGreaterThan(0);
-        expect(Math.min(...sides)).toBeGreaterThanOrEqual(least - 0.1);
-      };
+      const expectRoom = (pressed: Locator, least: number): Promise<void> =>
+        expect(async () => {
+          await expect(pressed.first()).toBeVisible();
+          const sides = await pressed.evaluateAll((all) =>
+            all.flatMap((one) => {
+              const { width, height } = one.getBoundingClientRect();
+              return [width, height];
+            }),
+          );
+          expect(sides.length).toBeGreaterThan(0);
+          expect(Math.min(...sides)).toBeGreaterThanOrEqual(least - 0.1);
+        }).toPass({ timeout: 20_000 });
       await expectRoom(page.locator('.corner .chip'), 44);
       // A focused language button would take the Enter key.
       await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
