@@ -37,7 +37,7 @@ type FailureKind = 'replicaDown' | 'election' | 'noLeader' | 'noQuorum' | 'timed
 export type Reason =
   | { readonly kind: FailureKind | 'refused' }
   | { readonly kind: 'eachSideMisses' | 'notReached' | 'lacksLost' | 'sameBalance' | 'erased' }
-  | { readonly kind: 'keptAll' }
+  | { readonly kind: 'overwritten' | 'keptAll' }
   | ({ readonly kind: 'tooFew' | 'tooFewToPay' } & Shortage)
   | { readonly kind: 'sideMisses'; readonly side: SideSnapshot }
   | { readonly kind: 'replaced'; readonly loser: string; readonly winner: string }
@@ -195,16 +195,17 @@ function wrongAnswerReason(
   return { kind: wrong.some(({ isRead }) => isRead) ? 'notReached' : 'sameBalance' };
 }
 
-function lossReason(snapshot: Snapshot): Reason {
+function lossReason(snapshot: Snapshot, namesPayers: boolean): Reason {
+  // A protocol with a leader loses writes by rolling back its log, and not by their timestamps.
+  if (snapshot.replicas.some(({ role }) => role !== null)) return { kind: 'erased' };
   const lost = lostPayments(snapshot);
   const { client: loser, replacedBy: winner } = lost[0] ?? {};
   const isOnePair = lost.every(
     ({ client, replacedBy }) => client === loser && replacedBy === winner,
   );
-  const isByTimestamp = snapshot.replicas.every(({ role }) => role === null);
-  return loser && winner && loser !== winner && isOnePair && isByTimestamp
+  return namesPayers && loser && winner && loser !== winner && isOnePair
     ? { kind: 'replaced', loser, winner }
-    : { kind: 'erased' };
+    : { kind: 'overwritten' };
 }
 
 /** Returns what is worth saying when the counts need no explanation, or null if nothing is. */
@@ -237,9 +238,9 @@ export function reasonOf(snapshot: Snapshot, headline: Headline): Reason | null 
       return snapshot.wallet && wrongAnswerReason(snapshot, withResult('wrong'));
     case 'agreedOnLoss':
     case 'lostMoney':
-      return lossReason(snapshot);
+      return lossReason(snapshot, true);
     case 'lostWrites':
-      return { kind: 'erased' };
+      return lossReason(snapshot, false);
     case 'overdrawn':
       return { kind: 'keptAll' };
     case 'harmlessCut': {

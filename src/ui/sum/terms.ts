@@ -57,7 +57,9 @@ function resultText(text: SumMessages, { trueBalance, payments, background }: Wa
   if (first === second) return first;
   const openCount = payments.filter(({ status }) => KINDS[status] === 'open').length;
   const hasTwoValues = openCount === 1 && !background?.open;
-  return hasTwoValues ? text.either({ first, second }) : text.between({ first, second });
+  return hasTwoValues
+    ? text.either({ first, second })
+    : text.between({ first: second, second: first });
 }
 
 export function sumTermsOf(words: Messages, text: SumMessages, wallet: WalletSnapshot): SumTerm[] {

@@ -190,6 +190,7 @@ function isReasonTrue(reason: Reason, { wallet }: Snapshot, truth: Truth): boole
     case 'sameBalance':
       return wrong.length > 0 && wrong.every(({ op }) => op.f !== 'read');
     case 'lacksLost':
+    case 'overwritten':
     case 'erased':
       return simulation.measures().lostWrites.length > 0 || hasPayment({ status: 'lost' });
     case 'replaced':
@@ -246,7 +247,7 @@ function checkSum({ wallet }: Snapshot): void {
     most -= kind === 'open' ? 0 : times * amounts[0]!;
     least -= times * amounts.at(-1)!;
   }
-  expect([result[0], result.at(-1)]).toEqual([most, least]);
+  expect([Math.max(...result), Math.min(...result)]).toEqual([most, least]);
 }
 
 const CASES = sized(60, 2000);

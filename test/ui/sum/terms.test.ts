@@ -29,5 +29,5 @@ test('payments are grouped by person and status', () => {
 test('one open payment gives two possible balances, and several give a range', () => {
   const open = payment('asha', 100, 'in-doubt');
   expect(sumText([open], 1000, 900)).toBe('− ₹100 Asha, in doubt = ₹1,000, or ₹900 true balance');
-  expect(sumText([open, open], 1000, 800)).toContain('= ₹1,000 to ₹800');
+  expect(sumText([open, open], 1000, 800)).toContain('= ₹800 to ₹1,000');
 });

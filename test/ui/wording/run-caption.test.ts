@@ -59,7 +59,7 @@ test('under CP the caption names the side without answers, and the verdict later
 
   const after = screenAt(17, 'cp', CUT);
   expect(after.caption[0]).toBe(headline.relatives.allRight);
-  expect(after.availability.verdict.text).toMatch(/^A request last failed at 1[12]\ss$/);
+  expect(after.availability.verdict.text).toMatch(/^The last failure was at 1[12]\ss$/);
 });
 
 test('if a slow disk silences the majority, the headline says that nobody is answered', () => {
@@ -96,7 +96,7 @@ test('a side that can read but not pay gets no tick', () => {
 test('once a short cut has healed, the verdict on its stale answers is about the past', () => {
   const { consistency } = screenAt(17, 'ap', [...CUT, pay(6 * SECOND, 'asha', 100)]);
   expect(consistency).toMatchObject({ figure: { part: '15' }, hasExplanation: true });
-  expect(consistency.verdict.text).toMatch(/^An answer was last wrong at 1[123]\ss$/);
+  expect(consistency.verdict.text).toMatch(/^The last wrong answer was at 1[123]\ss$/);
 });
 
 test('keeping both payments can overdraw the wallet', () => {

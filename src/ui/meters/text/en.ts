@@ -31,10 +31,10 @@ export const en = {
     verdict: {
       available: 'Available',
       failed: 'Not available',
-      lastFailure: (p: Moment) => `A request last failed at ${p.time}`,
+      lastFailure: (p: Moment) => `The last failure was at ${p.time}`,
       paymentWouldFail: (p: { sideNames: string | null }) =>
         p.sideNames ? `A payment would fail in ${p.sideNames}` : 'A payment would fail',
-      onlyDown: 'Only replicas that are down fail, which CAP allows',
+      onlyDown: 'CAP asks no answer of a replica that is down',
       untested: 'No verdict yet',
       waiting: 'Waiting for answers',
     },
@@ -55,7 +55,7 @@ export const en = {
     notAnswered: 'No answer to check',
     oneStale: (p: Moment) => `One answer was stale at ${p.time}`,
     oneWrong: (p: Moment) => `One answer was wrong at ${p.time}`,
-    lastWrong: (p: Moment) => `An answer was last wrong at ${p.time}`,
+    lastWrong: (p: Moment) => `The last wrong answer was at ${p.time}`,
     mergingGloss: 'data that merges',
     orderedGloss: 'writes in one order',
     why: 'Why?',

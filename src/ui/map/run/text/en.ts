@@ -11,7 +11,7 @@ export const en = {
     unanswered: number;
   }) =>
     `${plural(p.people, 'person', 'people')} at ${p.place}. Last requests: ${p.answered} answered, ${p.wrong} of them wrongly; ${p.unanswered} not answered`,
-  assumedDelays: 'Delays are assumed, one way',
+  assumedDelays: 'Assumed delays',
   groups: {
     replicas: 'Replicas',
     clients: 'People',

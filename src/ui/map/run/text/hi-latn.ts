@@ -5,7 +5,7 @@ export const hiLatn: LegendMessages = {
   relative: 'Ek rishtedaar',
   people: (p) =>
     `${p.place} par ${p.people} users. Pichhli requests: ${p.answered} ka jawab mila, jinmein ${p.wrong} galat; ${p.unanswered} ka jawab nahi mila`,
-  assumedDelays: 'Delay ek taraf ke hain, aur maane hue hain',
+  assumedDelays: 'Maane hue delay',
   groups: {
     replicas: 'Replicas',
     clients: 'Users',

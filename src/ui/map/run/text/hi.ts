@@ -5,7 +5,7 @@ export const hi: LegendMessages = {
   relative: 'एक रिश्तेदार',
   people: (p) =>
     `${p.place} पर ${p.people} लोग। पिछली रिक्वेस्ट: ${p.answered} का जवाब मिला, जिनमें ${p.wrong} ग़लत; ${p.unanswered} का जवाब नहीं मिला`,
-  assumedDelays: 'देरी एक तरफ़ की है, और मानी हुई है',
+  assumedDelays: 'माने हुए delay',
   groups: {
     replicas: 'Replicas',
     clients: 'लोग',

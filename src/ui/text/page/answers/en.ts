@@ -40,7 +40,7 @@ export const en = {
       corrected: (p: { balance: number; rightBalance: number }) =>
         `Told ${rupees(p.balance)}; it was ${rupees(p.rightBalance)}.`,
       wrong: (p: { balance: number }) => `Told ${rupees(p.balance)}, wrongly.`,
-      replicaDown: 'Replica down',
+      replicaDown: 'Replica was down',
       nothingPaid: 'Nothing was paid.',
       nothingShown: 'No balance was shown.',
       cannotTell: 'Not told whether it paid.',

@@ -39,7 +39,7 @@ export const hiLatn: AnswerMessages = {
       balanceLeft: (p) => `Bataya ki ${rupees(p.balance)} bache.`,
       corrected: (p) => `${rupees(p.balance)} bataya, asli ${rupees(p.rightBalance)}.`,
       wrong: (p) => `${rupees(p.balance)} bataya, jo galat tha.`,
-      replicaDown: 'Replica band',
+      replicaDown: 'Replica band tha',
       nothingPaid: 'Paise nahi kate.',
       nothingShown: 'Balance nahi dikha.',
       cannotTell: 'Pata nahi, paise kate ya nahi.',

@@ -37,7 +37,7 @@ export const hi: AnswerMessages = {
       balanceLeft: (p) => `बताया कि ${rupees(p.balance)} बचे।`,
       corrected: (p) => `${rupees(p.balance)} बताया, असल में ${rupees(p.rightBalance)}।`,
       wrong: (p) => `${rupees(p.balance)} बताया, जो ग़लत था।`,
-      replicaDown: 'Replica बंद',
+      replicaDown: 'Replica बंद था',
       nothingPaid: 'पैसे नहीं कटे।',
       nothingShown: 'बैलेंस नहीं दिखा।',
       cannotTell: 'पता नहीं, पैसे कटे या नहीं।',

@@ -83,7 +83,7 @@ export const en = {
     tooFew: (p: Shortage) => `${shortage(p)}, and an answer needs ${p.need}.`,
     tooFewToPay: (p: Shortage) => `${shortage(p)}, and a payment needs ${p.need}.`,
     tooFewToWrite: (p: Shortage) => `${shortage(p)}, and a write needs ${p.need}.`,
-    replicaDown: 'A replica answers nobody while it is down.',
+    replicaDown: 'A replica that is down answers nobody, but messages still pass its site.',
     election: 'Answers need a leader, and none has been elected yet.',
     noLeader: 'The replicas that refused knew no leader.',
     noQuorum: 'The replicas that refused heard too few others.',
@@ -97,6 +97,7 @@ export const en = {
     sameBalance: 'Two payments started from the same balance.',
     replaced: (p: { loserName: string; winnerName: string }) =>
       `The last write wins, so ${p.winnerName}’s balance replaced ${p.loserName}’s.`,
+    overwritten: 'Of two conflicting writes, only the last is kept.',
     erased: 'The replicas kept other writes instead.',
     keptAll: 'Every payment was kept, and together they exceed the balance.',
     inDoubt: (p: Payment) =>

@@ -60,7 +60,7 @@ export const hiLatn: CaptionMessages = {
     tooFew: (p) => `Jawab ke liye ${shortage(p)}.`,
     tooFewToPay: (p) => `Payment ke liye ${shortage(p)}.`,
     tooFewToWrite: (p) => `Write ke liye ${shortage(p)}.`,
-    replicaDown: 'Band replica kisi ko jawab nahi deta.',
+    replicaDown: 'Band replica jawab nahi deta, par uski site se messages guzarte hain.',
     election: 'Jawab ke liye leader chahiye, aur abhi koi chuna nahi gaya.',
     noLeader: 'Mana karne wale replicas ko leader ka pata nahi tha.',
     noQuorum: 'Mana karne wale replicas ko kaafi saathi nahi mile.',
@@ -74,6 +74,7 @@ export const hiLatn: CaptionMessages = {
     sameBalance: 'Do payments ek hi balance se shuru hue.',
     replaced: (p) =>
       `Last write wins: ${p.winnerName} wale balance ne ${p.loserName} wale ko mita diya.`,
+    overwritten: 'Do writes takrayein, toh sirf aakhri bachta hai.',
     erased: 'Replicas ne unki jagah doosre writes rakhe.',
     keptAll: 'Har payment rakha gaya, aur unka jod balance se zyada hai.',
     inDoubt: (p) => `${p.clientName} ke ${rupees(p.amount)} atke hain: ab bhi kat sakte hain.`,
