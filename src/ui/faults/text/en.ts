@@ -281,7 +281,8 @@ export const en = {
       p.admittedPerSecond === 0
         ? 'The waiting room lets everybody in.'
         : `The waiting room lets in ${p.admittedPerSecond} a second.`,
-    crash: (p: { place: string }) => `${p.place} crashed: what was not on its disk is gone.`,
+    crash: (p: { place: string }) =>
+      `${p.place} crashed, and kept only its disk. Messages still pass its site.`,
     restart: (p: { place: string }) => `${p.place} restarted and recovered from its disk.`,
     pause: (p: { place: string }) =>
       `${p.place} is paused: it handles no messages, and keeps its memory.`,

@@ -264,7 +264,7 @@ export const hiLatn: FaultMessages = {
       p.admittedPerSecond === 0
         ? 'Waiting room ab sabko andar jaane deta hai.'
         : `Waiting room har second ${p.admittedPerSecond} ko andar jaane deta hai.`,
-    crash: (p) => `${p.place} crash hua: jo data disk par nahi tha, woh mit gaya.`,
+    crash: (p) => `${p.place} crash hua, sirf disk bachi. Messages wahan se guzarte rahenge.`,
     restart: (p) => `${p.place} restart hua, aur disk ke data se phir chal raha hai.`,
     pause: (p) => `${p.place} pause par hai: kuch nahi karta, par memory bachi hai.`,
     resume: (p) => `${p.place} phir chal raha hai. Ruke hue messages ab pahunchte hain.`,
