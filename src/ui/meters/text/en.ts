@@ -31,7 +31,7 @@ export const en = {
     verdict: {
       available: 'Available',
       failed: 'Not available',
-      lastFailure: (p: Moment) => `The last failure was at ${p.time}`,
+      lastFailure: (p: Moment) => `The last failed request was at ${p.time}`,
       paymentWouldFail: (p: { sideNames: string | null }) =>
         p.sideNames ? `A payment would fail in ${p.sideNames}` : 'A payment would fail',
       onlyDown: 'CAP asks no answer of a replica that is down',
