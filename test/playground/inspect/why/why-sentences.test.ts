@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import type {
   Intervention,
-  Mode,
   OperationRecord,
   Run,
   Simulation,
