@@ -27,7 +27,7 @@ describe('the app outside the opening', () => {
     ui.settle();
     expect(get.region(/Asha/)).toHaveTextContent('Refused');
     expect(get.region(/Ravi/)).toHaveTextContent('Paid');
-    expect(get.region('Availability')).toHaveTextContent('North 1 of 1 South 0 of 1');
+    expect(get.region('Availability')).toHaveTextContent('1 of 2');
     // A playing run keeps changing the page, which starves the panel's import while the test waits.
     ui.playUntil(() => true);
     act(() => ui.actions.openPanel('measures'));
@@ -38,34 +38,17 @@ describe('the app outside the opening', () => {
     expect(dialog).not.toHaveTextContent('Asha');
   });
 
-  it('when all requests were refused, the dashboard reports that nobody got an answer', async () => {
+  it('when all requests were refused, the dashboard says that there is no answer to check', async () => {
     const ui = await renderFreePlay();
     const board = get.region('Live metrics');
-    expect(board).toHaveTextContent('Switch traffic on');
+    expect(board).toHaveTextContent('Nobody has asked yet');
     press('1');
     ui.until(({ summary }) => summary.time > (summary.cutSince ?? Infinity) + 1_500_000);
     press('q');
     ui.untilAnswered(1);
     ui.settle();
-    expect(board).toHaveTextContent('Nobody got an answer.');
-    expect(board).not.toHaveTextContent('Switch traffic on');
-  });
-
-  it('before the first reply, the dashboard suggests traffic only while it is off', async () => {
-    const ui = await renderFreePlay();
-    expect(get.region('Live metrics')).toHaveTextContent('Switch traffic on');
-    act(() => ui.actions.play(false));
-    act(() => ui.actions.setTraffic('light'));
-    act(() => ui.actions.seekAndPause(0));
-    ui.until(({ scenario, summary }) => scenario.crowd?.size === 15 && summary.time === 0);
-    expect(get.region('Live metrics')).not.toHaveTextContent('Switch traffic on');
-    // This scenario has no background clients, but its own clients send requests.
-    act(() => ui.actions.openScenario('mumbai-island-cut'));
-    ui.untilScenario('mumbai-island-cut');
-    act(() => ui.actions.play(false));
-    act(() => ui.actions.seekAndPause(0));
-    ui.until(({ summary }) => summary.time === 0);
-    expect(get.region('Live metrics')).not.toHaveTextContent('Switch traffic on');
+    expect(board).toHaveTextContent(/0 of 1.*No answer to check/);
+    expect(board).not.toHaveTextContent('Nobody has asked yet');
   });
 
   it('switching to AP replays the user’s partition and payments, and explains the resulting double spend', async () => {
@@ -80,7 +63,7 @@ describe('the app outside the opening', () => {
     fireEvent.click(get.radio(/^AP/));
     ui.settleAfter(({ summary, rewinding }) => !rewinding && summary.violations.length > 0);
     expect(document.querySelector('.caption')).toHaveTextContent(
-      '₹600 + ₹600 was paid from ₹1,000.',
+      'Answers in the north miss a payment.',
     );
     expect(get.radio(/^AP/)).toBeChecked();
     act(() => ui.actions.openPanel('measures'));

@@ -5,6 +5,7 @@
 import {
   CONFLICTS_SETTING_PATH,
   conflictSettingOf,
+  modePreset,
   trafficLevelOf,
 } from '../../engine/internal.ts';
 import type { ConflictRule, Run } from '../../engine/internal.ts';
@@ -17,19 +18,19 @@ export type { ConflictRule };
  * midway keeps its plain wallet, so the last write wins there whatever the setting says.
  */
 export function conflictRuleOf(run: Run): ConflictRule {
-  const switchesMidway =
-    run.mode !== 'ap' && run.interventions.some(({ kind }) => kind === 'switch');
+  const startsInAp = run.mode !== undefined && modePreset(run.mode).numbers === 'fixed';
+  const switchesMidway = !startsInAp && run.interventions.some(({ kind }) => kind === 'switch');
   return conflictSettingOf(run) === 'keep-both' && !switchesMidway
     ? 'keep-both'
     : 'last-write-wins';
 }
 
 /**
- * Returns the changes that choose `rule`. Pass the mode `ap` to `changeSettings` with them, so that
+ * Returns the changes that choose `choice`. Pass the mode `ap` to `changeSettings` with them, so that
  * a run that switched to AP midway is replayed under AP from its start.
  */
-export const conflictChanges = (rule: ConflictRule): SettingChange[] => [
-  { path: CONFLICTS_SETTING_PATH, value: rule === 'keep-both' ? rule : null },
+export const conflictChanges = (choice: ConflictRule): SettingChange[] => [
+  { path: CONFLICTS_SETTING_PATH, value: choice === 'keep-both' ? choice : null },
 ];
 
 /**

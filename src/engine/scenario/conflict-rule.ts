@@ -5,6 +5,7 @@
  */
 import { validationFailure } from '../validation/problem.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
+import { modePreset } from './presets.ts';
 import { keySettingsOf } from './value-kind.ts';
 import type { Run, Scenario } from './types.ts';
 
@@ -21,16 +22,16 @@ export const conflictSettingOf = ({ settings }: Pick<Run, 'settings'>) =>
  * Call it once the services' modes are final.
  */
 export function applyConflictRule(draft: Scenario, run: Run): ValidationFailure | null {
-  const rule = conflictSettingOf(run);
-  if (rule === undefined || rule === 'last-write-wins') return null;
-  if (rule !== 'keep-both') {
+  const choice = conflictSettingOf(run);
+  if (choice === undefined || choice === 'last-write-wins') return null;
+  if (choice !== 'keep-both') {
     return validationFailure('wrong-type', CONFLICTS_SETTING_PATH, {
       expected: '("last-write-wins" | "keep-both")',
-      received: JSON.stringify(rule),
+      received: JSON.stringify(choice),
     });
   }
   for (const service of Object.values(draft.services)) {
-    if (service.mode !== 'ap') continue;
+    if (modePreset(service.mode).numbers !== 'fixed') continue;
     const wallets = Object.keys(service.initial).filter((key) => !keySettingsOf(service, key));
     for (const key of wallets) (service.keys ??= {})[key] = { kind: 'ledger', join: 'merge' };
   }

@@ -6,9 +6,15 @@ import type { ClientSettings } from '../scenario/types.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import type { ActiveFault, CutOffClients } from './types.ts';
 
+const stopsHost = (kind: string): boolean => kind === 'crash' || kind === 'pause';
+
 export function activeFaultsOf({ scenario, played, now, faults }: Simulation): ActiveFault[] {
   const spans = faultSpansOf(scenario, playedInterventions(scenario, played));
-  const active = spans.filter(({ since, until }) => since <= now && now < until);
+  // A system's strategies share their faults, so a stopped host may run nothing in this strategy.
+  const usedHosts = new Set(Object.values(scenario.services).flatMap(({ hosts }) => hosts));
+  const active = spans
+    .filter(({ since, until }) => since <= now && now < until)
+    .filter(({ kind, target }) => !stopsHost(kind) || usedHosts.has(target));
   // A storm's span names no fibres, so they are taken from the network's state.
   const inStorm = Object.keys(faults.fibres).filter((id) => faults.fibres[id]!.stormUntil !== null);
   return [...new Set(active.map(({ kind }) => kind))].map((kind) => ({

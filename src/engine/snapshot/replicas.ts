@@ -36,11 +36,11 @@ function waitingOf(
   }
   const entry = entries.find(({ id, index }) => index > commitIndex && open.includes(id));
   if (!entry || match.length === 0) return null;
-  const copies = match.filter(
+  const holders = match.filter(
     ({ replica, index }) => index >= entry.index && voters.includes(replica),
   );
   const need = majorityThreshold(voters.length);
-  return copies.length + 1 < need ? { have: copies.length + 1, need } : null;
+  return holders.length + 1 < need ? { have: holders.length + 1, need } : null;
 }
 
 /** Returns the replicas of the service on display. */
@@ -63,7 +63,7 @@ export function replicasOf(
       const runningStatus = paused ? 'paused' : 'up';
       const isWorking = up && !paused;
       const inside = hasLeader ? simulation.inside(slot) : undefined;
-      const log = inside?.protocol === 'raft' ? (inside as RaftInspection) : undefined;
+      const log = inside && 'commitIndex' in inside ? (inside as RaftInspection) : undefined;
       // A refusal for lack of a leader says nothing about the present once the replica knows one.
       const hasFoundLeader = typeof log?.leader === 'number' && LEADERLESS.has(refusing.get(slot));
       const refuses = isWorking && refusing.has(slot) && !hasFoundLeader;

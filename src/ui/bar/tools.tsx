@@ -44,7 +44,8 @@ export function BarTools() {
         label={words.bar.again}
         onClick={actions.restart}
       />
-      {!isComparing && (
+      {/* A system has its own "What if?" button, next to its settings. */}
+      {!isComparing && !system && (
         <BarButton
           icon="sliders"
           className="what-if-tool"

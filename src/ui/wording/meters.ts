@@ -10,7 +10,6 @@
 import type { Mode, Outcomes } from '../../engine/internal.ts';
 import { displayedDataOf } from '../../app/run/focus.ts';
 import { isConsensusMode } from '../../app/run/main-service.ts';
-import { hasClientsWithOwnWorkload } from '../../app/run/traffic.ts';
 import type { Metrics } from '../../worker/shared/metrics.ts';
 import { hasAsked, sidesTooSmallToPay } from '../caption/facts.ts';
 import { count, formatWholeSeconds } from '../text/format.ts';
@@ -181,7 +180,7 @@ export function availabilityMeterContent(run: MeteredRun): MeterContent {
  * Explains a verdict that is not based on anomalies. Returns null for a pass that needs no
  * explanation.
  */
-function explanationOf(run: MeteredRun, isScripted: boolean): string | null {
+function explanationOf(run: MeteredRun): string | null {
   const { words, scenario, metrics, mode } = run;
   const text = run.text.consistency;
   const { judged } = metrics.live;
@@ -194,9 +193,7 @@ function explanationOf(run: MeteredRun, isScripted: boolean): string | null {
   if (reason) return text.reasons[reason];
   if (judged.verdict === 'linearizable') return null;
   if (metrics.wholeRun.anomalies > 0) return text.outside;
-  if (judged.verdict !== 'noAnswers') return words.verdict.notKnown;
-  const isTrafficOff = scenario.crowd?.size === 0 && !hasClientsWithOwnWorkload(scenario);
-  return isTrafficOff && !isScripted && judged.waiting === 0 ? text.idle : null;
+  return judged.verdict === 'noAnswers' ? null : words.verdict.notKnown;
 }
 
 function consistencyNotes(run: MeteredRun, verdicts: Verdicts, isScripted: boolean): string[] {
@@ -211,7 +208,7 @@ function consistencyNotes(run: MeteredRun, verdicts: Verdicts, isScripted: boole
     !hasSum &&
       erased.count > 0 &&
       text.erased[metrics.snapshot.wallet ? 'payments' : 'writes'](erased),
-    !hasSum && judged.anomalies === 0 && explanationOf(run, isScripted),
+    !hasSum && judged.anomalies === 0 && explanationOf(run),
     isConsensusMode(mode) && settings.raft?.reads === 'local' && text.localReads,
   ]);
 }
@@ -236,8 +233,8 @@ function consistencyVerdict({ text, metrics }: MeteredRun, { consistency }: Verd
 }
 
 /**
- * Returns the consistency meter. `isScripted` is true during a lesson, in which the meter must not
- * suggest switching the background traffic on.
+ * Returns the consistency meter. `isScripted` is true during a lesson, which shows no sum, so the
+ * meter reports lost payments itself.
  */
 export function consistencyMeterContent(
   run: MeteredRun,

@@ -14,8 +14,8 @@ describe('the UI’s explanation of CAP and the modes', () => {
     await renderApp({ free: true });
     const modes = within(get.group(/^Mode/)).getAllByRole('radio');
     expect(modes.map((mode) => mode.closest('label')?.textContent)).toEqual([
-      'CP Right, or refuse',
-      'AP Always answer',
+      'CP Never wrong',
+      'AP Always answers',
       'Tunable You choose R and W',
     ]);
   });

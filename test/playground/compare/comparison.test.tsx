@@ -135,21 +135,16 @@ test('a partition or payment that the user triggers applies to all compared runs
   ui.until(({ summary }) => (summary.operations[0]?.outcome ?? null) !== null);
   click('Ravi: pay ₹300');
   ui.settleAfter(({ summary }) => (summary.operations[1]?.outcome ?? null) !== null);
+  expect(row(1, 'availability')).toHaveTextContent('1 of 2');
+  expect(row(2, 'availability')).toHaveTextContent('2 of 2');
   press('0');
   act(() => ui.actions.setSpeed(1));
   ui.until(({ playhead }) => playhead > 12_000_000);
   click('Pause');
   ui.settle();
-  for (const n of [1, 3]) {
-    expect(row(n, 'availability')).toHaveTextContent(/North 1 of 1 South 0 of 1/);
-    expect(row(n, 'consistency')).toHaveTextContent(
-      n === 1 ? 'Linearizable, guaranteed' : 'Nobody has read yet. Linearizable so far',
-    );
-  }
-  expect(row(2, 'availability')).toHaveTextContent('South 1 of 1');
-  expect(row(2, 'consistency')).toHaveTextContent(
-    /Replicas agree.*1 payment erased.*Not linearizable/,
-  );
+  for (const n of [1, 3])
+    expect(row(n, 'availability')).toHaveTextContent('The last failed request was at');
+  expect(row(2, 'consistency')).toHaveTextContent('One answer was wrong at 5 s');
   click(/^See why/, row(2, 'consistency'));
   expect(ui.harness.app.comparedApps()[0]!.store.getState().panel).toBe('why');
 });

@@ -137,7 +137,7 @@ describe('injecting a fault', () => {
     click('Restart', panel);
     await ui.expectAnnounced('BKC has not crashed: nothing to restart.');
     click('Crash', panel);
-    await ui.expectAnnounced('BKC crashed: what was not on its disk is gone.');
+    await ui.expectAnnounced('BKC crashed, and kept only its disk. Messages still pass its site.');
     expect(get.radio('BKC', panel)).toBeChecked();
     click('Crash', panel);
     await ui.expectAnnounced('BKC is down already.');
@@ -279,6 +279,6 @@ it('the faults panel can transfer leadership and force a failover, and the mapâ€
   const { signs } = buildMapModel(await loadWords('en'), ui.state(), [], false);
   const labelOf = (id: string) => signs.find((sign) => sign.host === id)!.ariaLabel;
   // With five labels on the map, each replica's status is abbreviated.
-  expect(labelOf('vashi')).toMatch(/, primary$/);
+  expect(labelOf('vashi')).toMatch(/, primary, leader/);
   expect(labelOf(host)).toMatch(/, lag [\d.]+ s/);
 });

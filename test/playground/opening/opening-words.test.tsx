@@ -183,11 +183,11 @@ describe('the opening’s questions that ask the user to predict an outcome', ()
     ui.until(({ guided: now }) => now?.readings['ravi.outcome'] === 'ok');
     expect(screen.queryByText(/The run says/)).toBeNull();
     goOn('verdict');
-    await bet('Left in the end?', '₹200');
+    await bet('What will be left?', '₹200');
     goOn('repair');
-    expect(screen.getByRole('group', { name: 'Left in the end?' })).toBeVisible();
+    expect(screen.getByRole('group', { name: 'What will be left?' })).toBeVisible();
     act(() => ui.actions.proceed());
-    expect(screen.queryByRole('group', { name: 'Left in the end?' })).toBeNull();
+    expect(screen.queryByRole('group', { name: 'What will be left?' })).toBeNull();
     goOn('settled');
     await screen.findByText('You were right: ₹200.');
   });

@@ -100,7 +100,7 @@ it('a read-only share link shows its title and blocks changes to the run until �
   expect(await screen.findByText(/Press “Make my own copy” to change it/)).toBeVisible();
   expect(ui.state().run.interventions).toEqual([]);
   expect(document.querySelector('.caption')).toHaveTextContent(
-    /^One wallet, 5 replicas\.\s?Every replica can reach every other\.$/,
+    /^One wallet, 5 replicas\.\s?All cables and machines work\.$/,
   );
   click('Compare the modes', banner);
   ui.until(({ comparedRuns }) => comparedRuns.length > 0);

@@ -57,7 +57,9 @@ const runs = fc
   });
 
 const rupeesIn = (text = ''): number[] =>
-  Array.from(text.matchAll(/-?₹[\d,]*\d/g), ([one]) => Number(one.replaceAll(/[₹,]/g, '')));
+  Array.from(text.matchAll(/−?₹[\d,]*\d/g), ([one]) =>
+    Number(one.replace('−', '-').replaceAll(/[₹,]/g, '')),
+  );
 const sumOf = (amounts: readonly number[]) => amounts.reduce((sum, one) => sum + one, 0);
 
 /** Does the sums as a reader would, from the printed figures alone. Returns all of those. */

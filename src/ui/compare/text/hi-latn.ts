@@ -62,8 +62,8 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
   people: (p) =>
     `${p.asked} mein se ${p.answered} ko jawab mila${p.wrong > 0 ? `, aur ${p.answered} mein se ${p.right} jawab sahi nikle` : ''}`,
   onlyReads: {
-    ever: 'Abhi sirf balance dekha gaya hai, isliye koi jawab galat ho hi nahi sakta tha.',
-    sinceFault: 'Fault ke baad se sirf balance dekha gaya hai.',
+    ever: 'Abhi sirf reads hue hain, isliye koi jawab galat ho hi nahi sakta tha.',
+    sinceFault: 'Fault ke baad se sirf reads hue hain.',
     pay: 'Dono se payment karaiye',
   },
   sharedControls: 'Ek tap, sab mein',

@@ -58,8 +58,8 @@ const compareMessages = (nouns: ValueNounsHi): CompareMessages => ({
   people: (p) =>
     `${p.asked} में से ${p.answered} को जवाब मिला${p.wrong > 0 ? `, और ${p.answered} में से ${p.right} जवाब सही थे` : ''}`,
   onlyReads: {
-    ever: 'अभी सिर्फ़ बैलेंस देखा गया है, इसलिए कोई जवाब ग़लत हो ही नहीं सकता था।',
-    sinceFault: 'ख़राबी के बाद से सिर्फ़ बैलेंस देखा गया है।',
+    ever: 'अभी सिर्फ़ पढ़ा गया है, इसलिए कोई जवाब ग़लत हो ही नहीं सकता था।',
+    sinceFault: 'ख़राबी के बाद से सिर्फ़ पढ़ा गया है।',
     pay: 'दोनों से पेमेंट कराइए',
   },
   sharedControls: 'एक टैप, सब में',

@@ -72,7 +72,6 @@ export const en = {
       unanswered: 'Nobody got an answer.',
     },
     localReads: 'Local reads may be stale',
-    idle: 'Switch traffic on, or use a phone.',
     merging: 'Replicas may differ for a while; their changes merge.',
     ordered: 'A majority orders the writes; a replica that is behind catches up.',
     belowZero: 'Merging kept every write, and the total fell below zero.',

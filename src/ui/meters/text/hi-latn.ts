@@ -12,7 +12,7 @@ export const hiLatn: DashboardMessages = {
       requests: 'requests ko jawab mila',
       latest: 'pichhli requests ko jawab mila',
     },
-    notAskedSince: 'Badlav ke baad request nahi',
+    notAskedSince: 'Badlaav ke baad request nahi',
     notAsked: 'Abhi kisi ne nahi poocha',
     of: (p) => `${count(p.closed)} mein se ${count(p.answered)}`,
     verdict: {
@@ -59,7 +59,6 @@ export const hiLatn: DashboardMessages = {
       unanswered: 'Kisi ko jawab nahi mila.',
     },
     localReads: 'Local read stale ho sakta hai',
-    idle: 'Traffic chalu kijiye, ya phone se kuch kijiye.',
     merging: 'Replicas kuch der alag reh sakte hain; unke changes merge ho jaate hain.',
     ordered:
       'Writes ka order majority tay karti hai; peeche wala replica baad mein barabar ho jaata hai.',

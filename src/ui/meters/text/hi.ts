@@ -54,7 +54,6 @@ export const hi: DashboardMessages = {
       unanswered: 'किसी को जवाब नहीं मिला।',
     },
     localReads: 'Local read stale हो सकता है',
-    idle: 'ट्रैफ़िक चालू कीजिए, या फ़ोन से कुछ कीजिए।',
     merging: 'Replica कुछ देर अलग रह सकते हैं; उनके बदलाव merge हो जाते हैं।',
     ordered: 'Write का क्रम majority तय करती है; पीछे वाला replica बाद में बराबर हो जाता है।',
     belowZero: 'Merge में हर write बचा, और टोटल शून्य से नीचे चला गया।',

@@ -108,6 +108,7 @@ export function attachAnnouncer(
   let lastSpoken: readonly AnnouncedStatement[] = [];
   let actedAt = performance.now();
   let spokenAt = -Infinity;
+  let heldBackAt = -Infinity;
   let spokenSinceAction = 0;
   let { step } = paceOf();
 
@@ -164,15 +165,20 @@ export function attachAnnouncer(
     const news = readNews(now);
     if (news.length === 0) return;
     watch.again();
-    if (mustWait(pace.phase, now)) return;
+    if (mustWait(pace.phase, now)) {
+      heldBackAt = now;
+      return;
+    }
     const isResponse = spokenSinceAction === 0 && now - actedAt < MAX_WAIT_MS.answering + NEWS_MS;
     const leastAge = isResponse ? RESPONSE_MS : NEWS_MS;
     const steady = news.filter(({ age }) => age >= leastAge);
     // If some text is still changing, wait for it, so that everything is spoken in one
-    // announcement. But limit the wait, because a running counter never stops changing.
-    const isComplete =
-      steady.length === news.length || steady.some(({ age }) => age >= leastAge + NEWS_MS);
-    if (!isComplete) return;
+    // announcement. But limit the wait, because a running counter never stops changing. The
+    // figures appear only when the run has settled, so they get time to become steady after that.
+    const hasWaitedEnough =
+      steady.some(({ age }) => age >= leastAge + NEWS_MS) &&
+      now - heldBackAt > leastAge + 2 * CHECK_EVERY_MS;
+    if (steady.length < news.length && !hasWaitedEnough) return;
     lastSpoken = steady.map(({ statement }) => statement);
     for (const { topic } of lastSpoken) known.set(topic, 'spoken');
     spokenAt = now;

@@ -74,7 +74,7 @@ test('a payment is at risk until the repair, and then lost, by as much as the ba
   expect(container).toHaveTextContent(
     text.payments.lost({ payer: 'Ravi', amount: '₹300', value: '₹400' }),
   );
-  expect(container).toHaveTextContent(host.balanceText.shouldBe({ amount: '₹100' }));
+  expect(container).toHaveTextContent(host.dialText.shouldBe({ amount: '₹100' }));
 });
 
 test('the proof opens without a verdict, and concludes only once every reply was tried', async () => {

@@ -109,7 +109,7 @@ describe('a lesson’s prediction question', () => {
     ui.settle();
     expect(ui.state().run.interventions).toHaveLength(3);
     click('Leave lesson');
-    await find.button('Compare');
+    await find.button('What if?');
     expect(ui.state()).toMatchObject({ guided: null });
   });
 });

@@ -37,8 +37,8 @@ it('the totals exported as CSV match the numbers on the page', async () => {
 
   const parts = ['staleRead', 'lostWrite', 'otherAnomaly'];
   const anomalies = parts.reduce((sum, part) => sum + value(`outcomes.latestFault.${part}`), 0);
-  expect(get.region('Consistency')).toHaveTextContent(
-    `${value('outcomes.latestFault.lostWrite')} payment erased`,
+  expect(within(get.region('True balance')).getAllByText(/lost/)).toHaveLength(
+    value('outcomes.latestFault.lostWrite'),
   );
   expect(anomalies).toBe(ui.state().summary.outcomes.anomalies);
   expect(value('contradictions')).toBe(2);

@@ -59,7 +59,7 @@ it('tells a received link up to its lost payment, and then tells it in the other
   const story = await begin(ui);
   expect(story).toHaveTextContent(text.phones({ names: 'Asha (A) and Ravi (R)', isPlural: true }));
   await next(ui);
-  expect(story).toHaveTextContent(ui.words.headline.balances({ balanceCount: 2 }));
+  expect(story).toHaveTextContent(ui.words.headline.requests.someWrong);
   await next(ui);
   expect(story).toHaveTextContent(ui.words.outcome.lost);
   await next(ui);

@@ -144,7 +144,7 @@ describe('the quorum settings panel', () => {
     expect(n).toHaveValue('3');
     change(n, '2');
     expect(settingsOf(ui)).toEqual({ 'services.main.dynamo.perRegion': 2 });
-    expect(screen.getByText(/^4 \+ 4 is more than 6 replicas/)).toBeVisible();
+    expect(screen.getByText(/^4 \+ 4 > 6: the quorums overlap/)).toBeVisible();
   });
 
   it('has no menu of over eight entries on a map with regions, and still takes every count', async () => {
@@ -278,7 +278,7 @@ describe('custom read and write quorums', () => {
     ui.until(({ summary }) => summary.violations.length > 0);
     expect(ui.state().summary.violations.map(({ kind }) => kind)).toEqual(['backwards']);
     expect(document.querySelector('.caption')).toHaveTextContent(
-      'Vashi’s till saw ₹500, later BKC’s till saw the older ₹600.',
+      'Their replica had missed a payment.',
     );
   });
 });

@@ -35,11 +35,13 @@ async function openGrid(ui) {
 
 test('a step of R or W replays the run, stops at 1 and at N, and Undo takes it back', async () => {
   const ui = await openTunable(CUT);
-  expect(screen.getByText('3 + 3 is more than 5 replicas: the quorums overlap.')).toBeVisible();
-  expect(screen.getByText('Only the north reads and pays.')).toBeVisible();
+  expect(screen.getByText(/^3 \+ 3 > 5: the quorums overlap/)).toBeVisible();
+  expect(document.querySelector('.caption')).toHaveTextContent(
+    /^No answers in the south.*an answer needs 3/,
+  );
   stepTo(ui, 'R', 1);
-  expect(screen.getByText('The south reads, but cannot pay.')).toBeVisible();
-  expect(screen.getByText(/^3 \+ 1 is not more than 5 replicas/)).toBeVisible();
+  expect(document.querySelector('.caption')).toHaveTextContent(/a payment needs 3/);
+  expect(screen.getByText(/^3 \+ 1 ≤ 5/)).toBeVisible();
   stepTo(ui, 'W', 5);
   const { run } = ui.state();
   for (const limit of ['Lower R', 'Raise W']) {

@@ -134,23 +134,23 @@ describe('in the playground', () => {
 
   test('each side’s fate is told under each mode, and then which payments were lost', async () => {
     const { watch, after } = await open();
+    // Turning the traffic on gives the meters their first verdicts, which are announced once.
+    await watch(4);
     expect(await watch(8)).toEqual([]);
-    const cp = await after(cutSouth, 8);
-    expect(cp).toHaveLength(2);
-    expect(cp[0]).toContain('South has 2 of 5 replicas: Nariman Point and Worli.');
-    expect(cp[1]).toMatch(/North 100.%, South 0.%\. Consistency: Linearizable, guaranteed/);
-    expect(cp[1]).toMatch(/Latency: \d+.ms, not counting the south; cables slowed 25 times\.$/);
+    const cp = (await after(cutSouth)).join(' ');
+    expect(cp).toContain('South has 2 of 5 replicas: Nariman Point and Worli.');
+    expect(cp).toContain('No answers in the south.');
+    expect(cp).toMatch(/Not available; \d+ of \d+ requests answered.*Consistency: Linearizable/);
     expect(await after(({ actions }) => actions.pay('asha', 400), 5)).toEqual([
-      'Asha’s ₹400: Refused by Nariman Point, nothing was paid.',
+      'Asha’s ₹400: Refused, Nothing was paid.',
     ]);
     expect(await watch(15)).toEqual([]);
     const ap = (await after(({ actions }) => actions.setMode('ap'), 4)).join(' ');
     expect(ap).toMatch(
-      /^[^.]*South 100.%\. Consistency: Not linearizable.*Mode AP.*Asha’s ₹400: Paid/,
+      /^Availability: Available; (\d+) of \1 .*Consistency: Not linearizable.*Mode AP.*Asha’s ₹400: Paid/,
     );
     const repaired = (await after(({ actions }) => actions.repairAll(), 8)).join(' ');
     expect(repaired).toMatch(/Confirmed, then lost: Asha’s ₹400/);
-    expect(repaired).not.toContain('Availability:');
   });
 
   test('compared runs of one mode are told apart by their full names', async () => {

@@ -26,7 +26,7 @@ const OF_MONEY =
 
 /** The parts of the map, caption and phones that only runs of plain wallets show; wording/run-caption.test.ts holds the caption to that. */
 const OF_WALLETS =
-  /^page\.(?:headline\.|miss\.noStop|reason\.(?:tooFewToPay|\w*[sS]ideMisses|notReached|lacksLost|sameBalance|replaced|keptAll|inDoubt|paidUnanswered|invitePayment)|phone\.(?:stepByStep|receipt\.))|\.(?:sum|modeRow)\.|\.verdict\.paymentWouldFail$|\.consistency\.erased\.payments$|\.byKind\.payments$|\.latency\.toPay$|^lanes\.payments\./;
+  /^page\.(?:headline\.|miss\.noStop|reason\.(?:tooFewToPay|\w*[sS]ideMisses|notReached|lacksLost|sameBalance|replaced|keptAll|inDoubt|paidUnanswered|invitePayment)|phone\.(?:stepByStep|receipt\.))|\.(?:sum|modeRow)\.|\.verdict\.paymentWouldFail$|\.consistency\.erased\.payments$|\.byKind\.payments$|\.latency\.toPay$|^lanes\.(?:payments\.|onlyReads\.pay$)/;
 
 const ACTOR = {
   clientName: 'Asha',

@@ -27,7 +27,7 @@ export const hiLatn: CaptionMessages = {
     oneWallet: (p) => `Ek wallet, ${plural(p.replicaCount, 'replica')}.`,
     oneOf: (p) => `Map par ${p.walletCount} mein se ek wallet hai.`,
     watched: (p) => `${p.count} rishtedaar ek wallet dekh rahe hain.`,
-    notAsked: 'Badlav ke baad kisi ne nahi poocha.',
+    notAsked: 'Badlaav ke baad kisi ne nahi poocha.',
     harmlessCut: 'Payment hone tak cut se nuksaan nahi.',
     sideUnanswered: (p) => `${upperFirst(p.sideName)} mein jawab nahi mil raha.`,
     agreedOnLoss: (p) => `Replicas sehmat, par ${rupees(p.amount)} gayab.`,
