@@ -109,7 +109,7 @@ function expectReceiptToMatch(simulation: Simulation, receipt: Receipt, recount:
   const told = recount.toldIn(request);
   const missed = recount.missedBy(request);
   const rightBalance = missed === 0 ? null : told - missed;
-  expect(receipt).toMatchObject({ balance, isWrong: missed !== 0, rightBalance });
+  expect(receipt).toMatchObject({ balance: told, isWrong: missed !== 0, rightBalance });
   // *Why?* must give the same amount as the phone.
   expect(judgedRequestOf(simulation, request).shouldBe ?? null).toBe(rightBalance);
 }

@@ -89,8 +89,11 @@ export function anomaliesOf({ simulation, audit }: MonitoredSimulation, measures
     const breaksQuorums = fresh.has(service) && measurer.missedNewerWrite(id);
     if (measurer.staleness(id))
       add(id, 'stale-read', ordered(id) ?? (breaksQuorums ? 'quorum-reads-are-fresh' : null));
-    else if (measurer.lackedBy(id)?.surviving || wallets.isAnomaly(id))
-      add(id, 'violation', ordered(id));
+    else if (measurer.lackedBy(id)?.surviving) add(id, 'violation', ordered(id));
+    // The wallet audit tells payments of equal amounts apart, which the linearizability checker
+    // cannot. Only the checker may say that linearizability was violated.
+    else if (wallets.isAnomaly(id))
+      add(id, 'violation', measures.violations.length > 0 ? ordered(id) : null);
   }
   for (const { blame } of measures.violations)
     if (!wallets.isExcused(blame)) add(blame, 'violation', ordered(blame));
