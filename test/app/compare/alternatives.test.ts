@@ -97,6 +97,8 @@ describe('the chart line that shows the same run under another consistency mode'
     'the line stays less than one second behind the playback position (%s)',
     (_, link, options) => {
       const { app, state, until } = open({ ...link, playhead: ms(1000) }, options);
+      // Only Inspect shows the line. While it is closed, a slow device pauses the other mode's run.
+      app.actions.openPanel('measures');
       app.actions.setSpeed(1);
       app.actions.play(true);
       until(({ otherMode }) => otherMode !== null, 600);
