@@ -1,4 +1,4 @@
-import type { Page, Route } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { LESSONS } from '../../src/course/content/lessons/index.ts';
 import { dialForStep } from '../../src/course/lesson/lesson-dials.ts';
 import { lessonStepFragment } from '../../src/course/lesson/links.ts';
@@ -39,14 +39,19 @@ test('the playground controls are hidden while a lesson loads, and reappear if l
   page,
 }) => {
   await presetLanguage(page, 'en', true);
-  const asked = new Promise<Route>((resolve) => {
-    void page.route(/assets\/lesson-[\w-]{8}\.js$/, resolve);
+  // The script may be requested twice, by the prefetch and by the import. Both requests must fail.
+  const asked = Promise.withResolvers<void>();
+  const mayFail = Promise.withResolvers<void>();
+  await page.route(/assets\/lesson-[\w-]{8}\.js$/, async (route) => {
+    asked.resolve();
+    await mayFail.promise;
+    await route.abort();
   });
   await page.goto('/?learn');
   await button(page, 'Start here').click();
-  const route = await asked;
+  await asked.promise;
   await expect(button(page, 'Asha: pay ₹400')).toBeHidden();
-  await route.abort();
+  mayFail.resolve();
   await expect(button(page, 'Asha: pay ₹400')).toBeVisible();
 });
 

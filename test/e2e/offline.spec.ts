@@ -121,14 +121,17 @@ test('with the data saver on, the opening, both maps, all modes and run links wo
     for (const mode of ['ap', 'tunable', 'cp'] as const) {
       await on.modeRadioLabel(visit, mode).click();
       await expect(on.modeRadio(visit, mode)).toBeChecked();
-      await expect(
-        page.getByRole('gridcell', { name: /^(confirmed|acknowledged)/ }).first(),
-      ).toBeVisible();
+      // The relatives only read, so Ravi pays. CP may refuse him until it has elected a leader.
+      const write = page.getByRole('gridcell', { name: /^(confirmed|acknowledged)/ }).first();
+      await expect(async () => {
+        await page.keyboard.press('w');
+        await expect(write).toBeVisible({ timeout: 3000 });
+      }).toPass();
     }
   }
   await page.goto('about:blank');
   await page.goto(`${site.url}#${fragmentOf(runOf('ap'), 9_000_000)}`);
-  await expect(page.getByText('Not linearizable', { exact: true }).first()).toBeVisible();
+  await expect(page.getByText('One answer was wrong at 2 s').first()).toBeVisible();
   expect(failed).toEqual([]);
 });
 
