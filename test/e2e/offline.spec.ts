@@ -110,6 +110,9 @@ test('with the data saver on, the opening, both maps, all modes and run links wo
   await site.close();
   const failed = watchFailures(page);
   await page.goto('about:blank');
+  await page.goto(`${site.url}#${fragmentOf(runOf('ap'), 9_000_000)}`);
+  await expect(page.getByText('One answer was wrong at 2 s').first()).toBeVisible();
+  await page.goto('about:blank');
   // With nothing stored, the opening plays.
   await page.addInitScript(() => location.host && localStorage.clear());
   const visit = await on.visit(page, 'en', site.url);
@@ -129,9 +132,6 @@ test('with the data saver on, the opening, both maps, all modes and run links wo
       }).toPass();
     }
   }
-  await page.goto('about:blank');
-  await page.goto(`${site.url}#${fragmentOf(runOf('ap'), 9_000_000)}`);
-  await expect(page.getByText('One answer was wrong at 2 s').first()).toBeVisible();
   expect(failed).toEqual([]);
 });
 
