@@ -38,12 +38,13 @@ const REFERENCE = /^manual\/(commands|json)\.html$/;
  * These chunks belong to the other pages, the task and checker workers, and the sandbox.
  */
 const REST_CHUNKS = [
-  'inspect|my-work|editor|whiteboard|ladder|textbook',
+  // `(?![.])` leaves out the translations `textbook.*` and `tools.*`, which opening a link can load.
+  'inspect|my-work|editor|whiteboard|ladder|textbook(?![.])',
   // `course(?=[.])` matches only translation chunks such as `course.en`. It must not match the code
   // chunk `course`, which the playground needs in order to show real-world systems.
   'course(?=[.])|course-tasks|learn|lesson|figures|traffic-figures|practice|cap|databases|ask',
   'teach|homework|grading|workbook|make-slides|sections',
-  'tools|tool-tasks|layout|operate|plans|histories|judge|laboratory|experiments|challenges|protocols|code',
+  'tools(?![.])|tool-tasks|layout|operate|plans|histories|judge|laboratory|experiments|challenges|protocols|code',
   'check|tasks|prepare|sandbox|emscripten|ffi|module',
 ];
 /**
