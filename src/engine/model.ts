@@ -404,7 +404,7 @@ export interface HeldVersion {
   readonly merged?: readonly number[];
 }
 
-/** The client requests that a replica has not finished with, and the versions that it has at hand for them. */
+/** The client requests that a replica is still processing, and the versions that it holds for them. */
 export interface WorkInProgress {
   readonly requests: readonly OperationId[];
   readonly versions: readonly HeldVersion[];

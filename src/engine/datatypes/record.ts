@@ -290,7 +290,7 @@ export interface DataKind {
    * type's properties.
    */
   readonly mistakes?: Readonly<Record<string, Partial<DataKind>>>;
-  /** Returns the ids of the payments in the content, if the data type keeps a list of them. */
+  /** Returns the ids of the payments that a stored value lists, as a merging ledger does. */
   readonly paymentsIn?: (content: Content) => readonly OperationId[];
   /** Formats the content for display. If absent, the content is shown as an amount in rupees. */
   readonly show?: (content: Content) => DisplayValue;

@@ -65,7 +65,7 @@ export class StaleReadTracker {
     return staleness;
   }
 
-  /** Does the same as `answered` for a merging wallet, whose value lists the payments that it includes. */
+  /** Checks whether an answer from a merging ledger is stale, using the ledger's list of payments. */
   answeredByLedger(
     event: HistoryEvent,
     record: OperationRecord,

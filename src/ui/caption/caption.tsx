@@ -13,7 +13,7 @@ import { currentPlayground } from '../../app/state/destinations.ts';
 import { announcementProps } from '../kit/announced.ts';
 import { RESULT_FOCUS_TARGET_PROPS } from '../kit/focus.ts';
 
-// The glossary links' few rules are part of the first stylesheet, which saves a request.
+// Importing the glossary links' CSS here bundles it with the first stylesheet, and saves a request.
 import '../kit/terms.css';
 import './caption.css';
 

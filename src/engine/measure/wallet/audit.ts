@@ -98,7 +98,10 @@ export class WalletAudit {
     return this.excused.get(answer) === true;
   }
 
-  /** Returns true if the audit found the answer wrong, and not only because of erased payments. */
+  /**
+   * Returns true if the answer is a consistency anomaly. An answer that lacks only erased payments
+   * is wrong, but is not an anomaly.
+   */
   isAnomaly(answer: OperationId): boolean {
     const finding = this.findings.get(answer);
     return finding !== undefined && finding.kind !== 'missed-erased';

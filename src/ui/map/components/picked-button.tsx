@@ -13,7 +13,7 @@ export interface MapAction {
   readonly run: () => void;
   readonly secondaryActions?: readonly MapAction[];
   readonly menuLabel?: string;
-  /** Facts about the element, shown above the menu's buttons. */
+  /** The menu shows this above its buttons, to describe the selected part of the map. */
   readonly report?: ReactNode;
 }
 
