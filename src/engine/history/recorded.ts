@@ -103,17 +103,18 @@ export interface RecordedOperation {
   readonly end: number;
 }
 
+type OpenOperation = { -readonly [Field in keyof RecordedOperation]: RecordedOperation[Field] };
+
 /** Pairs invocations with completions. The events must be well-formed, which the file reader ensures. */
 export function recordedOperationsOf(events: readonly RecordedEvent[]): RecordedOperation[] {
   const operations: RecordedOperation[] = [];
-  const open = new Map<number | string, number>();
+  /** The open operation of each process. Entries are overwritten, since deleting them is slow. */
+  const open = new Map<number | string, OpenOperation | undefined>();
   events.forEach((event, position) => {
     const { process, type, f, key, value } = event;
     if (type === 'invoke') {
-      const index = operations.length;
-      open.set(process, index);
-      operations.push({
-        index,
+      const invoked: OpenOperation = {
+        index: operations.length,
         process,
         f,
         key,
@@ -122,14 +123,18 @@ export function recordedOperationsOf(events: readonly RecordedEvent[]): Recorded
         type: 'info',
         call: position,
         end: Infinity,
-      });
+      };
+      open.set(process, invoked);
+      operations.push(invoked);
       return;
     }
-    const index = open.get(process);
-    if (index === undefined) throw new Error(`event ${position} completes nothing`);
-    open.delete(process);
+    const operation = open.get(process);
+    if (!operation) throw new Error(`event ${position} completes nothing`);
+    open.set(process, undefined);
     if (type === 'info') return;
-    operations[index] = { ...operations[index]!, type, answered: value, end: position };
+    operation.type = type;
+    operation.answered = value;
+    operation.end = position;
   });
   return operations;
 }

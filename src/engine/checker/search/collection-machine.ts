@@ -65,16 +65,23 @@ export class CollectionMachine<State> implements SearchMachine {
     const known = this.transitions[state]!.get(action);
     if (known !== undefined) return known;
     const after = this.specification.apply(this.states[state]!, this.operations[action]!);
-    const text = JSON.stringify(after);
-    const nextState = after === undefined ? IMPOSSIBLE_STATE : this.stateIds.idOf(text);
-    if (nextState === this.states.length) {
+    let nextState = state;
+    if (after === undefined) nextState = IMPOSSIBLE_STATE;
+    else if (after !== this.states[state]) nextState = this.idOfState(after);
+    this.transitions[state]!.set(action, nextState);
+    return nextState;
+  }
+
+  private idOfState(state: State): number {
+    const text = JSON.stringify(state);
+    const id = this.stateIds.idOf(text);
+    if (id === this.states.length) {
       this.storedCharacters += text.length + STATE_OVERHEAD_CHARACTERS;
-      this.states.push(after!);
+      this.states.push(state);
       this.transitions.push(new Map());
       this.requiredValuesByState.push(new Map());
     }
-    this.transitions[state]!.set(action, nextState);
-    return nextState;
+    return id;
   }
 
   isReadOnly(action: number): boolean {

@@ -212,16 +212,15 @@ export function multiRegisterSpec(
   isNilSeen = false,
 ): SequentialSpec<Readonly<Record<string, string | null>>> {
   const steps = new Map(operations.map((operation) => [operation, stepsOf(operation, isNilSeen)]));
-  const name = ({ key, value }: Step): string => JSON.stringify([key, value]);
-  const returned = new Set(
-    [...steps.values()].flatMap((operationSteps) =>
-      operationSteps.filter(({ isReadStep }) => isReadStep).map(name),
-    ),
-  );
+  /** The values that reads of each key have returned. */
+  const returned = new Map<string, Set<string>>();
   const lastRead = new Map<string, number>();
   for (const [{ end }, operationSteps] of steps) {
-    for (const { isReadStep, key } of operationSteps)
-      if (isReadStep) lastRead.set(key, Math.max(end, readUntil(key)));
+    for (const { isReadStep, key, value } of operationSteps) {
+      if (!isReadStep) continue;
+      returned.set(key, (returned.get(key) ?? new Set<string>()).add(value));
+      lastRead.set(key, Math.max(end, readUntil(key)));
+    }
   }
   function readUntil(key: string): number {
     return lastRead.get(key) ?? -1;
@@ -232,18 +231,23 @@ export function multiRegisterSpec(
     initialState: {},
     isReadOnly: (operation) => steps.get(operation)!.every(({ isReadStep }) => isReadStep),
     apply(state, operation) {
-      const after = { ...state };
-      for (const step of steps.get(operation)!) {
-        const { isReadStep, key, value } = step;
-        if (!isReadStep) after[key] = returned.has(name(step)) ? value : null;
-        else if (valueIn(after, key) !== value) return undefined;
+      let after: Record<string, string | null> | undefined;
+      for (const { isReadStep, key, value } of steps.get(operation)!) {
+        if (isReadStep) {
+          if (valueIn(after ?? state, key) !== value) return undefined;
+        } else {
+          after ??= { ...state };
+          after[key] = returned.get(key)?.has(value) ? value : null;
+        }
       }
       // To keep the state small, drop the keys that are never read again. Skip this for a read-only
       // transaction, because the search assumes that a read-only operation leaves `state`
       // unchanged.
-      if (this.isReadOnly(operation)) return state;
-      const live = Object.entries(after).filter(([key]) => readUntil(key) > operation.call);
-      return sorted(Object.fromEntries(live));
+      if (!after) return state;
+      const live: typeof after = {};
+      for (const key of Object.keys(after).sort())
+        if (readUntil(key) > operation.call) live[key] = after[key] ?? null;
+      return live;
     },
     expiryIndex: (operation) =>
       Math.max(-1, ...steps.get(operation)!.map(({ key }) => readUntil(key))),
@@ -254,8 +258,12 @@ export function multiRegisterSpec(
         return isReadStep && !own.has(key) && valueIn(state, key) !== value;
       });
     },
-    writesValue: (operation, want) =>
-      steps.get(operation)!.some((step) => !step.isReadStep && name(step) === name(want as Step)),
+    writesValue(operation, want) {
+      const { key, value } = want as Step;
+      return steps
+        .get(operation)!
+        .some((step) => !step.isReadStep && step.key === key && step.value === value);
+    },
   };
 }
 

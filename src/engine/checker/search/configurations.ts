@@ -81,8 +81,9 @@ export class VisitedConfigurations {
     this.packedEntries[at] = this.buckets[bucket]!;
     this.packedEntries[at + 1] = hash;
     this.packedEntries[at + 2] = key.length;
-    this.packedEntries.set(key, at + HEADER_LENGTH);
-    this.packedEntries.set(usedPerGroup, at + HEADER_LENGTH + key.length);
+    let to = at + HEADER_LENGTH;
+    for (const part of key) this.packedEntries[to++] = part;
+    for (const used of usedPerGroup) this.packedEntries[to++] = used;
     this.buckets[bucket] = at;
     this.usedLength += size;
   }

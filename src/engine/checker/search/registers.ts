@@ -125,15 +125,17 @@ export class RegisterMachine implements SearchMachine {
 
   constructor({ initialValueId, claims }: RegisterHistory) {
     this.initialState = initialValueId;
-    const observed = new Set(
-      claims.flatMap(({ readValue, excludedValue }) => [readValue, excludedValue]),
-    );
+    const observed = new Set<number>();
+    for (const { readValue, excludedValue } of claims) observed.add(readValue).add(excludedValue);
+    // An access names at most two values, so this exceeds the range of `writtenValue`.
+    const valueRange = 2 * claims.length + 3;
     const numbers = new ValueInterner();
     this.tasks = claims.map(
       ({ readValue, excludedValue, writtenValue: value, invokeIndex, completeIndex }) => {
         const writtenValue =
           value === NO_VALUE_ID || observed.has(value) ? value : UNOBSERVED_VALUE;
-        const actionId = numbers.idOf(`${readValue} ${excludedValue} ${writtenValue}`);
+        // No access both reads and excludes a value, so the difference identifies both.
+        const actionId = numbers.idOf((readValue - excludedValue) * valueRange + writtenValue);
         if (actionId === this.actions.length) {
           this.actions.push({ readValue, excludedValue, writtenValue });
           this.preconditions.push([readValue === NO_VALUE_ID ? ~excludedValue : readValue]);

@@ -103,11 +103,14 @@ export class LinearizationSearch implements IncrementalSearch {
     );
     this.usedPerOptionalGroup = this.optionalGroups.map(() => 0);
     const size = 2 * this.requiredOperations.length + 1;
-    this.next = new Int32Array(size);
-    this.previous = new Int32Array(size);
-    this.taskAt = new Int32Array(size);
-    this.invokeEntryOf = new Int32Array(this.requiredOperations.length);
-    this.completeEntryOf = new Int32Array(this.requiredOperations.length);
+    // The tables share one buffer, because allocating five takes a large part of a short search.
+    const tables = new Int32Array(5 * size);
+    const table = (index: number) => tables.subarray(index * size, (index + 1) * size);
+    this.next = table(0);
+    this.previous = table(1);
+    this.taskAt = table(2);
+    this.invokeEntryOf = table(3);
+    this.completeEntryOf = table(4);
     this.link();
   }
 
