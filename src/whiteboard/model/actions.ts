@@ -16,7 +16,6 @@ import type { Simulation } from '../../engine/simulation/simulation.ts';
 import { LIMITS } from '../../engine/validation/limits.ts';
 import {
   deliveryBlocker,
-  deliverableFlights,
   findFlightBySelector,
   isReplyTo,
   selectorForWaitingFlight,
@@ -308,8 +307,9 @@ export function performStep(stage: BoardSimulation, action: BoardAction): BoardS
   const firstId = simulation.messages.sent;
   const at = beginStep(stage, action);
   if (at === null) return null;
-  const replies = deliverableFlights(simulation)
+  const replies = waitingFlights(simulation)
     .filter((sent) => delivered && sent.id >= firstId && isReplyTo(delivered, sent))
+    .filter((reply) => !deliveryBlocker(simulation, reply))
     .slice(0, MAX_REPLIES_PER_STEP);
   const holdsReply = replies.length > 0 && action.kind === 'deliver' && action.holdsReply === true;
   if (!holdsReply) for (const reply of replies) releaseReply(simulation, reply);

@@ -11,7 +11,7 @@ import type { SimulationOptions } from '../../engine/simulation/options.ts';
 import type { Simulation } from '../../engine/simulation/simulation.ts';
 import { performStep } from './actions.ts';
 import type { BoardAction, BoardStep, BoardSimulation } from './actions.ts';
-import { deliverableFlights, selectorForWaitingFlight, waitingFlights } from './messages.ts';
+import { deliveryBlocker, selectorForWaitingFlight, waitingFlights } from './messages.ts';
 import { STEP_MICROS, emptyBoardRun } from './scenario.ts';
 import { BOARD_LIMITS, completeSettings } from './settings.ts';
 import type { BoardSettings } from './settings.ts';
@@ -77,28 +77,50 @@ export const applyAction = (board: Board, action: BoardAction): BoardResult =>
   resultOf(board, withStep(board, action));
 
 /**
- * Repeatedly delivers the oldest deliverable message. Each delivery, together with its reply, is
- * one step. Stops when no message can be delivered, a limit is reached, or `isDone` returns true.
- * Messages whose id is below `firstId` keep waiting.
+ * Returns the action that delivers the oldest deliverable message whose id is at least `firstId`.
+ * Returns null if there is none, or if the limit on deliveries since `start` has been reached.
  */
-export function withDeliveries(
-  start: Board,
-  { isDone, firstId = 0 }: { isDone?: (board: Board) => boolean; firstId?: number } = {},
-): Board {
-  const releases = ({ run }: Board) => run.interventions.length - start.run.interventions.length;
+function nextDelivery(start: Board, simulation: Simulation, firstId = 0): BoardAction | null {
+  const releases = simulation.run.interventions.length - start.run.interventions.length;
+  if (releases >= BOARD_LIMITS.deliveries) return null;
+  const flights = waitingFlights(simulation);
+  const oldest = flights.find(
+    (flight) => flight.id >= firstId && !deliveryBlocker(simulation, flight),
+  );
+  if (!oldest) return null;
+  const message = selectorForWaitingFlight(simulation, flights, oldest);
+  return { kind: 'deliver', message, holdsReply: releases + 1 === BOARD_LIMITS.deliveries };
+}
+
+/**
+ * Repeatedly delivers the oldest deliverable message. Each delivery, together with its reply, is
+ * one step. Stops when no message can be delivered, or a limit is reached. Messages whose id is
+ * below `firstId` keep waiting.
+ */
+export function withDeliveries(start: Board, firstId = 0): Board {
   let board = start;
-  while (releases(board) < BOARD_LIMITS.deliveries) {
-    if (isDone?.(board)) break;
-    const { simulation } = board;
-    const oldest = deliverableFlights(simulation).find(({ id }) => id >= firstId);
-    if (!oldest) break;
-    const message = selectorForWaitingFlight(simulation, waitingFlights(simulation), oldest);
-    const holdsReply = releases(board) + 1 === BOARD_LIMITS.deliveries;
-    const next = withStep(board, { kind: 'deliver', message, holdsReply });
-    if (!next) break;
+  for (;;) {
+    const delivery = nextDelivery(start, board.simulation, firstId);
+    const next = delivery && withStep(board, delivery);
+    if (!next) return board;
     board = next;
   }
-  return board;
+}
+
+/**
+ * Makes the same deliveries as `withDeliveries`, but stops once every request has ended. It keeps no
+ * steps, so it clones the simulation only once.
+ */
+export function deliverUntilRequestsEnd(start: Board): Simulation {
+  const hasOpenRequest = ({ history }: Simulation) => history.some(({ outcome }) => !outcome);
+  if (!hasOpenRequest(start.simulation)) return start.simulation;
+  const { settings, steps } = start;
+  const simulation = start.simulation.clone();
+  for (let step = steps.length; step < BOARD_LIMITS.steps && hasOpenRequest(simulation); step++) {
+    const delivery = nextDelivery(start, simulation);
+    if (!delivery || !performStep({ settings, simulation }, delivery)) break;
+  }
+  return simulation;
 }
 
 export const deliverAll = (board: Board): BoardResult => resultOf(board, withDeliveries(board));

@@ -10,7 +10,7 @@ import type { MessageSelector } from '../../engine/scenario/types.ts';
 import { toMessageSelector } from '../../engine/simulation/message-name.ts';
 import { typeOfMessage } from '../../engine/simulation/message-type.ts';
 import type { Simulation } from '../../engine/simulation/simulation.ts';
-import { isBlocked } from './situation.ts';
+import { blockedPairs } from './situation.ts';
 
 /** The purpose of a message, in terms that are common to all protocols. */
 export type MessagePurpose = (typeof PURPOSES)[keyof typeof PURPOSES] | 'commit' | 'confirm-leader';
@@ -96,14 +96,18 @@ export const waitingFlights = (simulation: Simulation): readonly Flight[] =>
     .filter(({ status }) => status === 'waiting')
     .sort((a, b) => a.sentAt - b.sentAt || a.to - b.to);
 
-/** Returns what prevents a message's delivery: a cut, a crash, or null for nothing. */
+/**
+ * Returns what prevents a message's delivery: a cut, a crash, or null for nothing. Finding the
+ * `blocked` pairs reads the whole run, so pass them when asking about many messages.
+ */
 export function deliveryBlocker(
   simulation: Simulation,
   { route, from, to }: Flight,
+  blocked = blockedPairs(simulation),
 ): WaitingMessage['blockedBy'] {
   const { hosts } = simulation.scenario;
-  if (crossesCut(route, simulation.cuts) || isBlocked(simulation, hosts[from]!.id, hosts[to]!.id))
-    return 'cut';
+  const isBlocked = blocked.some(([a, b]) => a === hosts[from]!.id && b === hosts[to]!.id);
+  if (isBlocked || crossesCut(route, simulation.cuts)) return 'cut';
   return simulation.replicas[to]!.up ? null : 'crash';
 }
 
@@ -208,6 +212,7 @@ function valuesIn({ version, versions = [], proposal }: Payload): WaitingMessage
 export function waitingMessages(simulation: Simulation): readonly WaitingMessage[] {
   const { hosts } = simulation.scenario;
   const flights = waitingFlights(simulation);
+  const blocked = blockedPairs(simulation);
   return flights.map((flight) => {
     const served = simulation.operation(flight.serves);
     const purpose = purposeOf(flight, served?.op);
@@ -224,7 +229,7 @@ export function waitingMessages(simulation: Simulation): readonly WaitingMessage
       values: valuesIn(flight.payload as Payload),
       isLate:
         Boolean(served?.outcome) && flight.carries.length === 0 && isQuestion.includes(purpose),
-      blockedBy: deliveryBlocker(simulation, flight),
+      blockedBy: deliveryBlocker(simulation, flight, blocked),
     };
   });
 }

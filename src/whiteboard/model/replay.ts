@@ -136,7 +136,7 @@ export function appendFromOtherMode(start: Board, actions: readonly BoardAction[
         from = withStep(board, { kind: 'give-up', client }) ?? board;
     }
     const next = withStep(from, adapted);
-    if (next) board = withDeliveries(next, { firstId });
+    if (next) board = withDeliveries(next, firstId);
     else skipped++;
     if (!next && hasReachedStepLimit(from)) overflow++;
   }

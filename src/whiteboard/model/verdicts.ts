@@ -15,7 +15,7 @@ import { formsMajority } from '../../engine/measure/voters.ts';
 import type { Operation, OperationId, Outcome, OutcomeReason } from '../../engine/model.ts';
 import { ProtocolError } from '../../engine/protocol/custom/problem.ts';
 import type { Simulation } from '../../engine/simulation/simulation.ts';
-import { withDeliveries } from './board.ts';
+import { deliverUntilRequestsEnd } from './board.ts';
 import type { Board } from './board.ts';
 import { meetsGoal, missingWrites } from './goals.ts';
 import { BOARD_SERVICE_ID } from './scenario.ts';
@@ -135,8 +135,7 @@ const isAnswered = ({ outcome }: OperationRecord): boolean =>
  */
 function afterDeliveries(board: Board): Simulation {
   try {
-    const isDone = ({ simulation }: Board) => simulation.history.every(({ outcome }) => outcome);
-    return withDeliveries(board, { isDone }).simulation;
+    return deliverUntilRequestsEnd(board);
   } catch (error) {
     if (error instanceof ProtocolError) return board.simulation;
     throw error;

@@ -30,6 +30,7 @@ import { tidyLabels, writesReservedByLabels } from './labels.ts';
 import { withReleasedMemory } from './released-memory.ts';
 import { boardLanes } from './settings.ts';
 import { replayActions } from './replay.ts';
+import { waitingMessages } from './messages.ts';
 import { availableBoardActions } from './offers.ts';
 import { raftServers } from './raft/logs.ts';
 import { boardOutcome, boardVerdicts } from './verdicts.ts';
@@ -291,7 +292,7 @@ function lastMessageOf({ steps, before }: Board): WaitingMessage | null {
   const action = steps.at(-1)?.action;
   if (!before || !action || !('message' in action)) return null;
   return (
-    availableBoardActions(before).messages.find(({ name }) =>
+    waitingMessages(before.simulation).find(({ name }) =>
       isEqualIgnoringKeyOrder(name, action.message),
     ) ?? null
   );
