@@ -80,7 +80,8 @@ function BoardMenu() {
   const { board, view, text, isCompact } = useBoard();
   const shell = useShell();
   const { bar } = useMessages();
-  const { holdsReplies, hidesResults } = useBoardState((state) => state);
+  const holdsReplies = useBoardState((state) => state.holdsReplies);
+  const hidesResults = useBoardState((state) => state.hidesResults);
   const isPresenting = useScreen((state) => state.isPresenterView);
   const isEmbedded = useApp((state) => state.embedded);
   const present = findFeatureService('enterPresenterView');

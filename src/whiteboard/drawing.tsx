@@ -1,5 +1,5 @@
 /** The whiteboard's space-time diagram, with the controls that are overlaid on it. */
-import { useMemo, useRef } from 'react';
+import { memo, useMemo, useRef } from 'react';
 import type { CSSProperties } from 'react';
 import { useMeasured, widthAndFontSize } from '../ui/kit/use-measured.ts';
 import { SpaceTimeDiagram } from '../ui/pictures/diagram/diagram.tsx';
@@ -23,7 +23,8 @@ import { ChoiceTargetButtons } from './targets.tsx';
 const maxFontRem = (arrows: number): number =>
   Math.min(1.375, Math.max(0.875, 1.7 - 0.025 * arrows));
 
-function Overlay({
+/** The controls are memoized, because pointing at a message renders the diagram again. */
+const Overlay = memo(function Overlay({
   layout,
   emsPerRem,
 }: {
@@ -49,7 +50,7 @@ function Overlay({
       )}
     </>
   );
-}
+});
 
 const laneControl: DiagramProps['laneControl'] = (lane, name) => (
   <LaneMenu lane={lane}>{name}</LaneMenu>

@@ -278,7 +278,7 @@ export function ValueEditors({ layout }: { readonly layout: DiagramLayout }) {
     if (!value || !NON_MONEY_BOARD_KEYS.includes(value.key)) return null;
     const { lane, at, start, length, breadth } = label;
     const [width, height] = layout.direction === 'down' ? [breadth, length] : [length, breadth];
-    const centre = geometry.at([start + length / 2, layout.acrossOf(lane)]);
+    const centre = geometry.fixedAt([start + length / 2, layout.acrossOf(lane)]);
     const name = context.text.rename.edit({
       value: assignmentText(context, value.key, value.data),
     });

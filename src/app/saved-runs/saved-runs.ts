@@ -101,7 +101,8 @@ class SavedRuns {
     if (!ports.embedded) this.reportDamagedItems();
     work.status.setState({ ownRunText: this.lastOwn?.text });
     this.offerEarlier();
-    work.status.subscribe(() => store.getState().page && this.offerEarlier());
+    // A page can add or delete saved runs. Reading them all is slow, so wait until the page closes.
+    store.subscribe(({ page }, before) => before.page && !page && this.offerEarlier());
   }
 
   /**

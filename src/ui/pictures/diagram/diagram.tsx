@@ -3,7 +3,7 @@
  * lane (its timeline), and messages are arrows between the lanes. The component fills its parent:
  * it measures the available box, lets `fit.ts` choose a layout, and draws each run with `DiagramPlot`.
  */
-import { useDeferredValue, useMemo, useRef } from 'react';
+import { memo, useDeferredValue, useMemo, useRef } from 'react';
 import type { CSSProperties, KeyboardEvent, ReactNode } from 'react';
 import type { Diagram, DiagramLane } from '../../../engine/internal.ts';
 import { shortPlaceName } from '../../text/names.ts';
@@ -58,7 +58,7 @@ const DEFAULT_BOX = { width: 700, height: 480 };
 const boxOf = ({ offsetWidth: width, offsetHeight: height }: HTMLElement) =>
   width > 0 && height > 0 ? { width, height } : null;
 
-export function LaneNames(props: {
+export const LaneNames = memo(function LaneNames(props: {
   readonly context: DiagramLabelContext;
   readonly diagram: Diagram;
   /** True if there is room to show the replica's role on a second line. */
@@ -94,7 +94,7 @@ export function LaneNames(props: {
       })}
     </div>
   );
-}
+});
 
 /** Renders the diagram as a list of sentences for screen readers. */
 export function DiagramSentenceList({
@@ -255,7 +255,7 @@ export function SpaceTimeDiagram(props: DiagramProps) {
       hasHeadings,
     ],
   );
-  const cullToViewport = useAutoScrollingDiagram(area, box, grows ? fit : null);
+  const layouts = useAutoScrollingDiagram(area, box, grows ? fit : null) ?? fit.layouts;
   const selectNextPart = (event: KeyboardEvent): void => {
     const by = STEPS[event.key];
     if (!by || !onSelect || event.target !== event.currentTarget) return;
@@ -284,7 +284,7 @@ export function SpaceTimeDiagram(props: DiagramProps) {
               {...props}
               run={run}
               fit={fit}
-              layout={cullToViewport(fit.layouts[at]!)}
+              layout={layouts[at]!}
               hasHeading={hasHeadings}
             />
           ))}

@@ -43,7 +43,8 @@ const percent = (share: number): string => `${(100 * share).toFixed(2)}%`;
  * Returns the plot's size, and functions that convert layout points (along the time axis, across
  * the lanes) into SVG coordinates and CSS positions.
  */
-export function plotGeometry({ direction, length, pitch }: DiagramLayout, { lanes }: Diagram) {
+export function plotGeometry(layout: DiagramLayout, { lanes }: Diagram) {
+  const { direction, length, pitch } = layout;
   const xy = ([along, across]: DiagramPoint): DiagramPoint =>
     direction === 'down' ? [across, along] : [along, across];
   const [width, height] = xy([length, pitch * lanes.length]);
@@ -56,9 +57,12 @@ export function plotGeometry({ direction, length, pitch }: DiagramLayout, { lane
       const [x, y] = xy(point);
       return { left: percent(x / width), top: percent(y / height) };
     },
-    atEm: (point: DiagramPoint): CSSProperties => {
+    /** Like `at`, but the result does not change when a plot with a fixed step grows. */
+    fixedAt: (point: DiagramPoint): CSSProperties => {
       const [x, y] = xy(point);
-      return { left: `${x.toFixed(2)}em`, top: `${y.toFixed(2)}em` };
+      return layout.fixedStep === undefined
+        ? { left: percent(x / width), top: percent(y / height) }
+        : { left: `${x.toFixed(2)}em`, top: `${y.toFixed(2)}em` };
     },
   };
 }
@@ -232,7 +236,6 @@ function Requests(props: Props & { readonly geometry: Geometry }) {
 function Labels({ diagram, layout, geometry }: Props & { readonly geometry: Geometry }) {
   const { direction, acrossOf } = layout;
   const anchorOf = (time: number): number => (time === diagram.from ? 0 : layout.positionOf(time));
-  const placeLabel = layout.fixedStep === undefined ? geometry.at : geometry.atEm;
   return layout.labels.map(({ lane, start, length, wrapsAt, chips, of, at }) => (
     <span
       key={`${lane} ${of} ${at}`}
@@ -241,7 +244,7 @@ function Labels({ diagram, layout, geometry }: Props & { readonly geometry: Geom
       style={{
         // Place the label's anchor (its time), and offset the label from that anchor in em.
         // The label then stays next to its time when the plot is scaled.
-        ...placeLabel([anchorOf(at), acrossOf(lane)]),
+        ...geometry.fixedAt([anchorOf(at), acrossOf(lane)]),
         [direction === 'down' ? 'marginTop' : 'marginLeft']:
           `${(start + length / 2 - anchorOf(at)).toFixed(2)}em`,
         ...(wrapsAt !== null && { maxWidth: `${wrapsAt}em` }),
@@ -298,7 +301,7 @@ export function DiagramPlot(props: Props) {
           <Arrow key={placed.message.id} {...props} placed={placed} geometry={geometry} />
         ))}
       </svg>
-      <div aria-hidden="true">
+      <div className="diagram-labels" aria-hidden="true">
         <Labels {...props} geometry={geometry} />
         {layout.messages.map(
           ({ message: { id }, start, end }) =>

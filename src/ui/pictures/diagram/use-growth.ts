@@ -2,7 +2,7 @@
  * Supports a space-time diagram that is extended step by step. It keeps the diagram scrolled to its
  * end, and skips drawing the parts that are far outside the viewport.
  */
-import { useLayoutEffect, useState } from 'react';
+import { useLayoutEffect, useMemo, useState } from 'react';
 import type { RefObject } from 'react';
 import type { DiagramFit } from './fit.ts';
 import type { DiagramLayout } from './layout.ts';
@@ -15,15 +15,15 @@ import type { Size } from './measure.ts';
 const MARGIN = 0.75;
 
 /**
- * Scrolls the first child of `area` to its end whenever `fit` changes. Returns a function that
- * filters a layout, dropping the labels and messages that are far outside the viewport. If `fit` is
- * null, the hook does nothing.
+ * Scrolls the first child of `area` to its end whenever `fit` changes. Returns the layouts of
+ * `fit`, without the labels and messages that are far outside the viewport. If `fit` is null, the
+ * hook does nothing and returns undefined.
  */
 export function useAutoScrollingDiagram(
   area: RefObject<HTMLElement | null>,
   box: Size,
   fit: DiagramFit | null,
-) {
+): readonly DiagramLayout[] | undefined {
   const [boxesBack, setBoxesBack] = useState(0);
   const isDown = fit?.layouts[0]?.direction === 'down';
   const boxLength = isDown ? box.height : box.width;
@@ -39,17 +39,20 @@ export function useAutoScrollingDiagram(
     scroller.addEventListener('scroll', follow);
     return () => scroller.removeEventListener('scroll', follow);
   }, [area, fit, isDown, boxLength]);
-  return (layout: DiagramLayout): DiagramLayout => {
-    if (!fit) return layout;
-    const at = (boxes: number): number => layout.length - (boxes * boxLength) / fit.fontSizePx;
-    const from = at(boxesBack + 1 + MARGIN);
-    const to = at(boxesBack - 1 - MARGIN);
-    const isFar = (start: number, end: number): boolean => end <= from || to <= start;
-    return {
-      ...layout,
-      isFar,
-      labels: layout.labels.filter(({ start, length }) => !isFar(start, start + length)),
-      messages: layout.messages.filter(({ start, end }) => !isFar(start[0], end[0])),
-    };
-  };
+  return useMemo(
+    () =>
+      fit?.layouts.map((layout) => {
+        const at = (boxes: number): number => layout.length - (boxes * boxLength) / fit.fontSizePx;
+        const from = at(boxesBack + 1 + MARGIN);
+        const to = at(boxesBack - 1 - MARGIN);
+        const isFar = (start: number, end: number): boolean => end <= from || to <= start;
+        return {
+          ...layout,
+          isFar,
+          labels: layout.labels.filter(({ start, length }) => !isFar(start, start + length)),
+          messages: layout.messages.filter(({ start, end }) => !isFar(start[0], end[0])),
+        };
+      }),
+    [fit, boxesBack, boxLength],
+  );
 }
