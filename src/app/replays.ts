@@ -147,12 +147,12 @@ export class ReplayController implements RunReplacer {
     rewind = true,
   ): void {
     const { store, session } = this.app;
-    const { reducedMotion, scenario, summary } = this.state;
+    const { notice, reducedMotion, scenario, summary } = this.state;
     // With background traffic, skip the rewind animation: the charts already show the effect of the change.
     const hasTraffic = scenario.clients.some(({ workload }) => workload);
     const rewindMs = reducedMotion || hasTraffic || !rewind ? 0 : REWIND_ANIMATION_MS;
     const { playhead, playedUntil } = this.version();
-    store.setState({ notice: null });
+    if (notice) store.setState({ notice: null });
     this.replaceRun(kind, next, playhead, { rewindMs, playedUntil });
     // Update the mode toggle immediately, without waiting for the worker.
     if (mode && session.outgoingRun)

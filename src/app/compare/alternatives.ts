@@ -1,13 +1,9 @@
-import {
-  SWITCHABLE_MODES,
-  isSameExceptInterventions,
-  resolveScenario,
-} from '../../engine/internal.ts';
+import { SWITCHABLE_MODES, isSameExceptInterventions } from '../../engine/internal.ts';
 import type { Mode, Run, Scenario } from '../../engine/internal.ts';
 import { displayedDataOf, withFocus } from '../run/focus.ts';
 import type { DisplayedData } from '../run/focus.ts';
 import { withoutModeSwitches } from '../run/main-service.ts';
-import { switchRunMode } from '../run/tuning.ts';
+import { resolveRecentScenario, switchRunMode } from '../run/tuning.ts';
 import type { RunWithSavedSettings } from '../state/state.ts';
 
 /** The current run, converted to another consistency mode. */
@@ -34,7 +30,7 @@ const CHAIN_MODES: readonly Mode[] = ['cp', 'longest-chain'];
  * Returns the displayed service, or null if `run` is invalid or cannot be replayed in another mode.
  */
 function comparableServiceOf(run: Run, shown: AlternativesInput['focus']): DisplayedData | null {
-  const resolved = resolveScenario(run);
+  const resolved = resolveRecentScenario(run);
   if (!resolved.ok) return null;
   const focus = displayedDataOf(withFocus(resolved.value, shown));
   // If the scenario's timeline switches the service's mode or transfers its Raft leadership, the

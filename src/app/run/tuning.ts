@@ -4,7 +4,7 @@
  * Tunable mode's quorum options are stored in the run's settings, so that share links include them.
  * In other modes, the options are remembered in `savedTunableSettings` but not applied.
  */
-import { resolveScenario } from '../../engine/internal.ts';
+import { isSameRun, resolveScenario } from '../../engine/internal.ts';
 import type { Mode, Parsed, Run, Scenario } from '../../engine/internal.ts';
 import { enabledBugs } from './fault-status.ts';
 import { withFocus } from './focus.ts';
@@ -109,8 +109,22 @@ export function bugChangeBetween(before: Run, after: Run): 'mistake' | 'putRight
   return now.length === 0 ? 'putRight' : 'mistake';
 }
 
-/** Caches the resolved scenario, because `switchRunMode` is often called on the same run once for each mode. */
-let last: { readonly before: Run; readonly resolved: Parsed<Scenario> } | null = null;
+/** The cache holds the run on screen in each of its three modes, and one more. */
+const MAX_RECENT = 4;
+
+let recent: readonly { readonly run: Run; readonly resolved: Parsed<Scenario> }[] = [];
+
+/**
+ * Resolves a run's scenario, or reuses the result for an equal run. A change of mode needs the run
+ * in every mode before the toggle can be painted, and resolving each takes milliseconds.
+ */
+export function resolveRecentScenario(run: Run): Parsed<Scenario> {
+  const known = recent.find((entry) => isSameRun(entry.run, run));
+  if (known) return known.resolved;
+  const resolved = resolveScenario(run);
+  if (resolved.ok) recent = [...recent, { run, resolved }].slice(-MAX_RECENT);
+  return resolved;
+}
 
 /**
  * Returns the run switched to `mode`. On leaving Tunable mode, moves the user's quorum settings to `savedTunableSettings`, so that
@@ -123,8 +137,7 @@ export function switchRunMode(
   shown?: Scenario['shown'],
 ): RunWithSavedSettings {
   const run = withoutModeSwitches(before);
-  if (last?.before !== before) last = { before, resolved: resolveScenario(run) };
-  const { resolved } = last;
+  const resolved = resolveRecentScenario(run);
   if (!resolved.ok) return { run: { ...run, mode }, savedTunableSettings };
   const { id, settings } = mainServiceOf(withFocus(resolved.value, shown));
   const { modeSettings, rest } = split(run.settings, id);

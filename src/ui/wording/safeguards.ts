@@ -22,6 +22,8 @@ export function safeguardsSwitchedOff(
   mode = currentMode(state),
 ): SafeguardId[] {
   const { run, scenario } = state;
+  // Selectors call this with every update, and most runs change no service's settings.
+  if (!run.settings.some(({ path }) => path.startsWith('services.'))) return [];
   const isSet = ({ path }: { path: string }) =>
     run.settings.some((setting) => setting.path === path);
   return safeguardsOf(scenario, { service: mainServiceOf(scenario).id, mode })

@@ -202,19 +202,30 @@ function comparedRunName(shell: Naming, run: ChoiceState, all: readonly ChoiceSt
   };
 }
 
+/** Returns the parts of a run's state that the run's name depends on. */
+const nameDependencies = (state: ChoiceState) => [state.run, state.scenario, currentMode(state)];
+
+/** The headline and every receipt need these names with each update of a run, so they are memoized. */
+const uniqueRunNames = memoizedSelector(
+  ({ shell, runs }: { readonly shell: Naming; readonly runs: readonly ChoiceState[] }) => [
+    shell.words,
+    shell.system,
+    ...runs.flatMap(nameDependencies),
+  ],
+  ({ shell, runs }) => {
+    const names = runs.map((run) => comparedRunName(shell, run, runs).name);
+    return names.map((name, index) =>
+      names.indexOf(name) === names.lastIndexOf(name) ? name : `${name}\u00a0#${index + 1}`,
+    );
+  },
+);
+
 /**
  * Returns the display names of the compared runs. Runs that would share a name get their position
  * appended.
  */
-export function comparedRunNames(shell: Naming, systems: readonly ChoiceState[]): string[] {
-  const names = systems.map((system) => comparedRunName(shell, system, systems).name);
-  return names.map((name, index) =>
-    names.indexOf(name) === names.lastIndexOf(name) ? name : `${name}\u00a0#${index + 1}`,
-  );
-}
-
-/** Returns the parts of a run's state that the run's name depends on. */
-const nameDependencies = (state: ChoiceState) => [state.run, state.scenario, currentMode(state)];
+export const comparedRunNames = (shell: Naming, runs: readonly ChoiceState[]): readonly string[] =>
+  uniqueRunNames({ shell, runs });
 
 /**
  * Returns a name for this run that screen readers can announce. The name is unique among the
