@@ -56,6 +56,14 @@ test('no two folders define the same CSS class', () => {
   expect([...folders].filter(([, { size }]) => size > 1)).toEqual([]);
 });
 
+// Chromium restyles the subjects of all such rules below any element that one of them tests, after
+// almost every change inside that element. If that element is the root, the whole page pays.
+test('no :has() on the root selects other elements', () => {
+  const pattern = /(html|:root|#root)\S*:has\(([^()]|\([^()]*\))*\)+\s+[^\s{]/;
+  const sheets = sources.filter((file) => file.endsWith('.css'));
+  expect(sheets.filter((file) => pattern.test(readFileSync(file, 'utf8'))).map(named)).toEqual([]);
+});
+
 // A change of such an attribute, on any element, restyles whatever any `:has()` rule selects.
 test('no :has() names an attribute that changes with every update of a run', () => {
   const pattern = /:has\([^{]*\[(value|d|style|title|aria-label|aria-value\w+|data-time)[\]=^$*~]/;

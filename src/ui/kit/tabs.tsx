@@ -43,6 +43,7 @@ export function Tabs(props: {
           ref={index === selectedIndex ? selectedTab : null}
           type="button"
           role="tab"
+          className="tab-button"
           aria-selected={index === selectedIndex}
           aria-controls={props.panelId}
           tabIndex={index === selectedIndex ? 0 : -1}

@@ -72,7 +72,7 @@ function Chart({ labels: { text, words, custom }, snapshot }: Props) {
             data-late={at - from > 0.6 * span || undefined}
             style={{ left: cssPercent(at - from, span) }}
           >
-            <small>
+            <small className="load-event-name">
               {kind === 'policy' && `${placeName(words, adaptedIn!)}: `}
               {custom(kind) ?? text.load.events[kind]}{' '}
             </small>
