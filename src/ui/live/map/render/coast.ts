@@ -6,13 +6,15 @@ import type { Point, Rect } from '../../../kit/drawing/geometry.ts';
 export const smoothRing = (ring: readonly Point[], rounds: number): Point[] => {
   let points = [...ring];
   for (let round = 0; round < rounds; round += 1) {
-    points = points.flatMap((p, i) => {
-      const next = points[(i + 1) % points.length] ?? p;
-      return [
+    const smoother: Point[] = [];
+    for (const [i, p] of points.entries()) {
+      const next = points[(i + 1) % points.length]!;
+      smoother.push(
         { x: p.x * 0.75 + next.x * 0.25, y: p.y * 0.75 + next.y * 0.25 },
         { x: p.x * 0.25 + next.x * 0.75, y: p.y * 0.25 + next.y * 0.75 },
-      ];
-    });
+      );
+    }
+    points = smoother;
   }
   return points;
 };
@@ -25,16 +27,21 @@ export const toClockwise = (ring: readonly Point[]): Point[] =>
   doubledSignedArea(ring) >= 0 ? [...ring] : [...ring].reverse();
 
 /** Clips a ring to one half-plane (Sutherland-Hodgman). `side` is positive for points inside. */
-const clipBy = (ring: readonly Point[], side: (p: Point) => number): Point[] =>
-  ring.flatMap((p, i) => {
-    const before = ring[(i + ring.length - 1) % ring.length] ?? p;
+const clipBy = (ring: readonly Point[], side: (p: Point) => number): Point[] => {
+  const clipped: Point[] = [];
+  let before = ring.at(-1)!;
+  for (const p of ring) {
     const here = side(p);
     const there = side(before);
-    const result = here >= 0 ? [p] : [];
-    if (here >= 0 === there >= 0) return result;
-    const t = there / (there - here);
-    return [{ x: before.x + (p.x - before.x) * t, y: before.y + (p.y - before.y) * t }, ...result];
-  });
+    if (here >= 0 !== there >= 0) {
+      const t = there / (there - here);
+      clipped.push({ x: before.x + (p.x - before.x) * t, y: before.y + (p.y - before.y) * t });
+    }
+    if (here >= 0) clipped.push(p);
+    before = p;
+  }
+  return clipped;
+};
 
 export const clipRing = (ring: readonly Point[], to: Rect): Point[] => {
   const sides: ((p: Point) => number)[] = [
