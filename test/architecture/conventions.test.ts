@@ -64,6 +64,13 @@ test('no :has() on the root selects other elements', () => {
   expect(sheets.filter((file) => pattern.test(readFileSync(file, 'utf8'))).map(named)).toEqual([]);
 });
 
+// With such a rule, Chromium restyles whole subtrees whenever any element gains or loses a child.
+test('no selector inside parentheses ends with any sibling', () => {
+  const sheets = sources.filter((file) => file.endsWith('.css'));
+  const pattern = /\((?!\+)[^()]*[+~] \*[,)]/;
+  expect(sheets.filter((file) => pattern.test(readFileSync(file, 'utf8'))).map(named)).toEqual([]);
+});
+
 // A change of such an attribute, on any element, restyles whatever any `:has()` rule selects.
 test('no :has() names an attribute that changes with every update of a run', () => {
   const pattern = /:has\([^{]*\[(value|d|style|title|aria-label|aria-value\w+|data-time)[\]=^$*~]/;
