@@ -4,12 +4,13 @@ import { shallow } from 'zustand/shallow';
 
 /**
  * Measures an element before the first paint and on resize. `measure` must keep its identity between renders. If it
- * returns null, the previous size is kept.
+ * returns null, the previous size is kept. `schedule` decides when a resize is measured, and must keep its identity too.
  */
 export function useMeasured<Size>(
   ref: RefObject<HTMLElement | null>,
   measure: (element: HTMLElement) => Size | null,
   initial: Size,
+  schedule?: (update: () => void) => void,
 ): Size {
   const [size, setSize] = useState(initial);
   useLayoutEffect(() => {
@@ -20,10 +21,10 @@ export function useMeasured<Size>(
       if (next) setSize((before) => (shallow(before, next) ? before : next));
     };
     update();
-    const observer = new ResizeObserver(update);
+    const observer = new ResizeObserver(schedule ? () => schedule(update) : update);
     observer.observe(element);
     return () => observer.disconnect();
-  }, [ref, measure]);
+  }, [ref, measure, schedule]);
   return size;
 }
 

@@ -1,4 +1,5 @@
 import type { RefObject } from 'react';
+import { flushSync } from 'react-dom';
 import type { ViewportSize } from '../render/layout.ts';
 import { useMeasured } from '../../../kit/use-measured.ts';
 
@@ -17,7 +18,13 @@ function measure(element: HTMLElement): ViewportSize | null {
   return width < 1 || height < 1 ? null : { width, height, fontScale: fontScaleOf(element) };
 }
 
+/**
+ * Laying out a map is slow, and compared maps are resized together. Each gets a task of its own,
+ * because React would otherwise render them all in one.
+ */
+const inOwnTask = (update: () => void): void => void setTimeout(() => flushSync(update));
+
 export const useViewportSize = (
   ref: RefObject<HTMLElement | null>,
   initial: ViewportSize,
-): ViewportSize => useMeasured(ref, measure, initial);
+): ViewportSize => useMeasured(ref, measure, initial, inOwnTask);
