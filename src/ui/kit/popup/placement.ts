@@ -11,6 +11,7 @@ import type { RefObject } from 'react';
 /**
  * What a popup is attached to: an element, or a rectangle in a drawing. If it is a rectangle, its
  * coordinates are relative to the popup's offset parent, and the popup is kept inside that parent.
+ * A popup with a fixed position measures from its parent element, and is kept inside the viewport.
  */
 export type PopupAnchor = RefObject<Element | null> | Rect;
 
@@ -72,12 +73,15 @@ const virtualElementIn = (parent: Element, { x, y, width, height }: Rect): Virtu
  * that stops the updates.
  */
 export function followAnchor(element: HTMLElement, anchor: PopupAnchor, options: PlacementOptions) {
-  const parent = element.offsetParent ?? document.body;
+  // A stylesheet may fix a popup only at some sizes, so its position is read on every update.
+  const isFixed = (): boolean => getComputedStyle(element).position === 'fixed';
+  const parent = (isFixed() ? element.parentElement : element.offsetParent) ?? document.body;
   const reference = 'current' in anchor ? anchor.current : virtualElementIn(parent, anchor);
   if (!reference) return undefined;
-  const config = floatingUiConfigOf(options, 'current' in anchor ? undefined : parent);
-  const strategy = getComputedStyle(element).position === 'fixed' ? 'fixed' : 'absolute';
   const place = async (): Promise<void> => {
+    const strategy = isFixed() ? 'fixed' : 'absolute';
+    const boundary = strategy === 'fixed' || 'current' in anchor ? undefined : parent;
+    const config = floatingUiConfigOf(options, boundary);
     const { x, y } = await computePosition(reference, element, { ...config, strategy });
     Object.assign(element.style, { left: `${x}px`, top: `${y}px` });
   };
