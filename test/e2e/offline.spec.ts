@@ -111,7 +111,7 @@ test('with the data saver on, the opening, both maps, all modes and run links wo
   const failed = watchFailures(page);
   await page.goto('about:blank');
   await page.goto(`${site.url}#${fragmentOf(runOf('ap'), 9_000_000)}`);
-  await expect(page.getByText('One answer was wrong at 2 s').first()).toBeVisible();
+  await expect(page.getByText('The last wrong answer was at 2 s').first()).toBeVisible();
   await page.goto('about:blank');
   // With nothing stored, the opening plays.
   await page.addInitScript(() => location.host && localStorage.clear());

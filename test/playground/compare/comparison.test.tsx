@@ -147,7 +147,7 @@ test('a partition or payment that the user triggers applies to all compared runs
   for (const n of [1, 3])
     expect(row(n, 'availability')).toHaveTextContent('A working replica last failed at');
   for (const n of [1, 3]) expect(row(n, 'consistency')).toHaveTextContent('Linearizable');
-  expect(row(2, 'consistency')).toHaveTextContent('One answer was wrong at 5 s');
+  expect(row(2, 'consistency')).toHaveTextContent('The last wrong answer was at 5 s');
   system(2).getByText(/lost$/, { selector: 'output' });
   click(/^See why/, row(2, 'consistency'));
   expect(ui.harness.app.comparedApps()[0]!.store.getState().panel).toBe('why');

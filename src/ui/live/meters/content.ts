@@ -229,14 +229,15 @@ function consistencyNotes(run: MeteredRun, verdicts: Verdicts, isScripted: boole
 function consistencyVerdict({ text, metrics }: MeteredRun, { consistency }: Verdicts): GradedText {
   const { right, wrong } = metrics.snapshot.counts;
   if (right + wrong === 0 && consistency.grade === 'good') return { ...consistency, grade: 'none' };
-  const { wrongAnswers } = metrics.snapshot.past;
+  const { wrongAnswers, lostWrites } = metrics.snapshot.past;
   if (wrong > 0)
     return consistency.grade === 'good' ? { ...consistency, grade: 'none' } : consistency;
   const isWholeRun = metrics.live.now.window?.kind !== 'named';
   if (consistency.grade !== 'bad' || !wrongAnswers || !isWholeRun) return consistency;
   const { oneStale, oneWrong, lastWrong } = text.consistency;
   const ofOne = wrongAnswers.areAllStale ? oneStale : oneWrong;
-  const sentence = wrongAnswers.count === 1 ? ofOne : lastWrong;
+  // The time line also counts the confirmation of a lost write as a wrong answer.
+  const sentence = wrongAnswers.count === 1 && lostWrites === 0 ? ofOne : lastWrong;
   return { grade: 'partial', text: sentence({ time: formatWholeSeconds(wrongAnswers.latestAt) }) };
 }
 
