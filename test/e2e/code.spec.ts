@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { en as homework } from '../../src/course/homework/text/en.ts';
 import { withProtocol } from '../../src/engine/internal.ts';
 import { CHALLENGES } from '../../src/tools/model.ts';
 import { commandJson } from '../cli/command.ts';
@@ -99,7 +100,10 @@ test('code that fails only the search shows its failing step, and can be handed 
   const link = await page.getByRole('textbox', { name: /^Link/ }).inputValue();
 
   await gradeList(page, '?code=survive-a-crash', `Meera\t${link}`);
-  await expect(page.getByRole('row', { name: 'Meera' })).toContainText('Passed every run', SEARCH);
+  await expect(page.getByRole('row', { name: 'Meera' })).toContainText(
+    homework.verdicts.undecided + homework.reasons.failsFullTest,
+    SEARCH,
+  );
 });
 
 test('grading can be stopped, and continues from the grades that it has @prove', async ({

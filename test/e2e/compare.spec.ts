@@ -116,7 +116,7 @@ test('in the side-by-side view, a partition and a payment apply to all compared 
   await expect(system(page, 2, 2).getByText(words.outcome.paid)).toBeVisible();
   // The payment may fail or stay pending; it just must not be acknowledged.
   const refused = new RegExp(`${words.outcome.failed}|${words.phone.receipt.noAnswer}`);
-  await expect(system(page, 1, 2).getByText(refused)).toBeVisible();
+  await expect(system(page, 1, 2).getByRole('status').getByText(refused)).toBeVisible();
   await pay(visit, 'ravi', 300).click();
   await expect(system(page, 1, 2).getByText(words.outcome.paid)).toBeVisible();
   await page.keyboard.press('0');
@@ -126,8 +126,9 @@ test('in the side-by-side view, a partition and a payment apply to all compared 
     const ap = system(page, 2, 2);
     await expect(ap.getByRole('figure')).toContainText('Asha pays ₹100: confirmed, then lost');
     await expect(ap.getByText('Paid ₹100, lost')).toBeVisible();
-    await expect(row(ap, 'consistency')).toContainText(words.outcomes.verdict.notLinearizable);
-    await expect(row(cp, 'availability')).toContainText(/Not available/);
+    // Nobody has asked since the repair, so both failures are told as past.
+    await expect(row(ap, 'consistency')).toContainText(/The last wrong answer was at \d+\ss/);
+    await expect(row(cp, 'availability')).toContainText(/A working replica last failed at \d+\ss/);
     await expect(row(cp, 'consistency')).toContainText(words.outcomes.verdict.linearizable);
   };
   await expectFigures();

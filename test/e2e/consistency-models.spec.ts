@@ -1,5 +1,9 @@
 import type { Locator, Page } from '@playwright/test';
-import { CONSISTENCY_MODELS, createSimulation } from '../../src/engine/internal.ts';
+import {
+  CONSISTENCY_MODELS,
+  SESSION_GUARANTEES,
+  createSimulation,
+} from '../../src/engine/internal.ts';
 import type { ConsistencyModel, Run } from '../../src/engine/internal.ts';
 import { serializeHistories } from '../../src/formats/history/write.ts';
 import type { Language } from '../../src/ui/text/load.ts';
@@ -56,6 +60,12 @@ sized(PINNED_RUNS.slice(0, 1), PINNED_RUNS).forEach(({ what, run, broken }, at) 
   });
 });
 
+/** The page also tries every order of a short history's writes, which finds these further violations. */
+const FOUND_BY_EXACT_CHECK: Readonly<Record<string, readonly ConsistencyModel[]>> = {
+  'a client’s reads alternate between two writes': ['monotonic-reads'],
+  'a client reads a value that was never written': SESSION_GUARANTEES,
+};
+
 test('imported histories show their violated consistency models, each with a proof @prove', async ({
   page,
 }) => {
@@ -63,7 +73,8 @@ test('imported histories show their violated consistency models, each with a pro
   const panel = await openPage(page, 'histories');
   const histories = PINNED_HISTORIES.map(({ history }) => history);
   await check(panel, 'litmus.jsonl', serializeHistories(histories, 'jsonl'));
-  for (const { what, history, broken } of PINNED_HISTORIES) {
+  for (const { what, history, broken: foundByEngine } of PINNED_HISTORIES) {
+    const broken = [...foundByEngine, ...(FOUND_BY_EXACT_CHECK[what] ?? [])];
     await panel.getByRole('button', { name: new RegExp(`^${history.id}\\b`) }).click();
     await waitForVerdicts(panel);
     expect([what, await violatedModelsIn(panel)]).toEqual([what, ordered(broken)]);

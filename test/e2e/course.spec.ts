@@ -62,8 +62,9 @@ test('from the opening’s way into Learn, the main button leads through every i
   const visited = new Set<string | null>();
   await pressUntil(page, '[data-page=interview]', async () => {
     visited.add(await page.evaluate(() => localStorage.getItem('cap-local-course')));
-    const results =
-      '.stage:has(.story-question) :is(.system-mechanism, .strategy-table, .story-live, .map-cut)';
+    // A system asks before its demo starts. A lesson asks in the middle of its run, so it may show a cut.
+    const results = `.stage:has(.story-question) :is(.system-mechanism, .strategy-table, .story-live),
+      .stage:has(.story-question):not(:has(.lesson)) .map-cut`;
     await expect(page.locator(results).filter({ visible: true })).toHaveCount(0);
   });
   expect([...visited].filter(Boolean)).toEqual(COURSE_PATH.map(courseItemKey));
@@ -129,7 +130,9 @@ test('a system and a chapter’s questions keep their place, and lead on to the 
   await expect(page.locator('.site-header .destination-menu')).toContainText(/: Learn/);
   await expect(page).toHaveTitle(/· Learn ·/);
   await page.goBack();
-  await resume(page);
+  // A look at a later item does not skip the chapter's first lesson.
+  await expect(page.locator('.course-continue')).toContainText(learn.lessons.likes.title);
+  await page.getByRole('button', { name: monsoon['name'] }).tap();
   await pressUntil(page, '.story-result');
   await page.reload();
   await pressUntil(page, '.story-question');

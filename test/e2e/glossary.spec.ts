@@ -12,6 +12,7 @@ test('a glossary term opens its entry, from which an example run can be opened @
   await expect(page).toHaveURL(/\?glossary=quorum#1\./);
   await page.reload();
   const link = panel.getByRole('link', { name: 'partition', exact: true });
+  await expect(link).toHaveCSS('text-decoration-style', 'dotted');
   await link.focus();
   await expectAccessible(page);
 
@@ -27,9 +28,7 @@ test('a glossary term opens its entry, from which an example run can be opened @
   await entry.getByRole('button', { name: says.show }).click();
   await expect(page.getByText(says.entries.partition[2]!)).toBeVisible();
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  await expect(
-    page.getByRole('link', { name: /^(partition|replicas?|majority)$/i }).first(),
-  ).toHaveCSS('text-decoration-style', 'dotted');
+  await expect(page.locator('p.caption')).toContainText(/Network partition/);
   await page.goBack();
   await expect(panel).toBeVisible();
   await expect(page).toHaveURL(/\?glossary=quorum#/);

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { en as hands } from '../../src/ui/live/faults/text/en.ts';
-import { placeName, shortPlaceName } from '../../src/ui/text/names.ts';
+import { placeName } from '../../src/ui/text/names.ts';
 import { LANGUAGE_CHOICES } from '../../src/ui/text/load.ts';
 import { en as time } from '../../src/ui/live/time-line/axis/text/en.ts';
 import { lerpPoint } from '../../src/ui/kit/drawing/geometry.ts';
@@ -21,7 +21,7 @@ import { boxOf, sign } from './steps/elements.ts';
 import { sample } from '../tiers.ts';
 
 const words = CATALOGUES.en;
-const REFUSED = words.outcome.refusedBy({ place: shortPlaceName(words, 'nariman-point') });
+const REFUSED = words.outcome.refusedBy({ place: placeName(words, 'nariman-point') });
 const UNDONE = new RegExp(words.notices.undone({ actionName: '.*' }).split(':')[0]!);
 
 const DELHI = ['mumbai-delhi', 'delhi-bengaluru'];
@@ -253,33 +253,34 @@ test.describe('on a 360x640 touch screen', () => {
 
   // CI covers this in test/ui/kit/popup/placement.test.ts ("a popup stays within the viewport").
   // CI covers this in test/ui/shell/toast/position-toast.test.ts ("a toast covers text rather than a control").
-  test('the fault menu fits within the map, and a toast neither covers a control nor moves the map @prove', async ({
+  test('the fault menu fits on the screen, and a long toast takes its row from the map alone @prove', async ({
     page,
   }) => {
     const visit = await cutFree(page);
-    await test.step('the fault menu fits within the map, and Escape or a tap outside closes it', async () => {
+    await test.step('the fault menu fits on the screen, and Escape or a tap outside closes it', async () => {
       const menu = page.getByRole('group', {
         name: hands.menu({ targetName: placeName(words, 'worli') }),
       });
       await tap(page, 'worli');
       await expect(menu.getByRole('button', { name: hands.copy.crash })).toBeVisible();
       await expect(async () => {
-        const map = await boxOf(page.locator('.map-stage'));
-        const shown = await boxOf(menu);
-        expect(shown.top).toBeGreaterThanOrEqual(map.top);
-        expect(shown.bottom).toBeLessThanOrEqual(map.bottom);
+        await expect(menu).toBeInViewport({ ratio: 1 });
+        // The menu reaches past the map, and nothing there may lie over its buttons.
+        for (const item of await menu.getByRole('button').all()) await item.tap({ trial: true });
         expect(await menu.evaluate((all) => all.scrollHeight - all.clientHeight)).toBeLessThan(2);
       }).toPass();
       await page.keyboard.press('Escape');
       await expect(menu).toHaveCount(0);
       await tap(page, 'worli');
       await expect(menu).toBeVisible();
-      const { left, top } = await boxOf(on.caption({ page }));
+      const { left, top } = await boxOf(page.locator('.sum'));
       await page.touchscreen.tap(left + 20, top + 10);
       await expect(menu).toHaveCount(0);
     });
 
     const map = await boxOf(page.locator('.map-stage'));
+    const phones = await boxOf(page.locator('.phone-rows'));
+    const modes = await boxOf(page.locator('.mode-toggle'));
     await activate(visit, 'undo');
     const toast = page.locator('.toast').filter({ hasText: UNDONE });
     await expect(toast).toBeVisible();
@@ -293,11 +294,14 @@ test.describe('on a 360x640 touch screen', () => {
       );
     expect(boxes.length).toBeGreaterThan(10);
     expect(boxes.filter(({ box }) => box.bottom > top && box.top < bottom)).toEqual([]);
-    expect(await boxOf(page.locator('.map-stage'))).toEqual(map);
+    expect(await boxOf(page.locator('.map-stage'))).toEqual({ ...map, bottom: top });
+    expect(await boxOf(page.locator('.phone-rows'))).toEqual(phones);
+    expect(await boxOf(page.locator('.mode-toggle'))).toEqual(modes);
     await on.button(visit, words.buttons.dismiss).click();
     await expect(toast).toHaveCount(0);
+    expect(await boxOf(page.locator('.map-stage'))).toEqual(map);
     // Move the pointer away: hovering keeps a toast open.
-    await page.mouse.move(180, 300);
+    await page.mouse.move(0, 0);
     // The toast comes before the replay that undoes the cut.
     await expect(on.cable(visit, 'harbour', false)).toBeAttached();
     await on.cable(visit, 'airoli', false).press('Enter');
@@ -331,6 +335,7 @@ test('presenter view enlarges the text without causing overflow @prove', async (
   const side = page.locator('.side');
   const over = () => side.evaluate((all) => all.scrollHeight - all.clientHeight);
   expect(await over()).toBeLessThan(2);
+  await page.locator('.bar-menu > button').click();
   await on.button({ page }, words.bar.settings).click();
   const settings = on.panel({ page });
   const row = settings.locator('.panel-row').first();

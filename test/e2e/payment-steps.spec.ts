@@ -24,8 +24,9 @@ for (const [name, stops, result] of [
     expect(await axeViolations(page)).toEqual([]);
     await expect(on.button(visit, text.crashLeader)).toBeInViewport({ ratio: 1 });
     await on.button(visit, text.crashLeader).click();
-    await expect(on.caption(visit)).toContainText(result, { timeout: 60_000 });
+    await expect(on.panel(visit)).toContainText(result, { timeout: 60_000 });
 
+    await on.panel(visit).getByRole('button', { name: visit.words.buttons.close }).click();
     await activate(visit, 'pause');
     const { fragment, link } = await readShareLink(page);
     expect(link.run.interventions[1]!.meant).toMatchObject({ leaderOf: 'main', stop: {} });

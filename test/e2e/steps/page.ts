@@ -226,11 +226,13 @@ const withoutTraffic = ({ page }: On): Promise<void> =>
 export async function skip(on: Visit, options: { readonly traffic?: boolean } = {}): Promise<void> {
   if (options.traffic !== true) await withoutTraffic(on);
   const skipButton = button(on, on.words.buttons.skip).first();
+  // Presenter view has no header, and keeps Settings in the bar's menu.
+  const arrival = button(on, on.words.bar.settings).or(on.page.locator('[data-room] .bar-menu'));
   await skipButton.click();
   await expect(async () => {
     // A press can be lost while the page starts. One that worked has removed the button.
     if (await skipButton.isVisible()) await skipButton.click({ timeout: 1000 });
-    await expect(button(on, on.words.bar.settings)).toBeVisible({ timeout: 1000 });
+    await expect(arrival).toBeVisible({ timeout: 1000 });
   }).toPass();
 }
 
