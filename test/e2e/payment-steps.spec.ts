@@ -24,6 +24,11 @@ for (const [name, stops, result] of [
     expect(await axeViolations(page)).toEqual([]);
     await expect(on.button(visit, text.crashLeader)).toBeInViewport({ ratio: 1 });
     await on.button(visit, text.crashLeader).click();
+    if (stops.length === 1) {
+      // The entry stays in doubt until its holder has restarted, and the new leader has overwritten it.
+      await expect(on.panel(visit)).toContainText(/is in doubt.*won the election without it/);
+      await activate(visit, 'repair');
+    }
     await expect(on.panel(visit)).toContainText(result, { timeout: 60_000 });
 
     await on.panel(visit).getByRole('button', { name: visit.words.buttons.close }).click();
