@@ -17,6 +17,8 @@ import {
 } from './run-by-link.ts';
 import { dashboard } from './steps/dashboard.ts';
 import { BEATS, fastForwardTo } from './steps/fast-forward.ts';
+// This import registers the features, without which `panelIds` lists only the core's panels.
+import './steps/features.ts';
 import { presetLanguage, sampleLanguage } from './steps/languages.ts';
 import { layoutDefects } from './steps/layout-defects.ts';
 import { closeBanner, openPanel } from './steps/open-panel.ts';
