@@ -32,7 +32,7 @@ import { faultFreeOpeningCheckpoint } from './run/initial.ts';
 import { Autosave } from './autosave.ts';
 import type { ComparisonRuns } from './compare/comparison-runs.ts';
 import { LazyCodeLoader } from './lazy-code-loader.ts';
-import { isHopByHop } from './run/watched.ts';
+import { subscriptionsOf } from './run/watched.ts';
 import { MAX_FRAME_GAP_MS } from './run/pacing.ts';
 import type { AppPorts } from './ports.ts';
 import { ReceivedUrlGuard } from './received-address.ts';
@@ -153,7 +153,7 @@ class Application implements App {
     this.actions = withLockGuard(this, this.idle.wrapActions(actions, this.loop.wake));
     this.store.subscribe((now, before) => {
       if (!shallow(now, before)) this.loop.wake();
-      if (now.panel !== before.panel || isHopByHop(now) !== isHopByHop(before))
+      if (now.panel !== before.panel || !shallow(subscriptionsOf(now), subscriptionsOf(before)))
         this.session.setSubscriptions(now);
       if (now.isOutOfView !== before.isOutOfView) this.followView();
       // Request a save as soon as a field that appears in the URL changes. Saving updates the URL,

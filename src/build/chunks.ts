@@ -78,7 +78,7 @@ const WORKERS: Group[] = [
     'vite/preload-helper',
     'worker/base/lifeline',
     String.raw`worker/shared/(branches|frame|messages|packed|\w+-delta)`,
-    'engine/summary/(focus|groups|undo-group)',
+    'engine/summary/(focus|groups|initial|undo-group)',
     'engine/(model|quorum|history/history|measure/outcomes/types|simulation/repair-all|snapshot/counts)',
     'engine/(protocol/(modes|raft/timing)|reading/(conditions|other-run)|validation/(level|limits))',
     'engine/scenario/(custom-protocol|meaning|one-way|presets|same|set-path|sides|strategy-path|traffic|value-kind)',
@@ -90,29 +90,29 @@ const WORKERS: Group[] = [
   // this chunk, so it should hold nothing that only a simulation needs.
   code(
     'kernel',
-    'engine/(simulation/plain|network/nearest|protocol/policy/notes|run/sandbox|scenario/protocol-setup)',
-    'engine/measure/(branches|invariants|latency|raft-safety|voters)',
-    'engine/(analysis/promises-linearizability|checker/session-state|history/as-of)',
-    'engine/(bisect|causality/.*)',
-    'engine/summary/(metrics|situation)',
+    'engine/(simulation/plain|network/(conditions|nearest)|run/sandbox|scenario/protocol-setup)',
+    'engine/(bisect|history/as-of|measure/(branches|raft-safety|voters)|summary/situation)',
   ),
-  // The simulation worker. The opening (the app's guided first-visit introduction) needs no other
-  // worker code.
+  // The run worker with its smallest engine, which is all that the opening's first steps need. See
+  // worker/run/engine.ts for the three engines.
   code('simulator', 'worker/run/run.worker'),
-  // The engine code that the main thread needs to write the caption that describes the run on
-  // screen.
+  // The engine code that the playground's first screen shares with `measures` and `engine`.
   code(
     'kinds',
-    'engine/(scenario/(kinds|serial)|reading/(definitions|results)|run/built-in|systems/text)',
+    'engine/(scenario/(assign|conflict-rule|kinds|serial)|reading/(definitions|results)|run/built-in)',
+    'engine/(analysis/promises-linearizability|checker/session-state|measure/(invariants|latency))',
+    'engine/(causality/version-vector|protocol/policy/(config|notes)|summary/metrics|systems/(chapters|text))',
+    'engine/(safeguards/list|scenario/layout/counts)',
+    'node_modules/d3-array',
   ),
-  // Scenario validation and the remaining protocols. Almost every screen needs this chunk, so it
-  // must not import `simulator`.
+  code('measures', 'worker/run/measured-engine'),
+  // Scenario validation and the remaining protocols. Almost every page needs this chunk, so it
+  // must not import `simulator` or `measures`. The playground's first screen must not import it.
   code(
     'engine',
     'engine/(run/resolve|protocol/custom/(event-cache|types))',
     'engine/(datatypes/flow/table|money/(balances|flow-state)|scenario/built-in-kinds)',
-    'node_modules/d3-array',
-    'engine/(safeguards/list|systems/chapters|task-runner)',
+    'engine/(causality/.*|task-runner)',
   ),
   // The rest of the simulator, which a screen needs only if it simulates a run.
   code('full-engine', 'worker/run/full-engine', 'engine/(run/resolved|kernel/no-trace)'),
@@ -355,6 +355,7 @@ const PRODUCTS: Group[] = [
   ...text('systems', 'course/(content/)?systems'),
   ...text('ask', 'course/ask'),
   ...text('course', 'course/(content/(?!answers/text/scenes).*|lesson|learn/text)'),
+  ...text('practice', 'course/(content/answers|learn/practice)'),
   ...text('learn', 'course'),
   // Give `text/operate` its own chunks. Its Hindi files import some labels from its English file,
   // so Hindi users download the English chunk too. If that chunk held other English text, they

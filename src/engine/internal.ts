@@ -170,7 +170,13 @@ export { toMessageSelector, toUniqueMessageSelector } from './simulation/message
 export type { SimulationOptions } from './simulation/options.ts';
 export { PaymentTracker } from './simulation/payment-watch.ts';
 export { raftOnlyEngineParts } from './simulation/plain-parts.ts';
-export { interventionNeedsFullEngine, scenarioForRaftOnlyEngine } from './simulation/plain.ts';
+export { measuringObservers } from './simulation/measuring.ts';
+export { replicasOf } from './snapshot/replicas.ts';
+export {
+  interventionNeedsFullEngine,
+  resolveDefaultScenario,
+  scenarioForRaftOnlyEngine,
+} from './simulation/plain.ts';
 export { withRecordedIntent } from './simulation/record-meaning.ts';
 export { crashedHostIds, repairsForActiveFaults } from './simulation/repair-all.ts';
 export type * from './simulation/simulation.ts';

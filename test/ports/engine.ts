@@ -1,11 +1,14 @@
 /** The engine's workers and the animation frames, on this thread and on the test's clock. */
-import { createSimulation } from '../../src/library.ts';
+import type { createSimulation } from '../../src/library.ts';
 import type { OpenWorkerChannel } from '../../src/worker/client/channel.ts';
 import type { FromWorkerMessage, ToWorkerMessage } from '../../src/worker/shared/messages.ts';
 import { createRunMessageDispatcher } from '../../src/worker/run/mailbox.ts';
 import { createRunHandler } from '../../src/worker/run/serve.ts';
 import type { RunHandlerPorts } from '../../src/worker/run/serve.ts';
 import { QueryRunner } from '../../src/worker/run/queries.ts';
+import { fullEngine } from '../../src/worker/run/full-engine.ts';
+import type { RunEngine } from '../../src/worker/run/engine.ts';
+import type { MessageDispatcherPorts } from '../../src/worker/run/mailbox.ts';
 
 export interface EngineOptions {
   /** Delay in frames for messages from every worker but the first. 0 means the same frame. */
@@ -16,8 +19,8 @@ export interface EngineOptions {
   readonly mailsPerFrame?: number;
   readonly createSimulation?: typeof createSimulation;
   readonly onPost?: (message: ToWorkerMessage) => void;
-  /** Lazy-loads the full engine. If omitted, the full engine is available from the start. */
-  readonly loadFullEngine?: () => Promise<typeof createSimulation>;
+  /** Lazy-loads the larger engines. If omitted, the full engine is available from the start. */
+  readonly loadEngine?: MessageDispatcherPorts['loadEngine'];
 }
 
 export interface WorkerControls {
@@ -48,7 +51,7 @@ export function fakeEngine(options: EngineOptions = {}) {
     open.push(died);
     let closed = false;
     const behind = opened > 1 ? (options.besideFrames ?? 0) : 0;
-    const served: Omit<RunHandlerPorts, 'createSimulation'> = {
+    const served: Omit<RunHandlerPorts, keyof RunEngine> = {
       wallMs: () => (wall += options.lookMs ?? 0),
       post: (message: FromWorkerMessage, transfer) => {
         const sent = structuredClone(message, { transfer });
@@ -61,13 +64,14 @@ export function fakeEngine(options: EngineOptions = {}) {
       defer: (work) => mail.push(() => (closed || silent ? undefined : work())),
       loadQueryRunner: (then) => then(QueryRunner),
     };
-    const { loadFullEngine } = options;
-    const hearServer = loadFullEngine
-      ? createRunMessageDispatcher({ ...served, loadFullEngine })
+    const { loadEngine } = options;
+    const hearServer = loadEngine
+      ? createRunMessageDispatcher({ ...served, loadEngine })
       : createRunHandler({
           ...served,
-          createSimulation: options.createSimulation ?? createSimulation,
-        });
+          ...fullEngine,
+          createSimulation: options.createSimulation ?? fullEngine.createSimulation,
+        }).handle;
     return {
       post: (message: ToWorkerMessage, transfer) => {
         options.onPost?.(message);

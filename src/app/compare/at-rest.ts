@@ -2,7 +2,7 @@
 import { resolveScenario, playedInterventions } from '../../engine/internal.ts';
 import type { Micros, Run, Scenario } from '../../engine/internal.ts';
 import { displayedServiceSettings } from '../../engine/summary/groups.ts';
-import { initialSummary } from '../run/initial.ts';
+import { initialSummary } from '../../engine/summary/initial.ts';
 import { mainServiceOf } from '../run/main-service.ts';
 import type { State } from '../state/state.ts';
 

@@ -166,6 +166,7 @@ export class ComparisonRun implements App {
       // the two panels is open, and then request the current frame again so that it includes that
       // data.
       this.view.client.setSubscriptions({
+        measures: true,
         eventLog: panel === 'feed',
         inspector: panel === 'inspector',
       });

@@ -128,7 +128,7 @@ export class RunView {
     client.subscriptions = previous.subscriptions;
     client.focus = previous.focus;
     client.show(checkpoint, snapshot !== null);
-    previous.setSubscriptions({ eventLog: false, inspector: false });
+    previous.setSubscriptions({ measures: true, eventLog: false, inspector: false });
     previous.stopLookahead();
     if (!snapshot) return;
     this.listener.onLoaded(snapshot.scenario);

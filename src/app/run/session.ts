@@ -41,7 +41,7 @@ import type { RunViewCallbacks } from './run-view.ts';
 import type { PlaybackLimits, LoadOptions, SessionListener } from './session-ports.ts';
 import type { Notice, State } from '../state/state.ts';
 import { checkpointState } from './checkpoint-state.ts';
-import { clearUnsubscribedData, panelSubscriptionsOf } from './watched.ts';
+import { clearUnsubscribedData, subscriptionsOf } from './watched.ts';
 import type { PendingSeek } from './pending-seek.ts';
 import { inLesson, isNarrated } from '../player/guided.ts';
 import { nextPaymentStop, playStyleOf } from './stepping.ts';
@@ -326,7 +326,7 @@ export class RunSession {
    * step-by-step playback changes.
    */
   setSubscriptions(state: State): void {
-    const watching = panelSubscriptionsOf(state);
+    const watching = subscriptionsOf(state);
     this.client.setSubscriptions(watching);
     if (this.view.hasUpdates) this.commit({});
     // Request the current frame again, so that it includes the data for the newly opened panel.

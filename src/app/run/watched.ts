@@ -1,5 +1,6 @@
 import type { State } from '../state/state.ts';
-import { isInputPrompted } from '../player/guided.ts';
+import { isBeforeFirstPrompt, isInputPrompted } from '../player/guided.ts';
+import type { Subscriptions } from '../../worker/client/client.ts';
 
 /**
  * Returns true if the introductory script advances one network hop per button press, as it does
@@ -7,13 +8,9 @@ import { isInputPrompted } from '../player/guided.ts';
  */
 export const isHopByHop = (state: State): boolean => isInputPrompted(state) && state.reducedMotion;
 
-interface PanelSubscriptions {
-  readonly eventLog: boolean;
-  readonly inspector: boolean;
-}
-
 /** Returns which extra data the worker must send with each frame, given what is open on screen. */
-export const panelSubscriptionsOf = (state: State): PanelSubscriptions => ({
+export const subscriptionsOf = (state: State): Subscriptions => ({
+  measures: !isBeforeFirstPrompt(state),
   eventLog: state.panel === 'feed' || isHopByHop(state),
   inspector: state.panel === 'inspector',
 });
@@ -22,7 +19,7 @@ export const panelSubscriptionsOf = (state: State): PanelSubscriptions => ({
 export const clearUnsubscribedData = ({
   eventLog,
   inspector,
-}: PanelSubscriptions): Partial<Pick<State, 'eventLog' | 'inspection'>> => ({
+}: Subscriptions): Partial<Pick<State, 'eventLog' | 'inspection'>> => ({
   ...(eventLog ? {} : { eventLog: null }),
   ...(inspector ? {} : { inspection: null }),
 });

@@ -8,10 +8,10 @@ import { withUpstreamDefaults, overriddenUpstreamDefaults } from '../scenario/as
 import type { OverriddenUpstreamDefault } from '../scenario/as-shipped.ts';
 import { assignAtPath, valueAtPath } from '../scenario/assign.ts';
 import { CONFLICTS_SETTING_PATH, applyConflictRule } from '../scenario/conflict-rule.ts';
-import { crowdServiceIdOf, expandCrowd } from '../scenario/crowd.ts';
+import { expandCrowd } from '../scenario/crowd.ts';
 import { expandPayees } from '../scenario/payees.ts';
 import { builtIn } from './built-in.ts';
-import { applyMode, deepCopy, withMode } from '../simulation/plain.ts';
+import { applyMode, applyTrafficLevel, withMode } from '../simulation/plain.ts';
 import {
   UPSTREAM_DEFAULTS_SETTING_PATH,
   HEDGED_REQUESTS_SETTING_PATH,
@@ -22,13 +22,8 @@ import { checkRunReferences } from '../scenario/references/check.ts';
 import { parseScenarioIgnoringStrategies } from '../scenario/schema.ts';
 import { dropMovesToOtherServices, settingsOfStrategy } from '../scenario/strategies.ts';
 import { STRATEGY_SETTING_PATH } from '../scenario/strategy-path.ts';
-import {
-  TRAFFIC_SETTING_PATH,
-  TRAFFIC_CROWDS,
-  isTrafficLevel,
-  trafficLevelOf,
-} from '../scenario/traffic.ts';
-import type { Crowd, Run, Scenario, Setting, ServiceSettings } from '../scenario/types.ts';
+import { TRAFFIC_SETTING_PATH, isTrafficLevel, trafficLevelOf } from '../scenario/traffic.ts';
+import type { Run, Scenario, Setting, ServiceSettings } from '../scenario/types.ts';
 import {
   PROTOCOL_SETTING_PATH,
   applyCustomProtocol,
@@ -164,13 +159,7 @@ function applyTraffic(draft: Scenario, run: Run): ReturnType<typeof validationFa
     });
   }
   if (!draft.crowd) return validationFailure('missing', 'crowd');
-  const crowd: Crowd = { ...draft.crowd, ...(deepCopy(TRAFFIC_CROWDS[level]) as Partial<Crowd>) };
-  const service = crowdServiceIdOf(draft, crowd);
-  const key = draft.clients.find(
-    (client) => client.service === service && client.key !== undefined,
-  )?.key;
-  draft.crowd = key === undefined ? crowd : { ...crowd, key };
-  if (key !== undefined) draft.services[service]!.initial[key] = crowd.balance;
+  applyTrafficLevel(draft, level);
   return null;
 }
 

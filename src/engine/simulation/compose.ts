@@ -1,11 +1,8 @@
 /** The composition root: builds a simulation from the kernel, network, protocols, clients and metrics. */
-import { EventLog } from '../event-log/event-log.ts';
 import { ReplicaContacts } from '../event-log/contacts.ts';
 import { CustomProtocolEventTimes } from '../event-log/declared-moments.ts';
 import { ProtocolEventTimes } from '../event-log/moments.ts';
-import { WriteRecorder } from '../event-log/write-recorder.ts';
 import { Kernel } from '../kernel/kernel.ts';
-import { Measurer } from '../measure/measurer.ts';
 import { FibreNetwork } from '../network/fibre-network.ts';
 import { SimulatedClients } from '../workload/clients.ts';
 import { NoteRecorder } from './notes.ts';
@@ -38,7 +35,7 @@ export function composeSimulation(
   );
   const world = { ...topology.world, duration: options.end ?? scenario.duration };
   const timeline = interventions.slice(0, scenario.timeline.length);
-  const measured = options.measured !== false;
+  const measuring = options.measured === false ? null : parts.measuring;
   const hasUserCode = Object.values(scenario.services).some(({ mode }) => runsUserCode(mode));
   const flowing = parts.flows?.flowing(scenario, topology.clients);
   const kernel: Kernel = new Kernel({
@@ -52,14 +49,20 @@ export function composeSimulation(
     clients: flowing?.clients ?? new SimulatedClients(topology.clients),
     accessLinks: topology.access,
     observers: [
-      ...(measured
-        ? [new Measurer(world, parts.missed?.(world) ?? null, parts.knowledge?.(world) ?? null)]
-        : []),
-      ...(measured && options.chronicle !== false
+      ...(measuring
         ? [
-            new EventLog(world),
+            new measuring.Measurer(
+              world,
+              parts.missed?.(world) ?? null,
+              parts.knowledge?.(world) ?? null,
+            ),
+          ]
+        : []),
+      ...(measuring && options.chronicle !== false
+        ? [
+            new measuring.EventLog(world),
             hasUserCode ? new CustomProtocolEventTimes() : new ProtocolEventTimes(),
-            new WriteRecorder(world),
+            new measuring.WriteRecorder(world),
             new ReplicaContacts(),
             ...(parts.Leadership ? [new parts.Leadership(world, () => kernel.replicas)] : []),
           ]

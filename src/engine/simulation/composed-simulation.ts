@@ -9,17 +9,17 @@
  */
 import type { DataKind, DisplayValue } from '../datatypes/record.ts';
 import type { SessionStatus } from '../checker/verdict.ts';
-import { EventLog } from '../event-log/event-log.ts';
+import type { EventLog } from '../event-log/event-log.ts';
 import type { EventLogLine } from '../event-log/happenings.ts';
 import { CustomProtocolEventTimes } from '../event-log/declared-moments.ts';
 import { ProtocolEventTimes } from '../event-log/moments.ts';
 import type { LeaderlessGap } from '../measure/leadership.ts';
-import { WriteRecorder } from '../event-log/write-recorder.ts';
+import type { WriteRecorder } from '../event-log/write-recorder.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import type { Flight, RunObserver, ReplicaView } from '../kernel/ports.ts';
-import { Measurer } from '../measure/measurer.ts';
+import type { Measurer } from '../measure/measurer.ts';
 import type { Measures } from '../measure/measures.ts';
 import type { KeySubset } from '../measure/subset.ts';
 import type {
@@ -40,7 +40,7 @@ import type { ServiceCallQueries } from './flows.ts';
 import type { ReplicaReadStatus } from './read-availability.ts';
 import { cloneObservers } from '../kernel/observers.ts';
 import { NoteRecorder } from './notes.ts';
-import { hasFullEngine, getProtocolRecord } from './plain-parts.ts';
+import { getProtocolRecord } from './plain-parts.ts';
 import type { EngineParts } from './plain-parts.ts';
 import { modeAt } from '../scenario/presets.ts';
 import { resolveInterventionOrThrow } from './resolve-intervention.ts';
@@ -63,9 +63,6 @@ import { PaymentTracker } from './payment-watch.ts';
 import { activeProtocolOf, voterHostGroupsOf } from './active-protocol.ts';
 import { interventionRefusalOf } from './intervention-refusal.ts';
 
-const isMeasuring = (observer: RunObserver): boolean =>
-  observer instanceof Measurer || observer instanceof EventLog || observer instanceof WriteRecorder;
-
 export class ComposedSimulation implements Simulation {
   readonly scenario: Scenario;
   private readonly kernel: Kernel;
@@ -85,8 +82,8 @@ export class ComposedSimulation implements Simulation {
     this.kernel = kernel;
     const { history } = this.clients;
     this.measurer?.attach({ replicas: this.replicas, history, calls: parts.flows?.calls(kernel) });
-    this.observer(EventLog)?.attach(history, this.measurer, this.replicas);
-    this.observer(WriteRecorder)?.attach(this.replicas);
+    this.eventLog?.attach(history, this.measurer, this.replicas);
+    this.writeRecorder?.attach(this.replicas);
     this.observer(PaymentTracker)?.attach(this.replicas, history);
     this.observer(CustomProtocolEventTimes)?.attach(this.replicas);
     if (parts.Leadership) this.observer(parts.Leadership)?.attach(this.replicas);
@@ -139,7 +136,7 @@ export class ComposedSimulation implements Simulation {
     return this.observer(ProtocolEventTimes) ?? new ProtocolEventTimes();
   }
   get writes(): WriteRecorder {
-    const recorder = this.observer(WriteRecorder);
+    const recorder = this.writeRecorder;
     if (!recorder) throw new Error('this simulation was composed without an event log');
     return recorder;
   }
@@ -152,7 +149,7 @@ export class ComposedSimulation implements Simulation {
     return (Monitor && this.observer(Monitor)?.warnings) ?? [];
   }
   get chronicle(): readonly EventLogLine[] {
-    return this.observer(EventLog)?.lines ?? [];
+    return this.eventLog?.lines ?? [];
   }
   get replicas(): readonly ReplicaView[] {
     return this.kernel.replicas;
@@ -365,18 +362,13 @@ export class ComposedSimulation implements Simulation {
   }
 
   clone({ measured = true }: CloneOptions = {}): Simulation {
-    const observers = this.kernel.observers.filter(
-      (observer) => measured || !isMeasuring(observer),
-    );
+    const leftOut: unknown[] = measured ? [] : [this.measurer, this.eventLog, this.writeRecorder];
+    const observers = this.kernel.observers.filter((observer) => !leftOut.includes(observer));
     const kernel = this.kernel.clone(cloneObservers(observers));
     const copy = new ComposedSimulation(this.run, this.scenario, kernel, this.parts);
     copy.resolver = this.resolver?.clone();
     copy.knownPlayed = this.knownPlayed;
     return copy;
-  }
-
-  get whole(): boolean {
-    return hasFullEngine(this.parts);
   }
 
   mode(service: string): Mode {
@@ -397,7 +389,16 @@ export class ComposedSimulation implements Simulation {
     return this.kernel.clients as SimulatedClients;
   }
   private get measurer(): Measurer | undefined {
-    return this.observer(Measurer);
+    const { measuring } = this.parts;
+    return measuring ? this.observer(measuring.Measurer) : undefined;
+  }
+  private get eventLog(): EventLog | undefined {
+    const { measuring } = this.parts;
+    return measuring ? this.observer(measuring.EventLog) : undefined;
+  }
+  private get writeRecorder(): WriteRecorder | undefined {
+    const { measuring } = this.parts;
+    return measuring ? this.observer(measuring.WriteRecorder) : undefined;
   }
   observer<T extends RunObserver>(kind: abstract new (...given: never[]) => T): T | undefined {
     return this.kernel.observers.find((observer): observer is T => observer instanceof kind);

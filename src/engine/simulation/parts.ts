@@ -7,6 +7,7 @@ import { PROTOCOLS } from '../protocol/index.ts';
 import { MODE_PRESETS } from '../protocol/modes.ts';
 import { LeadershipMeter } from '../measure/leadership.ts';
 import { InterventionMonitor } from './intervention-monitor.ts';
+import { measuringObservers } from './measuring.ts';
 import { findUnsupportedTarget } from '../scenario/key-operations.ts';
 import { createCallRouter } from './calls-on.ts';
 import {
@@ -26,6 +27,7 @@ export const fullEngineParts: FullEngineParts = {
   protocols: PROTOCOLS,
   rules: MODE_PRESETS,
   kindsOf: dataKindLookupFor,
+  measuring: measuringObservers,
   refusedBy: findUnsupportedTarget,
   missed: (world) => new MissedWriteTracker(world),
   knowledge: (world) => (world.shows ? new CrdtConsistencyMeter(world) : null),

@@ -28,6 +28,7 @@ import type { policySupport } from './policies.ts';
 import type { ModePresets } from '../scenario/presets.ts';
 import type { Faults } from './simulation.ts';
 import type { Topology } from './topology.ts';
+import type { MeasuringObservers } from './measuring.ts';
 import type { ModeTransitionFactory } from './mode-switch.ts';
 import type { Scenario, ServiceSettings } from '../scenario/types.ts';
 
@@ -35,6 +36,8 @@ interface PartsOf<P extends BasicProtocolRecord> {
   readonly protocols: Readonly<Record<string, P>>;
   readonly rules: ModePresets;
   readonly kindsOf: (service: ServiceSettings) => DataKindLookup;
+  /** If this is null, the simulation has no metrics and no event log. */
+  readonly measuring: MeasuringObservers | null;
 }
 
 /**
@@ -100,6 +103,7 @@ export const raftOnlyEngineParts: RaftOnlyEngineParts = {
   protocols: { raft: createBasicRaftRecord(null) },
   rules: MODE_PRESETS,
   kindsOf: () => walletKindForEveryKey,
+  measuring: null,
   refusedBy: null,
   missed: null,
   knowledge: null,

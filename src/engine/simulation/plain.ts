@@ -2,17 +2,36 @@
  * Resolves the default scenario, which the app shows at startup. The scenario is not validated, so
  * that it can run before the validator has loaded.
  */
+import { crowdServiceIdOf, expandCrowd } from '../scenario/crowd.ts';
+import { applyHedgedRequests } from '../scenario/hedged-requests.ts';
 import { mumbai } from '../scenario/library/mumbai.ts';
+import { HEDGED_REQUESTS_SETTING_PATH } from '../scenario/presets.ts';
+import {
+  TRAFFIC_CROWDS,
+  TRAFFIC_SETTING_PATH,
+  isTrafficLevel,
+  trafficLevelOf,
+} from '../scenario/traffic.ts';
 import { raftOnlyEngineParts } from './plain-parts.ts';
-import type { Intervention, Mode, Run, Scenario } from '../scenario/types.ts';
+import type { Crowd, Intervention, Mode, Run, Scenario, Setting } from '../scenario/types.ts';
+
+/** Returns true for the settings of a new playground run, which need no validation. */
+const isStandardSetting = ({ path, value }: Setting): boolean =>
+  path === TRAFFIC_SETTING_PATH
+    ? isTrafficLevel(value)
+    : path === HEDGED_REQUESTS_SETTING_PATH && value === true;
 
 /**
- * Returns the scenario of a run that uses the unmodified `mumbai` scenario. Returns null for any
+ * Returns the scenario of a run on `mumbai` that has only standard settings. Returns null for any
  * other run, which needs `resolveScenario`.
  */
 export function resolveDefaultScenario(run: Run): Scenario | null {
-  if (run.scenario !== mumbai.name || run.settings.length > 0) return null;
-  return withMode(mumbai, run.mode);
+  if (run.scenario !== mumbai.name || !run.settings.every(isStandardSetting)) return null;
+  const draft = withMode(mumbai, run.mode);
+  const level = trafficLevelOf(run);
+  if (isTrafficLevel(level)) applyTrafficLevel(draft, level);
+  applyHedgedRequests(draft, run);
+  return expandCrowd(draft);
 }
 
 const FULL_ENGINE_INTERVENTIONS: ReadonlySet<Intervention['kind']> = new Set([
@@ -62,6 +81,20 @@ export function applyMode(draft: Scenario, mode: Mode | undefined): void {
   for (const service of Object.values(draft.services)) {
     if (service.switchable) service.mode = mode;
   }
+}
+
+/**
+ * Sets the background clients of `draft` to a level of traffic, and lets them share the wallet of
+ * the user's clients. The scenario must have a `crowd`, which supplies the defaults.
+ */
+export function applyTrafficLevel(draft: Scenario, level: keyof typeof TRAFFIC_CROWDS): void {
+  const crowd: Crowd = { ...draft.crowd!, ...(deepCopy(TRAFFIC_CROWDS[level]) as Partial<Crowd>) };
+  const service = crowdServiceIdOf(draft, crowd);
+  const key = draft.clients.find(
+    (client) => client.service === service && client.key !== undefined,
+  )?.key;
+  draft.crowd = key === undefined ? crowd : { ...crowd, key };
+  if (key !== undefined) draft.services[service]!.initial[key] = crowd.balance;
 }
 
 export function deepCopy(value: unknown): unknown {

@@ -242,11 +242,6 @@ export interface Simulation {
   readStatuses(service: string, key: Key): readonly (ReplicaReadStatus | null)[];
   /** Returns the newest value of `key` that this replica stores as a hint for another replica. */
   hinted(slot: number, key: Key): Value | undefined;
-  /**
-   * True if the simulation uses the full engine and not the Raft-only engine. Only the full engine
-   * can switch a service's mode.
-   */
-  readonly whole: boolean;
   mode(service: string): Mode;
   /** Returns the hosts that store `key`. */
   replicaHosts(service: string, key: Key): readonly string[];

@@ -138,6 +138,12 @@ export type Meters = Omit<
 
 /** Everything that the UI shows about a run, except the map's animation frames. */
 export interface RunSummary extends FaultEffects, HostDetails, DashboardFigures {
+  /**
+   * True if the worker has not loaded the code that measures a run. The summary then describes the
+   * replicas and the phones, and has no metrics or verdicts. This happens only in the opening's
+   * first steps, which show neither.
+   */
+  readonly isUnmeasured?: true;
   readonly prefixHash: number;
   /** A safeguard that has acted since the latest fault, and the host on which it acted. */
   readonly safeguard?: {

@@ -8,7 +8,7 @@ import {
   useTimelineTextFromCatalogues,
 } from '../../ui/live/time-line/time-kit.ts';
 import type { TimelineCatalogues } from '../../ui/live/time-line/time-kit.ts';
-import { branchDisplayName } from '../../ui/live/time-line/time-phrases.ts';
+import { branchDisplayName } from '../timeline/branch-names.ts';
 
 /**
  * Returns which aspects differ between the compared runs: `systems` (the mode or its settings),

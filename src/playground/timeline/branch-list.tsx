@@ -4,7 +4,7 @@ import type { Micros } from '../../engine/internal.ts';
 import type { BranchNode } from '../../app/run/branch-tree.ts';
 import { useActions, useApp } from '../../ui/kit/context.ts';
 import { useTimelineText } from '../../ui/live/time-line/time-kit.ts';
-import { branchDisplayNames } from '../../ui/live/time-line/time-phrases.ts';
+import { branchDisplayNames } from './branch-names.ts';
 import { LinkButton } from '../../ui/kit/buttons.tsx';
 import type { TimelineScale } from '../../ui/live/time-line/axis/scale.ts';
 

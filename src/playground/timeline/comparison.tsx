@@ -7,7 +7,7 @@ import { requestedAmountOf } from '../../ui/wording/phone-text.ts';
 import { useActions, useApp } from '../../ui/kit/context.ts';
 import { DIFFERENCE_CATEGORIES, categorizeDifferences } from './differing.ts';
 import { useTimelineText } from '../../ui/live/time-line/time-kit.ts';
-import { branchDisplayName } from '../../ui/live/time-line/time-phrases.ts';
+import { branchDisplayName } from './branch-names.ts';
 import { LinkButton, QuietButton } from '../../ui/kit/buttons.tsx';
 import { ANNOUNCED_PROPS } from '../../ui/kit/announced.ts';
 

@@ -46,6 +46,14 @@ interface LoadedRun {
   scenario: Scenario | undefined;
 }
 
+/** The optional data that the worker sends with frames. */
+export interface Subscriptions {
+  /** The metrics and verdicts of the run summary. */
+  readonly measures: boolean;
+  readonly eventLog: boolean;
+  readonly inspector: boolean;
+}
+
 export class EngineClient {
   private readonly openChannel: OpenWorkerChannel;
   /**
@@ -86,10 +94,10 @@ export class EngineClient {
   private readonly replays = new Map<number, Parameters<TaskWorkerFactory>>();
   private lastReplayId = 0;
   /**
-   * Which panels are open and need data with each frame. The client resends this for every new
-   * worker and run.
+   * The data that the screen needs with each frame. The client resends this for every new worker
+   * and run.
    */
-  subscriptions = { eventLog: false, inspector: false };
+  subscriptions: Subscriptions = { measures: true, eventLog: false, inspector: false };
   /**
    * The service and key that the user chose to view, or null. This is sent again for every new
    * worker and run.
@@ -271,11 +279,12 @@ export class EngineClient {
     this.post({ type: 'set-focus', runId: this.runId, focus });
   }
 
-  setSubscriptions(watching: { readonly eventLog: boolean; readonly inspector: boolean }): void {
+  setSubscriptions(watching: Subscriptions): void {
     const before = this.subscriptions;
     this.subscriptions = { ...watching };
     this.isPendingFrameStale ||=
       (watching.eventLog && !before.eventLog) || (watching.inspector && !before.inspector);
+    if (watching.measures && !before.measures) this.post({ type: 'measure', runId: this.runId });
     if (before.eventLog !== watching.eventLog) this.subscribeEventLog(watching.eventLog);
     if (before.inspector !== watching.inspector) this.subscribeInspector(watching.inspector);
   }
@@ -348,7 +357,7 @@ export class EngineClient {
     const runId = ++this.lastRunId;
     this.makeCurrent(
       { runId, checkpoint, hasBeenShown: false, scenario },
-      { type: 'load', runId, checkpoint, from },
+      { type: 'load', runId, checkpoint, from, defersMeasuring: !this.subscriptions.measures },
     );
   }
 

@@ -1,5 +1,6 @@
 import type { Scenario, Simulation } from '../../engine/internal.ts';
 import type { FrameReply } from '../shared/messages.ts';
+import type { RunEngine } from './engine.ts';
 import { inspectReplicas } from './inspection.ts';
 import { PanelSampler } from './panel-sampler.ts';
 import { SummaryThrottle } from './summary-throttle.ts';
@@ -9,9 +10,13 @@ import { SummaryThrottle } from './summary-throttle.ts';
  * inspector's snapshot. Each is too costly to send with every frame, so each is throttled.
  */
 export class FrameAttachments {
-  summary = new SummaryThrottle();
+  summary: SummaryThrottle;
   readonly eventLog = new PanelSampler((simulation) => simulation.chronicle);
   readonly inspector = new PanelSampler(inspectReplicas);
+
+  constructor(summarize: RunEngine['summarize']) {
+    this.summary = new SummaryThrottle(summarize);
+  }
 
   /** Returns the data that is due at the simulation's current time. Data that is not due is null. */
   take(

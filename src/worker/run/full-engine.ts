@@ -1,5 +1,6 @@
-/**
- * A lazy-loaded chunk with the parts of the engine that the first run does not need: the scenario
- * validation schema and Dynamo.
- */
-export { createSimulation } from '../../engine/internal.ts';
+/** The largest of the engines that `engine.ts` describes. It can simulate any run. */
+import { createSimulation } from '../../engine/internal.ts';
+import type { RunEngine } from './engine.ts';
+import { measuredEngine } from './measured-engine.ts';
+
+export const fullEngine: RunEngine = { ...measuredEngine, createSimulation };

@@ -8,7 +8,6 @@
  */
 import type { Intervention, Micros, OperationId, Simulation } from '../../engine/internal.ts';
 import type { Lookahead } from '../shared/messages.ts';
-import { electionLookahead } from './election.ts';
 import { userOperationMap, servesUserOperation } from './picture.ts';
 
 class EventTimes {
@@ -108,7 +107,6 @@ export class UpcomingEvents {
     const flights = userOps.size > 0 ? shown.flights(0) : [];
     return {
       until,
-      ...electionLookahead(shown),
       userOperationOpen: [...userOps.values()].some((record) => record.outcome === null),
       userMessageInFlight: flights.some(
         (f) => f.status === 'flying' && servesUserOperation(f, userOps),

@@ -1,29 +1,25 @@
 /**
  * Receives the run worker's messages, and downloads the code that they need.
  *
- * The worker starts with a small Raft-only engine, so that the first run starts quickly. The full
- * engine, the built-in systems and the sandbox for user code are loaded when a message first needs
- * them. During such a download all messages are queued, so that they are still handled in order.
+ * The worker starts with the smallest of its engines (see `engine.ts`). A larger engine, the built-in
+ * systems and the sandbox for user code are loaded when a message first needs them. During such a
+ * download all messages are queued, so that they are still handled in order.
+ *
+ * The worker also downloads the next engine in the background, while its runs play on. Whenever a
+ * larger engine arrives, the runs are replayed on it.
  */
-import {
-  composeSimulation,
-  interventionNeedsFullEngine,
-  raftOnlyEngineParts,
-  scenarioForRaftOnlyEngine,
-  loadSandboxFor,
-  mumbai,
-  needsSandbox,
-} from '../../engine/internal.ts';
-import type { Run, Simulation } from '../../engine/internal.ts';
+import { loadSandboxFor, mumbai, needsSandbox } from '../../engine/internal.ts';
 import type { FromWorkerMessage, ToWorkerMessage } from '../shared/messages.ts';
+import { engineNeededBy, engineToDownloadFor } from './engine-needed.ts';
+import { ENGINE_NAMES } from './engine.ts';
+import type { EngineName, RunEngine } from './engine.ts';
 import { createRunHandler } from './serve.ts';
 import type { RunHandlerPorts } from './serve.ts';
+import { unmeasuredEngine } from './unmeasured-engine.ts';
 
-type CreateSimulation = (run: Run) => Simulation;
-
-export interface MessageDispatcherPorts extends Omit<RunHandlerPorts, 'createSimulation'> {
-  /** Loads the full engine. A failed load is retried when the next run needs the full engine. */
-  readonly loadFullEngine: () => Promise<CreateSimulation>;
+export interface MessageDispatcherPorts extends Omit<RunHandlerPorts, keyof RunEngine> {
+  /** Loads one of the larger engines. A failed load is retried when a message next needs that engine. */
+  readonly loadEngine: Record<Exclude<EngineName, 'unmeasured'>, () => Promise<RunEngine>>;
   /**
    * Loads and registers the built-in systems. If this function is omitted, the systems must already
    * be registered.
@@ -34,8 +30,26 @@ export interface MessageDispatcherPorts extends Omit<RunHandlerPorts, 'createSim
 export function createRunMessageDispatcher(
   ports: MessageDispatcherPorts,
 ): (message: ToWorkerMessage) => void {
-  let fullEngine: CreateSimulation | null = null;
+  let engineName: EngineName = 'unmeasured';
+  let engine = unmeasuredEngine;
   let { loadSystems } = ports;
+  /**
+   * The messages that are queued while code is being fetched, or null if no fetch is in progress.
+   */
+  let waiting: ToWorkerMessage[] | null = null;
+  const post = (message: FromWorkerMessage): void => ports.post(message, []);
+
+  const { handle, replayRuns } = createRunHandler({
+    ...ports,
+    createSimulation: (run) => engine.createSimulation(run),
+    summarize: (simulation, scenario) => engine.summarize(simulation, scenario),
+    pacingOf: (shown, ahead) => engine.pacingOf(shown, ahead),
+    measureMetrics: (simulation, scenario) => engine.measureMetrics(simulation, scenario),
+  });
+
+  const lacksEngine = (name: EngineName): boolean =>
+    ENGINE_NAMES.indexOf(name) > ENGINE_NAMES.indexOf(engineName);
+
   /**
    * Returns true if the message needs the built-in systems and they are not loaded yet. They are a
    * large download, which the default Mumbai run does not need.
@@ -44,25 +58,24 @@ export function createRunMessageDispatcher(
     loadSystems !== undefined &&
     message.type === 'load' &&
     message.checkpoint.run.scenario !== mumbai.name;
-  /**
-   * The messages that are queued while code is being fetched, or null if no fetch is in progress.
-   */
-  let waiting: ToWorkerMessage[] | null = null;
-  const post = (message: FromWorkerMessage): void => ports.post(message, []);
 
-  const handle = createRunHandler({
-    ...ports,
-    createSimulation: (run) => {
-      // Until the full engine has loaded, use the Raft-only engine. It gives the same results but
-      // does not support every intervention.
-      if (fullEngine) return fullEngine(run);
-      const scenario = scenarioForRaftOnlyEngine(run);
-      if (!scenario) throw new Error('this run needs more of the engine than is here');
-      return composeSimulation(run, scenario, raftOnlyEngineParts);
-    },
-  });
+  async function upgradeTo(name: EngineName): Promise<void> {
+    if (name === 'unmeasured' || !lacksEngine(name)) return;
+    const loaded = await ports.loadEngine[name]();
+    // Another download may have brought this engine, or a larger one, in the meantime.
+    if (!lacksEngine(name)) return;
+    engineName = name;
+    engine = loaded;
+    replayRuns();
+    upgradeInBackground('full');
+  }
 
-  const fetchFor = async (message: ToWorkerMessage): Promise<void> => {
+  /** A failure is ignored here. A message that needs the engine loads it again, and reports the error. */
+  function upgradeInBackground(name: EngineName): void {
+    upgradeTo(name).catch(() => undefined);
+  }
+
+  async function fetchFor(message: ToWorkerMessage): Promise<void> {
     const queued: ToWorkerMessage[] = [];
     waiting = queued;
     const { runId } = message;
@@ -70,7 +83,7 @@ export function createRunMessageDispatcher(
     let failure: string | null = null;
     try {
       const systems = lacksSystems(message) ? loadSystems?.() : undefined;
-      [fullEngine] = await Promise.all([fullEngine ?? ports.loadFullEngine(), systems]);
+      await Promise.all([upgradeTo(engineToDownloadFor(message)), systems]);
       if (systems) loadSystems = undefined;
       if (needsSandbox(message)) await loadSandboxFor(message);
     } catch (error) {
@@ -80,51 +93,22 @@ export function createRunMessageDispatcher(
     if (failure === null) handle(message);
     else post({ type: 'trouble', runId, why: 'notFetched', detail: failure });
     for (const later of queued) receive(later);
-  };
+  }
 
-  const fetchAhead = async (): Promise<void> => {
-    try {
-      fullEngine = await ports.loadFullEngine();
-    } catch {
-      // Ignore a failed prefetch. A run that needs the full engine will load it again and report the error.
-    }
-  };
-
-  const receive = (message: ToWorkerMessage): void => {
-    if (waiting) waiting.push(message);
-    else if (
-      (!fullEngine && messageNeedsFullEngine(message)) ||
+  function receive(message: ToWorkerMessage): void {
+    if (waiting) return void waiting.push(message);
+    const needed = engineNeededBy(message);
+    if (
+      lacksEngine(needed) ||
       lacksSystems(message) ||
       (message.type === 'load' && needsSandbox(message))
     )
-      void fetchFor(message);
-    else {
-      if (!fullEngine && injectsFault(message)) void fetchAhead();
-      handle(message);
-    }
-  };
+      return void fetchFor(message);
+    if (message.type === 'measure') upgradeInBackground('measured');
+    // Each new run or fault retries the full engine's download, in case it has failed.
+    else if (needed === 'measured') upgradeInBackground('full');
+    handle(message);
+  }
+
   return receive;
-}
-
-const injectsFault = (message: ToWorkerMessage): boolean =>
-  message.type === 'intervene' && message.interventions.some(({ kind }) => kind !== 'invoke');
-
-function messageNeedsFullEngine(message: ToWorkerMessage): boolean {
-  if (message.type === 'load') {
-    // Check the undone interventions too, since the user can redo them.
-    return (
-      message.checkpoint.undone.flat().some(interventionNeedsFullEngine) ||
-      needsFullEngine(message.checkpoint.run)
-    );
-  }
-  return 'interventions' in message && message.interventions.some(interventionNeedsFullEngine);
-}
-
-/** True if `run` needs more than the Raft-only engine. Errors are ignored here, as starting the run reports them. */
-function needsFullEngine(run: Run): boolean {
-  try {
-    return scenarioForRaftOnlyEngine(run) === null;
-  } catch {
-    return false;
-  }
 }

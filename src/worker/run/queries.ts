@@ -9,6 +9,7 @@
  */
 import '../../entries/systems.ts';
 import {
+  createSimulation,
   MechanismReader,
   readingCasesOf,
   evaluateReading,
@@ -27,7 +28,6 @@ import type {
 } from '../../engine/internal.ts';
 import { compareSimulations } from './differences.ts';
 import { measureMetrics, outcomeScopeOf } from './run-figures.ts';
-import { createSimulation } from './full-engine.ts';
 import { checkpointOf } from '../shared/messages.ts';
 import type { RunQueryResult, RunQuery } from '../shared/messages.ts';
 import { withLaterResults } from './later-results.ts';

@@ -14,7 +14,6 @@
 import {
   ProtocolError,
   isSameExceptInterventions,
-  interventionNeedsFullEngine,
   lastTimeInterventionsMatch,
   advanceSimulation,
   remainingRepairs,
@@ -32,10 +31,10 @@ import type {
 import { LOOKAHEAD_TIME } from '../shared/messages.ts';
 import { branchRestoredByUndo, branchesWithCurrentRun } from '../shared/branches.ts';
 import { encodeFrame } from '../shared/frame.ts';
+import type { RunEngine } from './engine.ts';
 import { FrameAttachments } from './frame-attachments.ts';
 import { UpcomingEvents } from './horizon.ts';
 import { displayedDataOf, withFocus } from '../../engine/summary/focus.ts';
-import { paymentLookahead } from './payment.ts';
 import { recordInterventions } from './record-interventions.ts';
 import type { FollowUpInterventions, RunOnScreen } from './record-interventions.ts';
 import type {
@@ -53,8 +52,7 @@ import type { Branch } from '../../engine/summary/types.ts';
 import { lastUndoGroup } from '../../engine/summary/undo-group.ts';
 import { RunSimulations } from './run-simulations.ts';
 
-export interface RunHostPorts {
-  readonly createSimulation: (run: Run) => Simulation;
+export interface RunHostPorts extends Omit<RunEngine, 'measureMetrics'> {
   /**
    * Returns the wall time in milliseconds. It is used only for time budgets and throttling, and
    * never affects the simulation.
@@ -91,7 +89,7 @@ export class RunHost {
    */
   private lastSafeTime: Micros = Infinity;
   private readonly horizon = new UpcomingEvents();
-  private readonly attachments = new FrameAttachments();
+  private readonly attachments: FrameAttachments;
   /** The service and key that the user chose to view, or null to use the scenario's default. */
   private focus: Scenario['shown'] | null = null;
 
@@ -101,6 +99,7 @@ export class RunHost {
    */
   constructor(checkpoint: RunCheckpoint, ports: RunHostPorts) {
     this.ports = ports;
+    this.attachments = new FrameAttachments(ports.summarize);
     this.run = checkpoint.run;
     this.branches = checkpoint.branches;
     this.undone = checkpoint.undone;
@@ -201,7 +200,7 @@ export class RunHost {
       ...attachments.take(displayed, focusedScenario, this.ports.wallMs, slowdown),
       lookahead: {
         ...this.horizon.lookahead(displayed, this.simulations.ahead.now),
-        ...paymentLookahead(displayed, this.simulations.ahead),
+        ...this.ports.pacingOf(displayed, this.simulations.ahead),
       },
     };
   }
@@ -254,7 +253,6 @@ export class RunHost {
     followUp?: FollowUpInterventions,
   ): InterventionResult {
     const now = Math.floor(time);
-    this.useEngineFor(requested);
     this.displayAt(now);
     const onScreen: RunOnScreen = {
       displayed: this.simulations.displayed,
@@ -305,7 +303,6 @@ export class RunHost {
   /** Replaces the run's interventions, reusing the simulation up to the first difference. */
   adoptInterventions(time: Micros, interventions: readonly Intervention[]): InterventionResult {
     const now = Math.floor(time);
-    this.useEngineFor(interventions);
     const alikeUntil = Math.min(
       now,
       lastTimeSimulationsMatch(this.run.interventions, interventions),
@@ -321,10 +318,8 @@ export class RunHost {
     return { refusal: null, checkpoint: this.checkpoint };
   }
 
-  /** True if `run` differs from the current run only in its interventions, and the loaded engine supports them. */
+  /** True if `run` differs from the current run only in its interventions. */
   canReuseFor(run: Run): boolean {
-    if (!this.simulations.displayed.whole && run.interventions.some(interventionNeedsFullEngine))
-      return false;
     return isSameExceptInterventions(this.run, run);
   }
 
@@ -344,21 +339,17 @@ export class RunHost {
     this.undone = checkpoint.undone;
     this.playedUntil = checkpoint.playedUntil;
     // Treat the checkpoint as a newly loaded run: reset the summary throttle, the viewed key and the open panels.
-    this.attachments.summary = new SummaryThrottle();
+    this.attachments.summary = new SummaryThrottle(this.ports.summarize);
     this.focus = null;
     this.subscribeEventLog(false);
     this.subscribeInspector(false);
   }
 
-  /**
-   * Switches from the Raft-only engine to the full engine if `interventions` need it. The run is replayed, with
-   * identical results.
-   */
-  private useEngineFor(interventions: readonly UntimedIntervention[]): void {
-    if (this.simulations.displayed.whole || !interventions.some(interventionNeedsFullEngine))
-      return;
+  /** Simulates the run again up to the playhead. Call this when a larger engine has loaded. */
+  replay(): void {
     this.simulations.replayOn(this.ports.createSimulation({ ...this.run, interventions: [] }));
     this.restartHorizon();
+    this.resendAll();
   }
 
   /** Replaces the run's interventions. Reuses the simulation up to where the two lists diverge. */
@@ -368,7 +359,6 @@ export class RunHost {
     shownUntil: Micros = 0,
   ): InterventionResult {
     const now = Math.floor(time);
-    this.useEngineFor(interventions);
     const alikeUntil = lastTimeSimulationsMatch(this.run.interventions, interventions);
     this.run = { ...this.run, interventions };
     this.simulations.keyframes.dropAfter(alikeUntil);

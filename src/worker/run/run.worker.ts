@@ -1,6 +1,6 @@
 /**
- * Connects the code that simulates a run to the worker's messaging and clock. The full engine and
- * the queries are lazy-loaded, since the first screen does not need them.
+ * Connects the code that simulates a run to the worker's messaging and clock. The larger engines
+ * and the queries are lazy-loaded, since the first screen does not need them.
  */
 import { createRunMessageDispatcher } from './mailbox.ts';
 import type { ToWorkerMessage } from '../shared/messages.ts';
@@ -13,7 +13,10 @@ export function createMessageHandler(): (message: ToWorkerMessage) => void {
   // on `lastQuery`, so that an older one cannot replace a newer one.
   let lastQuery = Promise.resolve();
   return createRunMessageDispatcher({
-    loadFullEngine: async () => (await import('./full-engine.ts')).createSimulation,
+    loadEngine: {
+      measured: async () => (await import('./measured-engine.ts')).measuredEngine,
+      full: async () => (await import('./full-engine.ts')).fullEngine,
+    },
     loadSystems: () => import('../../entries/systems.ts'),
     loadQueryRunner: (then) => {
       const loading = import('./queries.ts').catch(() => null);

@@ -7,7 +7,7 @@
  * a frame request promptly. An error in one run drops only that run.
  */
 import { ProtocolError } from '../../engine/internal.ts';
-import type { Run, Simulation, TaskReply } from '../../engine/internal.ts';
+import type { TaskReply } from '../../engine/internal.ts';
 import { EventLogSender } from '../shared/feed-delta.ts';
 import type {
   InterventionResult,
@@ -16,15 +16,14 @@ import type {
   RunId,
   ToWorkerMessage,
 } from '../shared/messages.ts';
-import { measureMetrics } from './run-figures.ts';
+import type { RunEngine } from './engine.ts';
 import type { Metrics } from '../../engine/summary/metrics.ts';
 import { RunHost } from './run-host.ts';
 import { SummarySender } from '../shared/summary-delta.ts';
 import type { QueryRunner } from './queries.ts';
 import type { ReplayRunner } from './replay-runner.ts';
 
-export interface RunHandlerPorts {
-  readonly createSimulation: (run: Run) => Simulation;
+export interface RunHandlerPorts extends RunEngine {
   readonly wallMs: () => number;
   readonly post: (message: FromWorkerMessage, transfer: ArrayBuffer[]) => void;
   /** Schedules a callback to run after pending messages have been handled. */
@@ -63,18 +62,24 @@ interface HostedRun {
   progressMs?: number | undefined;
 }
 
-function progressOf(hosted: HostedRun, nowMs: number): { metrics?: Metrics } {
+function progressOf(
+  { wallMs, measureMetrics }: RunHandlerPorts,
+  hosted: HostedRun,
+): { metrics?: Metrics } {
+  const nowMs = wallMs();
   hosted.progressMs ??= nowMs;
   if (nowMs - hosted.progressMs < PROGRESS_MS) return {};
   hosted.progressMs = nowMs;
-  return { metrics: measureMetrics(hosted.host.lookaheadSimulation, hosted.host.focusedScenario) };
+  const metrics = measureMetrics(hosted.host.lookaheadSimulation, hosted.host.focusedScenario);
+  return metrics ? { metrics } : {};
 }
 
 function answerFrame(
-  { post, wallMs }: RunHandlerPorts,
+  ports: RunHandlerPorts,
   hosted: HostedRun,
   { runId, time, isSeek, spareBuffer, slowdown }: ToWorkerMessage & { type: 'frame' },
 ): void {
+  const { post } = ports;
   const { host } = hosted;
   const reached = isSeek ? host.simulateTowards(time, FRAME_MS) : time;
   const { simulationCost } = host;
@@ -85,7 +90,7 @@ function answerFrame(
         runId,
         time: reached,
         cost: simulationCost,
-        ...progressOf(hosted, wallMs()),
+        ...progressOf(ports, hosted),
       },
       [],
     );
@@ -192,13 +197,20 @@ function answer(
     case 'resume':
       host.resendAll();
       return register(runId, host);
+    case 'measure':
     case 'replay':
     case 'load':
     case 'drop':
   }
 }
 
-export function createRunHandler(ports: RunHandlerPorts): (message: ToWorkerMessage) => void {
+export interface RunHandler {
+  readonly handle: (message: ToWorkerMessage) => void;
+  /** Simulates every run again. Call this when the ports have changed to a larger engine. */
+  readonly replayRuns: () => void;
+}
+
+export function createRunHandler(ports: RunHandlerPorts): RunHandler {
   const runs = new Map<RunId, HostedRun>();
   const replays = new Map<number, ReplayRunner>();
   let scheduled = false;
@@ -250,7 +262,7 @@ export function createRunHandler(ports: RunHandlerPorts): (message: ToWorkerMess
     register(runId, reused ?? new RunHost(checkpoint, ports), previous?.summarySender);
   };
 
-  return (message) => {
+  const handle = (message: ToWorkerMessage): void => {
     const { runId } = message;
     attempt(runId, () => {
       if (message.type === 'drop') runs.delete(runId);
@@ -261,4 +273,11 @@ export function createRunHandler(ports: RunHandlerPorts): (message: ToWorkerMess
     });
     if (runs.size > 0) keepWorking();
   };
+
+  const replayRuns = (): void => {
+    for (const [runId, { host }] of runs) attempt(runId, () => host.replay());
+    keepWorking();
+  };
+
+  return { handle, replayRuns };
 }

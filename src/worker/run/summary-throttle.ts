@@ -5,7 +5,7 @@
 import type { Micros, Scenario, Simulation } from '../../engine/internal.ts';
 import { measuredKeyFilter } from '../../engine/summary/focus.ts';
 import type { RunSummary } from '../../engine/summary/types.ts';
-import { summaryKey, summarizeRun } from './summary.ts';
+import type { RunEngine } from './engine.ts';
 
 const SUMMARY_EVERY_MS = 200;
 const REFRESH_EVERY_MS = 1000;
@@ -22,12 +22,45 @@ function intervalFor({ operations }: Simulation, scenario: Scenario): number {
   return wanted > SUMMARY_EVERY_MS && measuredKeyFilter(scenario) ? wanted : SUMMARY_EVERY_MS;
 }
 
+/**
+ * The fields that change with every message. `summaryKey` ignores them, since otherwise every run
+ * summary would look new.
+ */
+const VOLATILE_FIELDS = [
+  'time',
+  'prefixHash',
+  'traceHash',
+  'traffic',
+  'samples',
+  'anomalySeries',
+  'marks',
+  'compared',
+  'staleFor',
+];
+
+/** Serialises a run summary to detect changes: two summaries with the same string look the same on screen. */
+function summaryKey(summary: RunSummary): string {
+  const { operations, violations, lostWrites, series: _, lastRequests: _last, ...rest } = summary;
+  const late = summary.phones.map(({ staleFor }) => staleFor !== null);
+  // The lengths of these lists are enough to detect a change. An operation that finishes changes no
+  // length, but it changes `rest.meters`, which is also in the key.
+  const lengths = [operations.length, violations.length, lostWrites.length];
+  return JSON.stringify([lengths, late, rest], (name, value: unknown) =>
+    VOLATILE_FIELDS.includes(name) ? undefined : value,
+  );
+}
+
 export class SummaryThrottle {
+  private readonly summarize: RunEngine['summarize'];
   private lastKey = '';
   private checkedAt: Micros = -1;
   private checkedMs = -Infinity;
   private sentMs = -Infinity;
   private frameAt: Micros = -1;
+
+  constructor(summarize: RunEngine['summarize']) {
+    this.summarize = summarize;
+  }
 
   invalidate(): void {
     this.lastKey = '';
@@ -52,7 +85,7 @@ export class SummaryThrottle {
     const least = SUMMARY_EVERY_MS * (frameAt === now || checkedAt < 0 ? 1 : slowdown);
     if (checkedAt === now || wallMs - checkedMs < Math.max(least, intervalFor(shown, scenario)))
       return null;
-    const summary = summarizeRun(shown, scenario);
+    const summary = this.summarize(shown, scenario);
     const nextKey = summaryKey(summary);
     this.checkedMs = wallMs;
     // Skip an unchanged summary unless a refresh is due. Never skip while paused (`frameAt === now`), so that the

@@ -5,7 +5,6 @@
  */
 
 import {
-  freshnessTimeOf,
   skippedRequestsIn,
   SECOND,
   judgedRequestOf,
@@ -17,16 +16,7 @@ import {
   leaderOf,
   replicasSettingOf,
 } from '../../engine/internal.ts';
-import type {
-  ClientId,
-  ClientSettings,
-  Micros,
-  OperationRecord,
-  Scenario,
-  Simulation,
-  Value,
-  OutcomeScope,
-} from '../../engine/internal.ts';
+import type { Micros, Scenario, Simulation } from '../../engine/internal.ts';
 import { currentPartitionSides, displayedServiceSettings } from '../../engine/summary/groups.ts';
 import { findActiveSafeguard } from './safeguard-at-work.ts';
 import { congestionOf } from './congestion.ts';
@@ -34,66 +24,17 @@ import { faultEffectsOf } from './situation.ts';
 import { hostDetailsOf } from './holdings.ts';
 import {
   focusOperationFilter,
-  phoneKeyOf,
   displayedDataOf,
   measuredKeyFilter,
 } from '../../engine/summary/focus.ts';
 import type { DisplayedData } from '../../engine/summary/focus.ts';
 import { measureDashboardFigures, outcomeScopeOf } from './run-figures.ts';
-import type { PhoneState, RunSummary } from '../../engine/summary/types.ts';
+import type { RunSummary } from '../../engine/summary/types.ts';
 import { stockSalesOf } from '../../engine/summary/sold.ts';
-import { staleDurationOf } from './out-of-date.ts';
+import { phonesOf } from './phones.ts';
 import { repairedSidesOf } from './repair.ts';
 import { replicationOf } from './replication.ts';
 import { paymentSummaryOf } from './payment.ts';
-
-function reportedValue(record: OperationRecord): Value | null {
-  if (record.outcome === 'declined') return record.seen ?? null;
-  if (record.outcome !== 'ok') return null;
-  if (record.op.f === 'read') return record.seen ?? null;
-  const { data, is } = record.reply ?? {};
-  return data === undefined ? null : { id: record.id, data, ...(is !== undefined && { is }) };
-}
-
-function phoneOf(
-  simulation: Simulation,
-  client: ClientSettings,
-  index: ClientId,
-  focus: DisplayedData,
-  part: OutcomeScope['keySubset'],
-): PhoneState {
-  const { key } = focus;
-  const own = simulation.operations.ofClient(index);
-  // Every client starts out knowing the initial value.
-  const initial = simulation.scenario.services[client.service]?.initial[key] ?? null;
-  let known: Value = { id: 0, ...simulation.initialContent(client.service, key) };
-  let repliedAt: Micros = 0;
-  let latest: Micros | undefined;
-  for (const record of own.toSorted((a, b) => a.finishedIndex - b.finishedIndex)) {
-    const value = record.op.key === key ? reportedValue(record) : null;
-    if (!value) continue;
-    known = value;
-    repliedAt = record.finishedAt;
-    latest = freshnessTimeOf(record);
-  }
-  const lastOperation = own.findLast(({ op }) => op.key === key) ?? null;
-  const judged = lastOperation?.outcome && judgedRequestOf(simulation, lastOperation, part);
-  const awaitsOtherKey = own.some((record) => record.outcome === null && record !== lastOperation);
-  return {
-    client: client.id,
-    name: client.id,
-    key,
-    balance: known.data,
-    displayValue: simulation.show(client.service, key, known),
-    repliedAt: initial === null && repliedAt === 0 ? null : repliedAt,
-    ...(latest !== undefined && { asOf: latest }),
-    lastOperation,
-    ...(judged && { judged: { outcome: judged.outcome } }),
-    ...(awaitsOtherKey && { awaitsOtherKey }),
-    staleFor: staleDurationOf(simulation, focus, known, repliedAt),
-    session: simulation.session(index),
-  };
-}
 
 function displayValuesOf(
   simulation: Simulation,
@@ -193,34 +134,6 @@ function skippedOf(simulation: Simulation): Pick<RunSummary, 'skippedRequests'> 
  */
 const MAX_POLICY_CHANGES = 2000;
 
-/**
- * The fields that change with every message. `summaryKey` ignores them, since otherwise every run
- * summary would look new.
- */
-const VOLATILE_FIELDS = [
-  'time',
-  'prefixHash',
-  'traceHash',
-  'traffic',
-  'samples',
-  'anomalySeries',
-  'marks',
-  'compared',
-  'staleFor',
-];
-
-/** Serialises a run summary to detect changes: two summaries with the same string look the same on screen. */
-export function summaryKey(summary: RunSummary): string {
-  const { operations, violations, lostWrites, series: _, lastRequests: _last, ...rest } = summary;
-  const late = summary.phones.map(({ staleFor }) => staleFor !== null);
-  // The lengths of these lists are enough to detect a change. An operation that finishes changes no
-  // length, but it changes `rest.meters`, which is also in the key.
-  const lengths = [operations.length, violations.length, lostWrites.length];
-  return JSON.stringify([lengths, late, rest], (name, value: unknown) =>
-    VOLATILE_FIELDS.includes(name) ? undefined : value,
-  );
-}
-
 /** Summarizes the run at the simulation's current time, for the service and key that `scenario` displays. */
 export function summarizeRun(
   simulation: Simulation,
@@ -288,9 +201,13 @@ export function summarizeRun(
     }),
     ...congestionOf(simulation),
     switchedMode: mode === displayedServiceSettings(scenario).mode ? null : mode,
-    phones: scenario.clients.flatMap((client, index) => {
-      const key = phoneKeyOf(scenario, focus, client);
-      return key === null ? [] : [phoneOf(simulation, client, index, { ...focus, key }, keySubset)];
+    phones: phonesOf(simulation, scenario, (client, lastOperation) => {
+      const judged =
+        lastOperation?.outcome && judgedRequestOf(simulation, lastOperation, keySubset);
+      return {
+        ...(judged && { judged: { outcome: judged.outcome } }),
+        session: simulation.session(client),
+      };
     }),
     lastRequests: lastRequestsOf(simulation, keySubset),
     ...(flows && { flows }),

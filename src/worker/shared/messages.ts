@@ -67,7 +67,15 @@ type RunRequest =
    * Loads a run. If `from` names an earlier run, the new run replaces that run and reuses as much
    * of its simulation as possible.
    */
-  | { readonly type: 'load'; readonly checkpoint: RunCheckpoint; readonly from?: RunId | undefined }
+  | {
+      readonly type: 'load';
+      readonly checkpoint: RunCheckpoint;
+      readonly from?: RunId | undefined;
+      /** True if the page shows no metrics or verdicts until it sends `measure`. */
+      readonly defersMeasuring?: boolean;
+    }
+  /** Says that the page needs metrics and verdicts from now on. The run plays on while their code loads. */
+  | { readonly type: 'measure' }
   /**
    * Requests the frame at `time`. If the simulation has not got that far, the worker replies with its latest frame. For
    * a seek (`isSeek`), it instead sends progress reports until the requested frame is ready.

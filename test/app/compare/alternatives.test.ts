@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { createSimulation } from '../../../src/engine/internal.ts';
 import type { Mode, Run, Scenario } from '../../../src/engine/internal.ts';
 import type { LinkContent } from '../../../src/formats/link/link.ts';
 import { withFocus, focusOptions } from '../../../src/app/run/focus.ts';
@@ -12,6 +11,8 @@ import { ms, runOf, simulated, ISLAND } from '../../engine/runs.ts';
 import { openAppHarness, isShown, fragmentOf } from '../app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from '../app-harness.ts';
 import { lessonPlaceholder } from '../../../src/app/player/lesson-placeholder.ts';
+import { fullEngine } from '../../../src/worker/run/full-engine.ts';
+import { measuredEngine } from '../../../src/worker/run/measured-engine.ts';
 
 const AT = ms(5000);
 const LAPTOP = { hardwareConcurrency: 2 };
@@ -186,9 +187,12 @@ describe('the chart line that shows the same run under another consistency mode'
 
   test('if the code that computes the line fails to download, the download is retried and the line appears', async () => {
     let isOnline = false;
-    const loadFullEngine = () =>
-      isOnline ? Promise.resolve(createSimulation) : Promise.reject(new Error('offline'));
-    const harness = open({ run: runOf({ scenario: 'mumbai' }) }, { loadFullEngine });
+    const loadEngine = {
+      measured: async () => measuredEngine,
+      full: () => (isOnline ? Promise.resolve(fullEngine) : Promise.reject(new Error('offline'))),
+    };
+    const fragment = fragmentOf({ run: runOf({ scenario: 'mumbai' }), playhead: AT });
+    const harness = openAppHarness({ fragment, device: LAPTOP, loadEngine });
     const pass = async (seconds: number): Promise<void> => {
       for (let i = 0; i < 10 * seconds; i++) await Promise.resolve(harness.frame(100));
     };

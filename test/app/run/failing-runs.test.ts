@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../../src/library.ts';
 import type { Intervention, Run, Simulation } from '../../../src/library.ts';
+import { fullEngine } from '../../../src/worker/run/full-engine.ts';
+import { measuredEngine } from '../../../src/worker/run/measured-engine.ts';
 import { ISLAND, ms, runOf } from '../../ui/shell/runs.ts';
 import { fragmentOf, openAppHarness, freePlay } from '../app-harness.ts';
 import type { AppHarness } from '../app-harness.ts';
@@ -116,11 +118,12 @@ describe('a run that needs the lazy-loaded part of the simulation engine', () =>
   };
 
   test('if the download fails, the app reports it and restores the previous run, and a retry succeeds', async () => {
-    let fetch: () => Promise<typeof createSimulation> = down;
-    // A run without settings needs only the small engine.
+    let fetch: () => Promise<typeof fullEngine> = down;
+    // A run without settings needs only the measured engine.
     const fragment = fragmentOf({ run: runOf(), playhead: ms(1100) });
-    const harness = openAppHarness({ fragment, loadFullEngine: () => fetch() });
-    settled(harness);
+    const loadEngine = { measured: async () => measuredEngine, full: () => fetch() };
+    const harness = openAppHarness({ fragment, loadEngine });
+    await fetched(harness);
     const { run } = harness.state();
     harness.app.actions.openFile(JSON.stringify(strange));
     await fetched(harness);
@@ -128,7 +131,7 @@ describe('a run that needs the lazy-loaded part of the simulation engine', () =>
     expect(harness.state().run).toEqual(run);
     expect(harness.workersOpened()).toBe(1);
 
-    fetch = () => Promise.resolve(createSimulation);
+    fetch = () => Promise.resolve(fullEngine);
     harness.app.actions.openFile(JSON.stringify(strange));
     await fetched(harness);
     expect(harness.state()).toMatchObject({ fatalError: null, run: strange });

@@ -2,7 +2,6 @@
 import { DEFAULT_PREFERENCES } from '../../../src/app/persistence/saved.ts';
 import { initialState } from '../../../src/app/run/initial.ts';
 import type { State } from '../../../src/app/state/state.ts';
-import { createSimulation } from '../../../src/library.ts';
 import type { Run } from '../../../src/library.ts';
 import { decodeLink, encodeLink } from '../../../src/formats/link/link.ts';
 import { en } from '../../../src/ui/text/en.ts';
@@ -10,6 +9,7 @@ import { captionOfRun } from '../../../src/ui/live/caption/run-caption.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
 import { summarizeRun } from '../../../src/worker/run/summary.ts';
 import { checkpointOf } from '../../../src/worker/shared/messages.ts';
+import { fullEngine } from '../../../src/worker/run/full-engine.ts';
 import { SECOND, pay, runOf, simulated, valueOf } from '../../engine/runs.ts';
 
 const LIGHT = { path: 'traffic', value: 'light' };
@@ -17,7 +17,7 @@ export const PLAYGROUND = runOf({ mode: 'cp', settings: [LIGHT] });
 export const CRASH_LEADER = { kind: 'crash', host: 'bkc', meant: { leaderOf: 'main' } } as const;
 
 export const hostOf = (run: Run) =>
-  new RunHost(checkpointOf(run, 0), { createSimulation, wallMs: () => 0 });
+  new RunHost(checkpointOf(run, 0), { ...fullEngine, wallMs: () => 0 });
 
 export const after = (run: Run, time: number, action, play: 'free' | 'stepping' = 'free'): Run =>
   hostOf(run).record(time, [action], play).checkpoint.run;

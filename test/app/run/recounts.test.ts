@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { createSimulation } from '../../../src/engine/internal.ts';
 import type { Mode } from '../../../src/engine/internal.ts';
 import { userOperations, countOperationOutcomes } from '../../../src/app/run/recounts.ts';
 import { operationsWithReplies } from '../../../src/ui/wording/evidence.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
 import { SummaryReceiver, SummarySender } from '../../../src/worker/shared/summary-delta.ts';
 import type { RunSummary } from '../../../src/engine/summary/types.ts';
+import { fullEngine } from '../../../src/worker/run/full-engine.ts';
 import { ISLAND, check, ms, pay, runOf } from '../../engine/runs.ts';
 
 /** A run with 40 clients on 3 wallets. `at` returns the summary that the UI would receive at a time. */
@@ -18,7 +18,7 @@ function watched(mode: Mode) {
   let wallMs = 0;
   const host = new RunHost(
     { run, playhead: 0, playedUntil: 0, branches: [], undone: [] },
-    { createSimulation, wallMs: () => wallMs },
+    { ...fullEngine, wallMs: () => wallMs },
   );
   const sender = new SummarySender();
   const receiver = new SummaryReceiver();

@@ -9,6 +9,7 @@ import type { Micros, Run } from '../../../src/engine/internal.ts';
 import { encodeFrame } from '../../../src/worker/shared/frame.ts';
 import { captureFrame } from '../../../src/worker/run/picture.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
+import { fullEngine } from '../../../src/worker/run/full-engine.ts';
 import type { Figures } from '../rows.ts';
 import { tenths, timed } from '../timing.ts';
 
@@ -36,7 +37,7 @@ function seekTargets(): readonly Micros[] {
 
 function hosted(): RunHost {
   const checkpoint = { run: RUN, playhead: END, playedUntil: END, branches: [], undone: [] };
-  const host = new RunHost(checkpoint, { createSimulation, wallMs: () => performance.now() });
+  const host = new RunHost(checkpoint, { ...fullEngine, wallMs: () => performance.now() });
   while (host.lookaheadSimulation.now < END) host.simulateAhead(8);
   return host;
 }

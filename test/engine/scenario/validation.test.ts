@@ -7,6 +7,8 @@ import { resolveServices } from '../../../src/engine/scenario/presets.ts';
 import { parseRun, parseScenario } from '../../../src/engine/scenario/schema.ts';
 import { resolveScenario } from '../../../src/engine/run/resolve.ts';
 import type { Fibre, Mode, Run, Scenario } from '../../../src/engine/scenario/types.ts';
+import { STANDARD_PLAYGROUND_SETTINGS } from '../../../src/app/run/initial.ts';
+import { TRAFFIC_CROWDS } from '../../../src/engine/scenario/traffic.ts';
 import { resolved, runOf } from '../runs.ts';
 
 const mumbai = builtIn('mumbai')!;
@@ -396,18 +398,29 @@ describe('resolving a run’s mode and settings', () => {
 
 const services = (run: Run) => resolveServices(resolved(run));
 
-describe('the shortcut that builds the opening’s scenario without schema validation', () => {
+describe('the shortcut that builds the default scenario without schema validation', () => {
   const modes: readonly (Mode | undefined)[] = [undefined, 'cp', 'ap', 'tunable'];
   test.each(modes)('gives the same scenario as resolving it with validation (mode: %s)', (mode) => {
     const plain = runOf({ scenario: mumbai.name, ...(mode && { mode }) });
     expect(resolveScenario(plain)).toEqual({ ok: true, value: resolveDefaultScenario(plain) });
   });
 
+  test.each(Object.keys(TRAFFIC_CROWDS))(
+    'does so for a new playground run with %s traffic',
+    (level) => {
+      const settings = [...STANDARD_PLAYGROUND_SETTINGS, { path: 'traffic', value: level }];
+      const run = runOf({ scenario: mumbai.name, mode: 'cp', settings });
+      expect(resolveScenario(run)).toEqual({ ok: true, value: resolveDefaultScenario(run) });
+    },
+  );
+
   test('returns null if the run has custom settings or uses any other scenario', () => {
     for (const { name } of BUILT_IN.filter(({ name }) => name !== mumbai.name))
       expect(resolveDefaultScenario(runOf({ scenario: name }))).toBeNull();
     const set = [{ path: 'services.main.read', value: 'ONE' }];
     expect(resolveDefaultScenario(runOf({ settings: set }))).toBeNull();
+    for (const path of ['traffic', 'hedgedRequests'])
+      expect(resolveDefaultScenario(runOf({ settings: [{ path, value: 'x' }] }))).toBeNull();
     expect(resolveDefaultScenario(runOf({ scenario: mumbai }))).toBeNull();
     expect(resolveDefaultScenario(runOf({ scenario: 'nowhere' }))).toBeNull();
   });

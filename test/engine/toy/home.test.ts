@@ -6,6 +6,7 @@ import { fullEngineParts } from '../../../src/engine/simulation/parts.ts';
 import type { FullEngineParts } from '../../../src/engine/simulation/plain-parts.ts';
 import { currentPartitionSides } from '../../../src/engine/summary/groups.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
+import { fullEngine } from '../../../src/worker/run/full-engine.ts';
 import { checkpointAt } from '../../playground/opening/opening-run.ts';
 import { check, ISLAND, ms, pay, resolved, runOf, switchTo } from '../runs.ts';
 import { HOME_MODES, home } from './home.ts';
@@ -66,7 +67,11 @@ test.each(['cp', 'tunable'] as const)(
 
 test('with a custom protocol, the UI receives each client’s balance', () => {
   const run = runOf({ interventions: [pay(ms(1000), 'asha', 100)] });
-  const host = new RunHost(checkpointAt(run), { wallMs: () => 0, createSimulation: composed });
+  const host = new RunHost(checkpointAt(run), {
+    ...fullEngine,
+    wallMs: () => 0,
+    createSimulation: composed,
+  });
   const { summary } = host.frame(ms(2000), Infinity);
   expect(summary?.phones.map(({ client, balance }) => [client, balance])).toEqual([
     ['asha', 500],

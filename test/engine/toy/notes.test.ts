@@ -4,6 +4,7 @@ import type { Intervention, Mode, Run, Simulation } from '../../../src/engine/in
 import { createKindLookupFactory } from '../../../src/engine/scenario/kinds.ts';
 import { fullEngineParts } from '../../../src/engine/simulation/parts.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
+import { fullEngine } from '../../../src/worker/run/full-engine.ts';
 import { checkpointAt } from '../../playground/opening/opening-run.ts';
 import { check, ms, pay, resolved, runOf } from '../runs.ts';
 import { notes } from './notes.ts';
@@ -65,7 +66,11 @@ describe.each(['cp', 'ap', 'tunable'] as const)('a custom data type in mode %s',
   test('the UI shows the custom type’s value for both replicas and clients', () => {
     let now = 0;
     const wallMs = (): number => (now += 1000);
-    const host = new RunHost(checkpointAt(run), { wallMs, createSimulation: composed });
+    const host = new RunHost(checkpointAt(run), {
+      ...fullEngine,
+      wallMs,
+      createSimulation: composed,
+    });
     const before = host.frame(ms(500), Infinity).summary;
     const after = host.frame(ms(4000), Infinity).summary;
     const list = (...items: string[]) => ({ as: 'list', items });

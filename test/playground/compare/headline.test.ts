@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { builtIn } from '../../../src/engine/internal.ts';
 import type { Intervention, Mode, Run } from '../../../src/engine/internal.ts';
-import { initialSummary } from '../../../src/app/run/initial.ts';
+import { initialSummary } from '../../../src/engine/summary/initial.ts';
 import { comparisonHeadline } from '../../../src/playground/compare/headline.ts';
 import { loadCompareMessages } from '../../../src/ui/live/compare/text/load.ts';
 import { loadWords } from '../../../src/ui/text/load.ts';

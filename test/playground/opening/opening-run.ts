@@ -1,9 +1,9 @@
-import { createSimulation } from '../../../src/engine/internal.ts';
 import type { Intervention, Mode, Run } from '../../../src/engine/internal.ts';
 import type { RunCheckpoint } from '../../../src/worker/shared/messages.ts';
 import { ISLAND, pay, runOf } from '../../engine/runs.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
 import { decodeFrame } from '../../../src/worker/shared/frame.ts';
+import { fullEngine } from '../../../src/worker/run/full-engine.ts';
 
 export const OPENING_INTERVENTIONS: Intervention[] = [
   pay(1_000_001, 'asha', 100),
@@ -27,7 +27,7 @@ export function checkpointAt(run: Run, playhead = 0): RunCheckpoint {
 
 /** A `RunHost` at the start of `run`. By default its wall clock is frozen. */
 export function hostOf(run: Run, wallMs: () => number = () => 0): RunHost {
-  return new RunHost(checkpointAt(run), { createSimulation, wallMs });
+  return new RunHost(checkpointAt(run), { ...fullEngine, wallMs });
 }
 
 export function clockOf(stepMs: number): () => number {

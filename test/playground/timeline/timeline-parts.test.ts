@@ -8,7 +8,7 @@ import {
   pairMatchingRequests,
   categorizeDifferences,
 } from '../../../src/playground/timeline/differing.ts';
-import { branchDisplayNames } from '../../../src/ui/live/time-line/time-phrases.ts';
+import { branchDisplayNames } from '../../../src/playground/timeline/branch-names.ts';
 import type { TimelineTextContext } from '../../../src/ui/live/time-line/time-phrases.ts';
 import {
   TIMELINE_COLUMN_COUNT,

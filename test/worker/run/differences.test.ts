@@ -1,11 +1,12 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { createSimulation, packOperationId } from '../../../src/engine/internal.ts';
+import { packOperationId } from '../../../src/engine/internal.ts';
 import type { OperationRecord, Run } from '../../../src/engine/internal.ts';
 import { compareSimulations, differingOperations } from '../../../src/worker/run/differences.ts';
 import type { ComparedOutcome } from '../../../src/worker/shared/messages.ts';
 import type { HistoryPrefix } from '../../../src/worker/run/differences.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
+import { fullEngine } from '../../../src/worker/run/full-engine.ts';
 import { ISLAND, runOf, simulated } from '../../engine/runs.ts';
 import {
   OPENING_INTERVENTIONS,
@@ -117,7 +118,7 @@ test('the operations whose outcomes differ between two runs match those found by
 
 test('forking a run without changing it reproduces the original run, for 50 random fork times', async () => {
   const run = runWith('ap');
-  const host = new RunHost(checkpointAt(run, 4_500_000), { createSimulation, wallMs: () => 0 });
+  const host = new RunHost(checkpointAt(run, 4_500_000), { ...fullEngine, wallMs: () => 0 });
   host.simulateTowards(4_500_000, Infinity);
   const moments = await fc.sample(
     fc.tuple(fc.integer({ min: 1, max: 4_000_000 }), fc.nat(500_000)),

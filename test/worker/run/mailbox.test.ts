@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { createSimulation } from '../../../src/library.ts';
 import type { Intervention, Run } from '../../../src/library.ts';
 import { EngineClient } from '../../../src/worker/client/client.ts';
 import { NOOP_ENGINE_LISTENER } from '../../../src/worker/client/listener.ts';
@@ -10,6 +9,12 @@ import type {
   UntimedIntervention,
   ToWorkerMessage,
 } from '../../../src/worker/shared/messages.ts';
+import { fullEngine } from '../../../src/worker/run/full-engine.ts';
+import { measuredEngine } from '../../../src/worker/run/measured-engine.ts';
+import { STANDARD_PLAYGROUND_SETTINGS } from '../../../src/app/run/initial.ts';
+import { withTraffic } from '../../../src/app/run/traffic.ts';
+import { SummaryReceiver } from '../../../src/worker/shared/summary-delta.ts';
+import { simulated } from '../../engine/runs.ts';
 import { runWith, checkpointAt } from '../../playground/opening/opening-run.ts';
 
 const plain = runWith('cp', []);
@@ -36,36 +41,46 @@ const intervene = (time: number, ...interventions: UntimedIntervention[]): ToWor
   interventions,
 });
 
+const nextTask = () => new Promise((done) => setTimeout(done));
+
+/** Stands in for the network. Each download stays open until the test settles it, oldest first. */
 function wire() {
   const open: { readonly comes: () => void; readonly fails: () => void }[] = [];
-  let fetches = 0;
+  const fetched: string[] = [];
   const settle = async (end: 'comes' | 'fails'): Promise<void> => {
     open.shift()?.[end]();
-    // Waits one task so that all resulting microtasks run.
-    await new Promise((done) => setTimeout(done));
+    await nextTask();
   };
-  return {
-    fetches: () => fetches,
-    loadFullEngine: () => {
-      fetches++;
-      return new Promise<typeof createSimulation>((resolve, reject) => {
-        open.push({
-          comes: () => resolve(createSimulation),
-          fails: () => reject(new Error('the line is down')),
-        });
+  const download = (name: string, engine: typeof fullEngine) => () => {
+    fetched.push(name);
+    return new Promise<typeof fullEngine>((resolve, reject) => {
+      open.push({
+        comes: () => resolve(engine),
+        fails: () => reject(new Error('the line is down')),
       });
-    },
-    settle,
+    });
   };
+  const loadEngine = {
+    measured: download('measured', measuredEngine),
+    full: download('full', fullEngine),
+  };
+  return { fetched, loadEngine, settle };
 }
 
 function opened() {
   const line = wire();
   const posted: FromWorkerMessage[] = [];
+  const receiver = new SummaryReceiver();
+  const summaries: ReturnType<SummaryReceiver['unpack']>[] = [];
+  let wallMs = 0;
   const hear = createRunMessageDispatcher({
-    loadFullEngine: line.loadFullEngine,
-    wallMs: () => 0,
-    post: (message) => posted.push(message),
+    loadEngine: line.loadEngine,
+    wallMs: () => wallMs,
+    post: (message) => {
+      posted.push(message);
+      if (message.type === 'frame' && message.summary)
+        summaries.push(receiver.unpack(message.summary));
+    },
     defer: () => undefined,
     loadQueryRunner: () => undefined,
   });
@@ -74,53 +89,131 @@ function opened() {
       const why = message.type === 'trouble' ? ` ${message.why}` : '';
       return `${message.type} ${message.runId}${why}`;
     });
-  return { ...line, hear, said };
+  const summaryAt = (time: number) => {
+    wallMs += 1000;
+    hear({ ...frame(1), time });
+    return summaries.at(-1)!;
+  };
+  return { ...line, hear, said, summaryAt };
 }
 
-describe('lazy loading of the full engine (everything beyond plain Raft) in the worker', () => {
-  test('the full engine is not fetched for a built-in Raft run', () => {
-    const { hear, said, fetches } = opened();
-    hear(load(1, plain));
-    hear(frame(1));
-    expect(said()).toEqual(['loaded 1', 'frame 1']);
-    expect(fetches()).toBe(0);
+/** Returns a worker that has the measured engine, and whose download of the full engine has failed. */
+async function openedOnMeasured() {
+  const worker = opened();
+  worker.hear({ type: 'measure', runId: 0 });
+  await worker.settle('comes');
+  await worker.settle('fails');
+  worker.fetched.length = 0;
+  return worker;
+}
+
+const loadOpening = (runId: number): ToWorkerMessage => ({
+  ...load(runId, plain),
+  defersMeasuring: true,
+});
+const PAYMENT: UntimedIntervention = {
+  kind: 'invoke',
+  client: 'asha',
+  request: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 100 } },
+};
+const CUT: UntimedIntervention = { kind: 'cut', fibres: ['harbour'] };
+
+describe('the worker’s three engines', () => {
+  test('the opening plays its first payment without a download, and shows what a measured run shows', async () => {
+    const { hear, settle, fetched, summaryAt } = opened();
+    hear(loadOpening(1));
+    summaryAt(1_000_000);
+    hear(intervene(1_000_000, PAYMENT));
+    const unmeasured = summaryAt(1_500_000);
+    expect(fetched).toEqual([]);
+    expect(unmeasured).toMatchObject({ isUnmeasured: true, operations: [{ outcome: 'ok' }] });
+
+    hear({ type: 'measure', runId: 1 });
+    await settle('comes');
+    const measured = summaryAt(1_500_000);
+    expect(measured.isUnmeasured).toBeUndefined();
+    expect(measured.meters.operations.ok).toBe(1);
+    const shown = ({ traceHash, operations, leader, groups, phones, snapshot }) => ({
+      traceHash,
+      operations,
+      leader,
+      groups,
+      phones: phones.map((phone) => ({ ...phone, judged: null, session: null })),
+      replicas: snapshot.replicas.map((replica) => ({ ...replica, lastHeard: null })),
+    });
+    expect(shown(unmeasured)).toEqual(shown(measured));
   });
 
-  test('cutting a network link starts the full engine’s download, or retries it if it failed', async () => {
-    const { hear, said, settle, fetches } = opened();
-
-    hear(load(1, plain));
-    hear(
-      intervene(1000, {
-        kind: 'invoke',
-        client: 'asha',
-        request: { kind: 'check', key: 'wallet' },
-      }),
-    );
-    expect(fetches()).toBe(0);
-    hear(intervene(1000, { kind: 'cut', fibres: ['harbour'] }));
-    expect(fetches()).toBe(1);
-    await settle('fails');
-    hear(intervene(1000, { kind: 'cut', fibres: ['rail'] }));
+  test('the run plays on while `measure` downloads the larger engines', async () => {
+    const { hear, said, settle, fetched } = opened();
+    hear(loadOpening(1));
+    hear({ type: 'measure', runId: 1 });
+    hear(frame(1));
     await settle('comes');
-    expect(fetches()).toBe(2);
-    said();
+    hear(frame(1));
+    expect(said()).toEqual(['loaded 1', 'frame 1', 'frame 1']);
+    expect(fetched).toEqual(['measured', 'full']);
+  });
+
+  test.each([
+    ['a fault', intervene(1000, CUT)],
+    ['the event log', { type: 'watch', runId: 1, open: true }],
+    ['a run whose metrics are on screen', load(1, plain)],
+  ] as const)('%s waits for the engine that measures', (_, message) => {
+    const { hear, said, fetched } = opened();
+    hear(loadOpening(1));
+    hear(message);
+    hear(frame(1));
+    expect([said(), fetched]).toEqual([['loaded 1', 'fetching 1'], ['measured']]);
+  });
+
+  test('a new playground run does not wait for the full engine, and has the same summary on it', async () => {
+    const { hear, said, settle, summaryAt } = opened();
+    hear(load(1, withTraffic({ ...plain, settings: STANDARD_PLAYGROUND_SETTINGS }, 'relatives')));
+    await settle('comes');
+    expect(said()).toEqual(['fetching 1', 'loaded 1']);
+    summaryAt(2_000_000);
+    hear(intervene(2_000_000, PAYMENT));
+    const onMeasured = summaryAt(4_000_000);
+    await settle('comes');
+    const onFull = summaryAt(4_000_000);
+    expect(onFull).not.toBe(onMeasured);
+    expect(onFull).toEqual(onMeasured);
+  });
+
+  test('a long run gets the full engine at once, so that it is simulated only once', () => {
+    const { hear, fetched } = opened();
+    hear({
+      type: 'load',
+      runId: 1,
+      checkpoint: { ...checkpointAt(plain), playedUntil: 60_000_000 },
+    });
+    expect(fetched).toEqual(['full']);
+  });
+
+  test('a fault retries the full engine’s download without waiting for it', async () => {
+    const { hear, said, settle, fetched } = await openedOnMeasured();
+    hear(loadOpening(1));
+    hear(intervene(1000, CUT));
+    expect([said(), fetched]).toEqual([['loaded 1', 'intervened 1'], ['full']]);
+    await settle('comes');
     hear(load(2, runWith('ap', [])));
     expect(said()).toEqual(['loaded 2']);
   });
 
-  test('a mid-run mode switch waits until the full engine has loaded', async () => {
-    const { hear, said, settle, fetches } = opened();
-    hear(load(1, plain));
-    hear(frame(1));
+  test('a mode switch waits for the full engine, which keeps the run’s trace', async () => {
+    const { hear, said, settle, summaryAt } = opened();
+    hear(loadOpening(1));
+    summaryAt(1_500_000);
     said();
-    const intervention: UntimedIntervention = { kind: 'switch', service: 'main', mode: 'ap' };
+    const intervention = { kind: 'switch', service: 'main', mode: 'ap' } as const;
     hear(intervene(1_500_000, intervention));
     hear(frame(1));
     expect(said()).toEqual(['fetching 1']);
     await settle('comes');
-    expect(fetches()).toBe(1);
     expect(said()).toEqual(['intervened 1', 'frame 1']);
+    const whole = simulated(runWith('cp', [{ ...intervention, at: 1_500_001 }]), 4_000_000);
+    expect(summaryAt(4_000_000).traceHash).toBe(whole.traceHash());
   });
 
   describe('a Raft-only run that switches mode', () => {
@@ -131,7 +224,7 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
 
     test('the full engine is loaded when an `adopt` message adds a mode switch to the run’s interventions', async () => {
       const { hear, said, settle } = opened();
-      hear(load(1, plain));
+      hear(loadOpening(1));
       hear({ type: 'adopt', ...question, interventions: [intervention] });
       await settle('comes');
       hear(frame(1));
@@ -149,7 +242,7 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
 
     test('resuming from a checkpoint that contains a mode switch loads the full engine', async () => {
       const { hear, said, settle } = opened();
-      hear(load(0, plain));
+      hear(loadOpening(0));
       hear({
         type: 'load',
         runId: 1,
@@ -163,7 +256,7 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
 
     test('the full engine is loaded if a restored run’s redo stack holds a mode switch', async () => {
       const { hear, said, settle } = opened();
-      hear(load(0, plain));
+      hear(loadOpening(0));
       hear({ type: 'load', runId: 1, from: 0, checkpoint: withRedo });
       await settle('comes');
       hear({ type: 'redo', ...question });
@@ -174,11 +267,11 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
   });
 
   test('the worker queues the messages that arrive while the engine loads, then handles them in order', async () => {
-    const { hear, said, settle, fetches } = opened();
+    const { hear, said, settle, fetched } = opened();
     hear(load(1, strange));
     hear(frame(1));
     hear({ type: 'drop', runId: 1 });
-    hear(load(2, plain));
+    hear(loadOpening(2));
     hear(frame(1));
     hear(frame(2));
     hear(load(3, strange));
@@ -187,14 +280,14 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
     expect(said()).toEqual(['loaded 1', 'frame 1', 'loaded 2', 'frame 2', 'loaded 3']);
     hear(load(4, strange));
     expect(said()).toEqual(['loaded 4']);
-    expect(fetches()).toBe(1);
+    expect(fetched).toEqual(['full']);
   });
 
   test('a failed download is reported, and is retried for the next run that needs the full engine', async () => {
-    const { hear, said, settle, fetches } = opened();
+    const { hear, said, settle, fetched } = opened();
     hear(load(1, strange));
     hear(frame(1));
-    hear(load(2, plain));
+    hear(loadOpening(2));
     hear(load(3, strange));
     hear(frame(2));
     hear(frame(3));
@@ -202,13 +295,13 @@ describe('lazy loading of the full engine (everything beyond plain Raft) in the 
     expect(said()).toEqual(['fetching 1', 'trouble 1 notFetched', 'loaded 2', 'fetching 3']);
     await settle('comes');
     expect(said()).toEqual(['loaded 3', 'frame 2', 'frame 3']);
-    expect(fetches()).toBe(2);
+    expect(fetched).toEqual(['full', 'full']);
   });
 
   test('a malformed run does not stop other runs from loading', () => {
     const { hear, said } = opened();
     hear(load(1, JSON.parse('null') as Run));
-    hear(load(2, plain));
+    hear(loadOpening(2));
     expect(said()).toEqual(['trouble 1 broke', 'loaded 2']);
   });
 });
@@ -227,7 +320,7 @@ describe('the page’s `EngineClient`, while its worker is downloading the lazy-
     const page = new EngineClient((hear) => {
       lines++;
       const post = createRunMessageDispatcher({
-        loadFullEngine: line.loadFullEngine,
+        loadEngine: line.loadEngine,
         wallMs: () => 0,
         post: hear,
         defer: NOTHING,
@@ -240,7 +333,6 @@ describe('the page’s `EngineClient`, while its worker is downloading the lazy-
 
   test('does not time out early if another run is loaded during the download', async () => {
     const { page, lines, settle } = client();
-    page.load(checkpointAt(plain));
     page.load(checkpointAt(strange));
     page.load(checkpointAt(plain));
     page.tick(14_000);
@@ -270,7 +362,7 @@ test('the built-in systems are fetched once, and only for a run on another scena
   const posted: FromWorkerMessage[] = [];
   let fetches = 0;
   const hear = createRunMessageDispatcher({
-    loadFullEngine: async () => createSimulation,
+    loadEngine: { measured: async () => measuredEngine, full: async () => fullEngine },
     loadSystems: async () => fetches++,
     wallMs: () => 0,
     post: (message) => posted.push(message),
@@ -280,7 +372,7 @@ test('the built-in systems are fetched once, and only for a run on another scena
   const india: Run = { ...plain, scenario: 'india' };
   const fetchesAfter = async (runId: number, run: Run): Promise<number> => {
     hear(load(runId, run));
-    await new Promise((done) => setTimeout(done));
+    await nextTask();
     expect(posted).toContainEqual(expect.objectContaining({ type: 'loaded', runId }));
     return fetches;
   };

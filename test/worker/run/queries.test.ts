@@ -7,6 +7,7 @@ import { captureFrame } from '../../../src/worker/run/picture.ts';
 import { RunHost, SIMULATION_STEP } from '../../../src/worker/run/run-host.ts';
 import { EventTimeReader, eventTimesOf } from '../../../src/worker/run/steps.ts';
 import { QueryRunner } from '../../../src/worker/run/queries.ts';
+import { fullEngine } from '../../../src/worker/run/full-engine.ts';
 import { pay, simulated } from '../../engine/runs.ts';
 import {
   OPENING_INTERVENTIONS,
@@ -52,7 +53,7 @@ interface Search {
 /** Searches for the next event of kind `by` after `from`. The run has already been played up to `from + back`. */
 function searched(run: Run, from: number, stride: StepTarget = 'fault', back = 0): Search {
   let wall = 0;
-  const ports = { createSimulation, wallMs: () => wall++ };
+  const ports = { ...fullEngine, wallMs: () => wall++ };
   const host = new RunHost({ ...checkpointAt(run, from), playedUntil: from + back }, ports);
   while (host.simulateAhead(8)) if (wall > 1e6) throw new Error('never ahead');
   const answers: RunQueryResult[] = [];

@@ -1,15 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import {
-  composeSimulation,
-  createSimulation,
-  raftOnlyEngineParts,
-  scenarioForRaftOnlyEngine,
-} from '../../../src/engine/internal.ts';
+import { createSimulation } from '../../../src/engine/internal.ts';
 import type { Run } from '../../../src/engine/internal.ts';
 import { decodeFrame } from '../../../src/worker/shared/frame.ts';
 import type { UntimedIntervention } from '../../../src/worker/shared/messages.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
+import { fullEngine } from '../../../src/worker/run/full-engine.ts';
 import { ISLAND, simulated } from '../../engine/runs.ts';
 import {
   OPENING_INTERVENTIONS,
@@ -62,30 +58,6 @@ describe('stepping a run frame by frame', () => {
       ),
       { numRuns: 25 },
     );
-  });
-
-  test('a mode switch moves a run from the Raft-only engine to the full engine without changing its trace hash', () => {
-    const run = runWith('cp', OPENING_INTERVENTIONS.slice(0, 3));
-    const composed: boolean[] = [];
-    const host = new RunHost(checkpointAt(run), {
-      wallMs: () => 0,
-      createSimulation: (wanted) => {
-        const isFirst = composed.length === 0;
-        const made = isFirst
-          ? composeSimulation(wanted, scenarioForRaftOnlyEngine(wanted)!, raftOnlyEngineParts)
-          : createSimulation(wanted);
-        composed.push(made.whole);
-        return made;
-      },
-    });
-    host.frame(2_100_000, Infinity);
-    const { refusal, checkpoint } = host.intervene(2_100_000, {
-      kind: 'switch',
-      service: 'main',
-      mode: 'ap',
-    });
-    expect([refusal, composed]).toEqual([null, [false, true]]);
-    expect(hashAt(host, 4_000_000)).toBe(simulated(checkpoint.run, 4_000_000).prefixHash());
   });
 
   test('making interventions one by one produces the same run as scripting them in advance', () => {
@@ -300,7 +272,7 @@ test('a new `RunHost` restores the same state from a checkpoint', () => {
   first.frame(1_000_000, Infinity);
   first.intervene(1_000_000, { kind: 'cut', fibres: ISLAND });
   first.frame(1_700_000, Infinity);
-  const second = new RunHost(first.checkpoint, { createSimulation, wallMs: () => 0 });
+  const second = new RunHost(first.checkpoint, { ...fullEngine, wallMs: () => 0 });
   expect(hashAt(second, 1_700_000)).toBe(hashAt(first, 1_700_000));
   expect(second.checkpoint).toEqual(first.checkpoint);
 });

@@ -10,7 +10,7 @@ import type {
   Simulation,
 } from '../../../src/engine/internal.ts';
 import { mumbai } from '../../../src/engine/scenario/library/mumbai.ts';
-import { initialSummary } from '../../../src/app/run/initial.ts';
+import { initialSummary } from '../../../src/engine/summary/initial.ts';
 import {
   NUMBERS_PER_RECORD,
   RecordPacker,

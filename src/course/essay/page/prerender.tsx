@@ -15,7 +15,6 @@ import { createRoot } from 'react-dom/client';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { DIALS } from '../../content/dials/dials.ts';
 import { simulateAllDialPositions } from '../../content/dials/runs.ts';
-import { createSimulation } from '../../../engine/internal.ts';
 import type { DialId } from '../../content/dials/dials.ts';
 import type { DialResultTable } from '../../content/dials/runs.ts';
 import { essayFigures } from '../../figure/run/essay-runs.ts';
@@ -27,6 +26,7 @@ import { PrecomputedDial } from '../../figure/dial/dial-figure.tsx';
 import { Figure, loadFigureServices } from '../../figure/figure.tsx';
 import type { FigureServices } from '../../figure/figure.tsx';
 import { QueryRunner } from '../../../worker/run/queries.ts';
+import { fullEngine } from '../../../worker/run/full-engine.ts';
 import { createRunHandler } from '../../../worker/run/serve.ts';
 import { isFigureDrawn } from './drawn.ts';
 import { EssayPage } from './essay-page.tsx';
@@ -56,8 +56,8 @@ const ports: FigurePorts = {
     return () => ticks.delete(tick);
   },
   openChannel: (onMessage) => {
-    const sendToWorker = createRunHandler({
-      createSimulation,
+    const { handle: sendToWorker } = createRunHandler({
+      ...fullEngine,
       wallMs: () => 0,
       post: (message) => pendingTasks.push(() => onMessage(message)),
       defer: (work) => pendingTasks.push(work),

@@ -1,14 +1,8 @@
-/**
- * Builds the phrases of the time line: the names of interventions and of branches (alternative
- * versions of a run), and the text for a single step.
- */
+/** Builds the phrases of the time line: the names of interventions, and the text for a single step. */
 
-import type { EventLogLine, Intervention, Run } from '../../../engine/internal.ts';
-import { runDifference, modeOfRun } from '../../../app/run/branch-tree.ts';
-import type { BranchNode } from '../../../app/run/branch-tree.ts';
-import { isTunableMode } from '../../../app/run/main-service.ts';
+import type { EventLogLine, Intervention } from '../../../engine/internal.ts';
 import type { StepQueryResult } from '../../../app/state/state.ts';
-import { simTimeToHundredths, list } from '../../text/format.ts';
+import { list } from '../../text/format.ts';
 import type { TimelinePanelMessages } from './axis/text/en.ts';
 import { cutName, fibreName, personName } from '../../text/names.ts';
 import { interventionStatusText } from '../faults/intervention-text.ts';
@@ -17,7 +11,6 @@ import { capitalize } from '../faults/fault-text-context.ts';
 import type { FaultTextContext } from '../faults/fault-text-context.ts';
 import type { EventLogTextContext } from '../../wording/parts.ts';
 import { logEventSentence } from '../../wording/sentence.ts';
-import { quorumLevelsName, settingsDifferenceName } from './time-numbers.ts';
 
 export interface TimelineTextContext {
   readonly text: TimelinePanelMessages;
@@ -66,101 +59,6 @@ export function interventionPhrases(
     ...named.map((intervention) => interventionPhrase(context, intervention)),
     ...(left > 0 ? [context.text.called.more({ moreCount: left })] : []),
   ];
-}
-
-type NameableBranch = Pick<BranchNode, 'name' | 'run' | 'playedUntil'>;
-
-/** Returns the name that the user gave a branch, or else describes how it differs from `onScreen`. */
-export function branchDisplayName(
-  context: TimelineTextContext,
-  onScreen: Run,
-  branch: NameableBranch,
-): string {
-  if (branch.name !== null) return branch.name;
-  const { called } = context.text;
-  const { words } = context.eventLogContext;
-  const { run } = branch;
-  const { setupDifference } = runDifference(onScreen, run);
-  const difference = interventionDifference(context, onScreen, branch);
-  // To tell similar branches apart, append how this branch's interventions differ from the current run's.
-  const also = (name: string): string => (difference === null ? name : `${name} · ${difference}`);
-  switch (setupDifference) {
-    case 'scenario':
-      return called.system;
-    case 'mode': {
-      const mode = modeOfRun(run) ?? 'cp';
-      // Name a branch in tunable mode by its quorum levels, since several branches may use that mode.
-      const levels = isTunableMode(mode) ? quorumLevelsName(context, run) : null;
-      return also(levels ?? called.mode({ mode: words.rules[mode].technicalName }));
-    }
-    case 'settings':
-      return also(settingsDifferenceName(context, onScreen, run));
-    case 'seed':
-      return also(called.seed({ seed: run.seed }));
-    case null:
-      return difference ?? called.same;
-  }
-}
-
-const isUnique = (name: string, _: number, all: readonly string[]): boolean =>
-  all.indexOf(name) === all.lastIndexOf(name);
-
-/** Returns unique names for branches, appending the fork time and then a number to duplicates. */
-export function branchDisplayNames(
-  context: TimelineTextContext,
-  onScreen: Run,
-  branches: readonly BranchNode[],
-): readonly string[] {
-  const names = branches.map((branch) =>
-    branch.onScreen
-      ? (branch.name ?? context.text.onScreen)
-      : branchDisplayName(context, onScreen, branch),
-  );
-  const timed = names.map((name, i) =>
-    isUnique(name, i, names)
-      ? name
-      : `${name} · ${simTimeToHundredths(branches[i]!.forkPoint?.at ?? 0)}`,
-  );
-  return timed.map((name, i) =>
-    isUnique(name, i, timed) ? name : `${name} · ${branches[i]!.number}`,
-  );
-}
-
-/**
- * Describes how a branch's interventions differ from those of the run on screen, or returns null if
- * they are the same.
- *
- * Only one difference is described. Faults and repairs take priority over client requests, and a
- * large shift in time takes priority over a small one.
- */
-function interventionDifference(
-  context: TimelineTextContext,
-  onScreen: Run,
-  { run, playedUntil }: NameableBranch,
-): string | null {
-  const { called } = context.text;
-  const { onlyInCurrent, onlyInOther, moved } = runDifference(onScreen, run);
-  for (const asked of [false, true]) {
-    const counts = (intervention: Intervention): boolean =>
-      (intervention.kind === 'invoke') === asked;
-    const more = onlyInOther.filter(counts);
-    if (more.length > 0) return called.with({ interventions: interventionPhrases(context, more) });
-    // Interventions that the run on screen has and the branch lacks. Ignore any after the branch's end (`playedUntil`).
-    const less = onlyInCurrent.filter(
-      (intervention) => intervention.at <= playedUntil && counts(intervention),
-    );
-    if (less.length > 0)
-      return called.without({ interventions: interventionPhrases(context, less) });
-    const [far] = moved
-      .filter(({ intervention }) => counts(intervention))
-      .toSorted((a, b) => Math.abs(b.timeShift) - Math.abs(a.timeShift));
-    if (far)
-      return called.moved({
-        intervention: interventionPhrase(context, far.intervention),
-        timeShift: far.timeShift,
-      });
-  }
-  return null;
 }
 
 /** Describes a log event. If the event cuts or heals a predefined partition, uses that partition's name. */

@@ -18,7 +18,10 @@ async function loadSummary(language: Language) {
 }
 
 function useSummary() {
-  const isWanted = useApp((state) => !isBeforeFirstPrompt(state) && state.summary.traceHash !== '');
+  const isWanted = useApp(
+    (state) =>
+      !isBeforeFirstPrompt(state) && state.summary.traceHash !== '' && !state.summary.isUnmeasured,
+  );
   return useLazy(isWanted ? loadSummary : null);
 }
 

@@ -9,11 +9,12 @@ import {
 } from '../../../../../src/ui/kit/geography/map-choice.ts';
 import { buildMumbaiAtlas } from '../../../../../src/ui/live/map/components/scenario-atlas.ts';
 import { buildMapModel } from '../../../../../src/ui/live/map/run/map-model.ts';
-import { initialState, initialSummary } from '../../../../../src/app/run/initial.ts';
+import { initialState } from '../../../../../src/app/run/initial.ts';
 import { DEFAULT_PREFERENCES } from '../../../../../src/app/persistence/saved.ts';
 import { rectsOverlap, squareAround } from '../../../../../src/ui/kit/drawing/geometry.ts';
 import { layOutMap } from '../../../../../src/ui/live/map/render/layout.ts';
 import { en } from '../../../../../src/ui/text/en.ts';
+import { initialSummary } from '../../../../../src/engine/summary/initial.ts';
 
 const SIZE = { width: 704, height: 659 };
 const client = mumbai.clients[0];
