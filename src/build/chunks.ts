@@ -116,18 +116,25 @@ const WORKERS: Group[] = [
   ),
   // The rest of the simulator, which a screen needs only if it simulates a run.
   code('full-engine', 'worker/run/full-engine', 'engine/(run/resolved|kernel/no-trace)'),
-  code('built-in', 'entries/systems'),
-  // The formats of share links and files, with the lessons and puzzles that a link can refer to.
+  // The lessons and puzzles, and the schemas of lessons and systems. _Practice_ needs these without
+  // `built-in` and `formats`.
   code(
-    'formats',
-    'formats/(link/(link|short-address)|scenario/(decode|migrated-json))',
+    'lessons',
     'formats/lesson/(exercise-rules|scenes|types)',
+    'entries/lessons',
     'tools/model/seeded-random',
-    'engine/(analysis/(model-card|typical)|mechanism/schema|reading/select|safeguards/(harm|switch))',
-    'engine/(money/money|run/guarantees|scenario/cities|systems/(playable-run|runs))',
+    'engine/(mechanism/schema|reading/select|safeguards/(harm|scripted-bugs|switch))',
+    'engine/(money/money|run/guarantees|scenario/cities|systems/(carried|playable-run|runs))',
     'course/(content/(dials/dials|lessons/index)|model/lesson/(goals|proof-world|schema))',
     'whiteboard/(model/(labels|scenario|search/scope|history/(systems|target))|puzzles/index)',
   ),
+  // The formats of share links and files. The whiteboard needs these without `built-in`.
+  code(
+    'formats',
+    'formats/(link/link-to|scenario/(decode|run-file))',
+    'engine/analysis/(model-card|typical)',
+  ),
+  code('built-in', 'entries/systems', 'formats/link/(link|short-address)'),
   code(
     'checkers',
     'engine/checker/(contradiction|lattice|search/(cycle|registers)|serial/anomalies)',
@@ -264,7 +271,8 @@ const CORE: Group[] = [
   code(
     'kit',
     'ui/kit/(?!chart|commands|geography).*',
-    'ui/shell/panel-words',
+    'ui/shell/(panel-words|share/share-link)',
+    'app/(player/lesson-placeholder|run/held-code)',
     'tools/shared/(recording-file|use-run-title)',
     'course/(stage/use-subject|systems/(use-)?sampling)',
     'app/jobs',
@@ -277,11 +285,9 @@ const CORE: Group[] = [
   // Opening, saving and sharing documents, which almost every page does.
   code(
     'documents',
-    'app/(persistence/documents|my-work/draft|player/lesson-placeholder|saved-runs/stored-run)',
-    'app/run/(held-code|other-payers|systems|tuning)',
-    'formats/link/link-to',
-    'engine/safeguards/scripted-bugs',
-    'ui/(shell/share/share-link|live/systems/load-system|wording/problem-text)',
+    'app/(persistence/documents|my-work/draft|saved-runs/stored-run)',
+    'app/run/(other-payers|systems|tuning)',
+    'ui/(live/systems/load-system|wording/problem-text)',
   ),
   code('runs', 'app/lazy-code', 'ui/live/systems/system-words'),
   code('lanes', 'tools/shared/lanes/lanes'),
@@ -317,10 +323,16 @@ const PRODUCTS: Group[] = [
   code('whiteboard', 'whiteboard/(?!model|history|systems).*'),
   code('ladder', 'whiteboard/(history|systems)'),
 
+  // The part of the course that _Practice_ needs. It must not import `built-in` or `formats`.
+  code(
+    'course-base',
+    'course/(learn/(interview|learn)-page|lesson/(practice-record|talks|views/lesson-text))',
+    'course/(path/(navigation|open-item|use-onward-label)|figure/run/(browser-ports|figure-app|payments))',
+    styles('course/lesson/views/learn'),
+  ),
   code(
     'course',
     'course/(lesson/(lessons|links|views/(kit|lesson-text|tick|text))|path|questions)',
-    styles('course/lesson/views/learn'),
     'course/(systems/story/(open-system|story)|homework/entries|essay/(prose|text))',
   ),
   code('gallery', 'course/systems/systems-page'),
@@ -333,7 +345,6 @@ const PRODUCTS: Group[] = [
   code('teach', 'course/(teach/teach-page|record/(section|work-form))'),
   code('ask', 'course/(ask|safeguard-answers|(learn|systems)/search-entries)'),
   code('homework', 'course/homework/(?!formats).*'),
-  code('figure-run', 'course/figure/run/(browser-ports|figure-run|payments)'),
   code('figures', 'course/figure/(?!traffic-figures).*'),
   code('practice', 'course/learn/practice'),
   code('cap', 'course/(essay|learn/cap-.*)'),

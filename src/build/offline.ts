@@ -42,7 +42,7 @@ const REST_CHUNKS = [
   'inspect|my-work|editor|whiteboard|ladder|textbook(?![.])',
   // `course(?=[.])` matches only translation chunks such as `course.en`. It must not match the code
   // chunk `course`, which the playground needs in order to show real-world systems.
-  'course(?=[.])|course-tasks|learn|lesson|figures|figure-run|traffic-figures',
+  'course(?=[.])|course-tasks|learn|lesson|figures|traffic-figures',
   'practice|cap|library|databases|ask',
   'teach|homework|grading|workbook|make-slides|sections',
   'tools(?![.])|tool-tasks|layout|operate|plans|guarantees|histories|judge',

@@ -13,7 +13,7 @@ import type { Plugin, Rolldown } from 'vite';
 
 /**
  * For each page, the chunks that its first screen needs. A chunk's imports and styles need not be
- * listed. The chunk names are defined in `chunks.ts`. The key is the page's query parameter, as in
+ * listed. The files are requested in this order, so the page's own code comes first. The chunk names are defined in `chunks.ts`. The key is the page's query parameter, as in
  * `?whiteboard`.
  */
 const PAGE_CHUNKS: Readonly<Record<string, readonly string[]>> = {
@@ -126,7 +126,11 @@ export function preloadsPlugin(): Plugin {
         const screens = Object.fromEntries(
           Object.entries({ ...PAGE_CHUNKS, ...RUN_CHUNKS }).map(([screen, names]) => [
             screen,
-            [...filesOf(names.flatMap(chunksNamed)).difference(atStart)].map(positionOf),
+            [
+              ...new Set(names.flatMap((name) => [...filesOf(chunksNamed(name))])).difference(
+                atStart,
+              ),
+            ].map(positionOf),
           ]),
         );
         return [{ tag: 'script', injectTo: 'body', children: script(screens, files) }];

@@ -1,3 +1,4 @@
+import '../entries/systems.ts';
 import { simulateAllDialPositions } from './content/dials/runs.ts';
 import type { DialId } from './content/dials/dials.ts';
 import { runExerciseTrial, planDemo } from '../engine/internal.ts';

@@ -118,6 +118,7 @@ export {
 export type { NamedReading, Reading, Readings } from './reading/types.ts';
 export {
   builtIn,
+  builtInScenarios,
   builtInSystem,
   builtInSystems,
   ensureScenariosRegistered,

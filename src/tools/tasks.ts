@@ -1,3 +1,4 @@
+import '../entries/systems.ts';
 import { SHARED_TASKS } from './model.ts';
 import type { TaskTable } from '../engine/internal.ts';
 import { measureExperiment } from './laboratory/task.ts';

@@ -5,12 +5,12 @@
  */
 import { tryOrNull } from '../app/my-work/library.ts';
 import { lastOpenedItem, setLastOpenedItem } from '../app/my-work/resume.ts';
-import { parseRunFileText, runFileText } from '../app/persistence/documents.ts';
 import { readStoredText, writeStoredText } from '../app/persistence/saved.ts';
 import type { App } from '../app/state/app.ts';
 import type { WorkItemHandle, WorkItem } from '../app/state/work.ts';
-import { isBoardRun, isSameRun } from '../engine/internal.ts';
+import { isBoardRun, isSameRun, resolveScenario } from '../engine/internal.ts';
 import type { Run, TimedRun } from '../engine/internal.ts';
+import { readRunFile, runFileText } from '../formats/scenario/run-file.ts';
 import { parsePuzzleId } from './puzzles/index.ts';
 import type { PuzzleId } from './puzzles/index.ts';
 
@@ -24,8 +24,11 @@ const tryKey = (puzzle: string): string => `cap-local-puzzle-${puzzle}`;
 export const boardFileText = ({ run, until }: TimedRun): string => runFileText(run, until);
 
 export function parseBoardRun(text: string): Run | null {
-  const opened = text !== '' && parseRunFileText(text);
-  return opened && opened.ok && isBoardRun(opened.link.run) ? opened.link.run : null;
+  // The whiteboard does not load the built-in systems, so reading a file that names one may throw.
+  // Such a file is not a board.
+  const read = tryOrNull(() => readRunFile(text));
+  const run = read?.ok && read.file.run;
+  return run && isBoardRun(run) && resolveScenario(run).ok ? run : null;
 }
 
 interface StoredBoard {

@@ -5,7 +5,7 @@ import { UsageError } from '../../src/cli/usage.ts';
 import type { CommandResult } from '../../src/cli/usage.ts';
 import type { Scenario } from '../../src/library.ts';
 import { encodeLink } from '../../src/formats/link/link.ts';
-import { runFileText } from '../../src/app/persistence/documents.ts';
+import { runFileText } from '../../src/formats/scenario/run-file.ts';
 import { ISLAND, pay, runOf } from '../engine/runs.ts';
 import { twoSiteDraft } from '../../src/playground/editor/draft/draft.ts';
 import { command } from './command.ts';

@@ -1,4 +1,5 @@
 /** The recorder's experiment, run on our own modes and written in the recorder's format. */
+import '../../src/entries/systems.ts';
 import { readRunFile } from '../../src/formats/scenario/run-file.ts';
 import type { Mode, OperationRecord, Simulation } from '../../src/engine/internal.ts';
 import { SECOND, check, ms, partition, simulated, update } from '../engine/runs.ts';

@@ -1,5 +1,6 @@
 /** What has changed, and what has not, for a released run whose anomalies are now counted differently. */
 import { expect, test } from 'vitest';
+import '../../src/entries/systems.ts';
 import { countOutcomes, createSimulation } from '../../src/engine/internal.ts';
 import { readRunFile } from '../../src/formats/scenario/run-file.ts';
 import { released } from './fixture.ts';

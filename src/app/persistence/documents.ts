@@ -9,7 +9,7 @@ import {
   resolveScenario,
   scenarioAsSaved,
 } from '../../engine/internal.ts';
-import type { Micros, Problem, Run } from '../../engine/internal.ts';
+import type { Problem } from '../../engine/internal.ts';
 import { decodeFileText } from '../../formats/scenario/decode.ts';
 import { systemTextWarnings } from '../../formats/scenario/text-warnings.ts';
 import { unusedFieldWarnings } from '../../formats/scenario/unused-fields.ts';
@@ -128,11 +128,6 @@ export async function readFileText(file: TextFile): Promise<string | OpenRunFail
   } catch {
     return openFailure('file', { kind: 'damaged', field: '', parameters: {} });
   }
-}
-
-/** Serializes a run as the JSON text of a run file. */
-export function runFileText(run: Run, playhead?: Micros): string {
-  return JSON.stringify(playhead === undefined ? run : { ...run, playhead });
 }
 
 function asLink(file: RunFile): OpenRunResult {

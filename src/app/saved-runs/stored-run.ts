@@ -5,12 +5,8 @@ import type { Micros, Run } from '../../engine/internal.ts';
 import { STORAGE_LINK_LIMITS, encodeLink } from '../../formats/link/link.ts';
 import type { LinkContent } from '../../formats/link/link.ts';
 import { tryOrNull } from '../my-work/library.ts';
-import {
-  decodeFragment,
-  parseRunFileText,
-  runFileText,
-  truncateRunToLimits,
-} from '../persistence/documents.ts';
+import { decodeFragment, parseRunFileText, truncateRunToLimits } from '../persistence/documents.ts';
+import { runFileText } from '../../formats/scenario/run-file.ts';
 import { NO_STORAGE, toNonNegativeInteger, readStoredText } from '../persistence/saved.ts';
 import { compactBranches } from '../run/branch-tree.ts';
 import { trafficChanges } from '../run/traffic-levels.ts';

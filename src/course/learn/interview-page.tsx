@@ -1,6 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
 import { builtInLesson } from '../lesson/talks.ts';
-import { BUILT_IN_SCENARIO_NAMES } from '../../app/run/systems.ts';
 import { pageLocationInUrl } from '../../app/state/page-place.ts';
 import { useShell } from '../../ui/kit/context.ts';
 import { useLazy } from '../../ui/kit/lazy.ts';
@@ -221,7 +220,6 @@ function DemoButton(props: { readonly questionId: InterviewQuestionId; readonly 
   const demo = INTERVIEW_DEMOS[props.questionId];
   const [id, key] = 'system' in demo ? [demo.system] : demo;
   const lesson = builtInLesson(id);
-  if (!lesson && !BUILT_IN_SCENARIO_NAMES.includes(id)) return null;
   const show = (): void => {
     if (lesson)
       lessons.start({ lesson, stepIndex: lesson.steps.findIndex((step) => step.caption === key) });

@@ -1,5 +1,5 @@
 import type { TimedRun } from '../../engine/internal.ts';
-import { encodeLink } from './link.ts';
+import { encodeLink } from './codec.ts';
 
 /**
  * Returns the URL fragment of a share link that opens the run at time `until`, or null if the run

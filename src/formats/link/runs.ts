@@ -1,6 +1,6 @@
-import { BUILT_IN } from '../../entries/systems.ts';
 import {
   LIMITS,
+  builtInScenarios,
   checkRunReferences,
   migrateRun,
   parseRun,
@@ -83,7 +83,7 @@ function withAllMachines(scenario: Scenario, run: Run): Scenario {
   const usual =
     replicasSettingOf(run) === undefined
       ? scenario
-      : BUILT_IN.find(({ name }) => name === run.scenario)!;
+      : builtInScenarios().find(({ name }) => name === run.scenario)!;
   const others = idsAbsentFromLayout(usual, run).map((id) => ({ id, site: id }));
   return { ...scenario, hosts: [...usual.hosts, ...others], fibres: usual.fibres };
 }
@@ -143,7 +143,7 @@ export function unpackSavedSettings(field: unknown, run: Run): LinkResult<Run['s
 /** Encodes a built-in scenario as its index. A custom scenario is stored inline. */
 function scenarioField(scenario: Run['scenario']): number | Scenario {
   if (typeof scenario !== 'string') return scenario;
-  return BUILT_IN.findIndex(({ name }) => name === scenario);
+  return builtInScenarios().findIndex(({ name }) => name === scenario);
 }
 
 /**
@@ -195,7 +195,7 @@ function readBare(packed: PackedRun, validated?: Run['scenario']): LinkResult<Ru
   let { scenario } = packed;
   if (typeof scenario === 'number') {
     const id = scenario;
-    scenario = BUILT_IN[id]?.name;
+    scenario = builtInScenarios()[id]?.name;
     if (scenario === undefined)
       return linkFailure('unknown-reference', 'scenario', { what: 'scenario', id });
   } else if (typeof scenario !== 'object') {

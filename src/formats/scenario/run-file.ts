@@ -1,5 +1,4 @@
 /** Parses scenario, system and saved-run files for both the app and the CLI. Every error has a line number. */
-import '../../entries/systems.ts';
 import { builtInSystems } from '../../engine/internal.ts';
 import {
   ENGINE_REVISION,
@@ -200,4 +199,9 @@ export function lineOfField({ run: own, json }: RunFile, run: Run, path: string)
   }
   if (!isRun(json) || path.startsWith('interventions.')) return json.lineOf(path);
   return typeof own.scenario === 'string' ? null : json.lineOf(`scenario.${path}`);
+}
+
+/** Serializes a run as the JSON text of a run file. */
+export function runFileText(run: Run, playhead?: Micros): string {
+  return JSON.stringify(playhead === undefined ? run : { ...run, playhead });
 }

@@ -1,5 +1,6 @@
 import { draftText, draftProblems, parseDraft } from '../../app/my-work/draft.ts';
-import { parseRunFileText, runFileText } from '../../app/persistence/documents.ts';
+import { parseRunFileText } from '../../app/persistence/documents.ts';
+import { runFileText } from '../../formats/scenario/run-file.ts';
 import { decodeStoredRun, storedRunOfItem } from '../../app/saved-runs/stored-run.ts';
 import type { WorkItem } from '../../app/state/work.ts';
 import { saveFile } from '../../ui/kit/save-file.ts';

@@ -1,3 +1,4 @@
+import '../../entries/systems.ts';
 import type { TaskTable } from '../../engine/internal.ts';
 import { measureSample } from './sample.ts';
 import type { SampleRequest } from './sample.ts';

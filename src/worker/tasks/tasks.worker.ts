@@ -10,7 +10,7 @@ export function createMessageHandler(): (request: TaskRequest) => void {
 
   async function tableOf(name: string): Promise<TaskTable> {
     const load: TaskLoader = TASK_LOADERS[name as keyof typeof TASK_LOADERS];
-    const [createTable] = await Promise.all([load(), import('../../entries/systems.ts')]);
+    const createTable = await load();
     const table = tables.get(load) ?? createTable();
     tables.set(load, table);
     return table;

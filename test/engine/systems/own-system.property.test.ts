@@ -9,7 +9,7 @@ import {
   baseScenarioOf,
 } from '../../../src/engine/internal.ts';
 import type { Run, Scenario } from '../../../src/engine/internal.ts';
-import { newRunOf } from '../../../src/formats/scenario/run-file.ts';
+import { newRunOf, runFileText } from '../../../src/formats/scenario/run-file.ts';
 import { serializeSystemFile } from '../../../src/formats/scenario/system-file.ts';
 import { playableRun } from '../../../src/engine/systems/playable-run.ts';
 import { encodeLink } from '../../../src/formats/link/link.ts';
@@ -23,7 +23,6 @@ import { withEntityName } from '../../../src/playground/editor/state/names.ts';
 import {
   decodeFragment,
   parseRunFileText,
-  runFileText,
   type OpenRunResult,
 } from '../../../src/app/persistence/documents.ts';
 import { simulated } from '../runs.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { getHistoryCheck } from '../../../src/tools/histories/history-check.ts';
 import { parseProtocolDraft } from '../../../src/tools/code/protocol-draft.ts';
-import { runFileText } from '../../../src/app/persistence/documents.ts';
+import { runFileText } from '../../../src/formats/scenario/run-file.ts';
 import { WORK_KINDS } from '../../../src/app/state/work.ts';
 import type { WorkItem } from '../../../src/app/state/work.ts';
 import { createSimulation } from '../../../src/engine/internal.ts';

@@ -18,7 +18,7 @@ import { simulateAllDialPositions } from '../../content/dials/runs.ts';
 import type { DialId } from '../../content/dials/dials.ts';
 import type { DialResultTable } from '../../content/dials/runs.ts';
 import { essayFigures } from '../../figure/run/essay-runs.ts';
-import type { FigurePorts } from '../../figure/run/figure-run.ts';
+import type { FigurePorts } from '../../figure/run/figure-app.ts';
 import type { Language } from '../../../ui/text/load.ts';
 import { ESSAY_FILE_NAMES } from '../files.ts';
 import { loadEssayText } from '../text/load.ts';

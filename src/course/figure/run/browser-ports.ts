@@ -1,7 +1,7 @@
 import { openRunWorker } from '../../../worker/client/channel.ts';
 import { sharedChannel } from './shared-channel.ts';
 import { onEveryFrame } from '../../../app/frames.ts';
-import type { FigurePorts } from './figure-run.ts';
+import type { FigurePorts } from './figure-app.ts';
 
 const openChannel = sharedChannel(openRunWorker);
 

@@ -14,19 +14,15 @@ import type { Lesson } from '../../../formats/lesson/types.ts';
 import type { StepResult } from '../../model.ts';
 import type { LinkContent } from '../../../formats/link/link.ts';
 import { createTaskRunner } from '../../../worker/tasks/client.ts';
-import { createApp } from '../../../app/create-app.ts';
 import * as code from '../../../app/lazy-code.ts';
 import { compileLessonStep, showsDiagram } from '../../lesson/lesson-steps.ts';
 import { resolveLinkedLesson } from '../../lesson/lessons.ts';
-import { NO_STORAGE } from '../../../app/persistence/saved.ts';
 import type { Script, ScriptStep } from '../../../app/player/script.ts';
-import type { AppPorts } from '../../../app/ports.ts';
 import type { App } from '../../../app/state/app.ts';
 import type { State } from '../../../app/state/state.ts';
 import { hasTraffic } from '../../../app/run/traffic.ts';
-
-/** The browser services that a figure's instance of the app needs from its host. */
-export type FigurePorts = Pick<AppPorts, 'openChannel' | 'everyFrame' | 'reducedMotion'>;
+import { createFigureApp } from './figure-app.ts';
+import type { FigurePorts } from './figure-app.ts';
 
 export interface FigureContent {
   readonly fragment: string;
@@ -69,16 +65,6 @@ export function isRunSettled(state: State): boolean {
   );
 }
 
-export const createFigureApp = (ports: FigurePorts): App =>
-  createApp({
-    ...ports,
-    storage: NO_STORAGE,
-    tabStorage: NO_STORAGE,
-    address: { read: () => '', write: () => undefined },
-    embedded: true,
-    lazyCode: { getIfLoaded: () => code, load: async () => code },
-  });
-
 /**
  * Controls one embedded figure. It owns the figure's instance of the app, and plays the figure's
  * run or lesson in it.
@@ -102,7 +88,7 @@ export class FigureRun {
   constructor({ link, lesson }: FigureContent, ports: FigurePorts) {
     this.link = link;
     this.lesson = lesson;
-    this.app = createFigureApp(ports);
+    this.app = createFigureApp(ports, { getIfLoaded: () => code, load: async () => code });
     const played = [...(lesson?.steps.entries() ?? [])].filter(([, step]) => !step.exercise);
     this.stepIndexes = played.map(([index]) => index);
     this.script = lesson && played.length > 0 ? this.scriptOf(lesson) : null;

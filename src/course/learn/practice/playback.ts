@@ -2,8 +2,8 @@
  * Plays the simulated runs (scenes) of a practice question in a small, separate instance of the
  * app, so that the user's own run is not affected.
  */
-import { createFigureApp } from '../../figure/run/figure-run.ts';
-import type { FigurePorts } from '../../figure/run/figure-run.ts';
+import { createFigureApp } from '../../figure/run/figure-app.ts';
+import type { FigurePorts } from '../../figure/run/figure-app.ts';
 import type { ScriptStep } from '../../../app/player/script.ts';
 import type { App } from '../../../app/state/app.ts';
 import type { State } from '../../../app/state/state.ts';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { exportHistoryFile } from '../../../app/jobs/run-file.ts';
-import { runFileText } from '../../../app/persistence/documents.ts';
+import { runFileText } from '../../../formats/scenario/run-file.ts';
 import { LIMITS } from '../../../engine/internal.ts';
 import { exactSeconds } from '../../../ui/text/format.ts';
 import { currentMode } from '../../../app/run/main-service.ts';

@@ -1,4 +1,4 @@
-import { runFileText } from '../../../app/persistence/documents.ts';
+import { runFileText } from '../../../formats/scenario/run-file.ts';
 import type { App } from '../../../app/state/app.ts';
 import { pageQueryParameter } from '../../../app/state/destinations.ts';
 import type { ShareablePageContent } from '../../../ui/kit/feature.ts';

@@ -1,4 +1,5 @@
 /** Writes a layout as a scenario for the battery. Its sites are `s0`, `s1`…, and their machines `s0-1`, `s0-2`… */
+import '../../../../src/entries/systems.ts';
 import { newRunOf } from '../../../../src/formats/scenario/run-file.ts';
 import { survivalTasksByFamily } from '../../../../src/tools/model.ts';
 import type { Run, Scenario } from '../../../../src/engine/internal.ts';
