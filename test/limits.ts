@@ -5,8 +5,8 @@
 
 /** What a visitor downloads, gzipped. A KB is 1,000 bytes. */
 export const DOWNLOAD = {
-  /** Script before the first interaction, with the worker's. A slow phone must fetch and parse it all before it plays. */
-  firstScriptKB: 300,
+  /** The script that the opening needs up to its first prompt, with the worker's. A slow phone must fetch and parse it all before it plays. */
+  firstScriptKB: 270,
   /** The same with styles, fonts and the map, so that weight cannot just move out of the script. */
   firstLoadKB: 480,
   /** A page of the essay with its fonts and without script: reading must not cost what playing does. */

@@ -1,11 +1,10 @@
 import type { BrowserContextOptions, Page } from 'playwright';
-import { builtIn, TRAFFIC_SETTING_PATH } from '../../src/engine/internal.ts';
+import { builtIn, ENGINE_REVISION, TRAFFIC_SETTING_PATH } from '../../src/engine/internal.ts';
 import type { Micros, Mode, Run } from '../../src/engine/internal.ts';
 import { encodeLink } from '../../src/formats/link/link.ts';
 import type { LinkContent } from '../../src/formats/link/link.ts';
 import type { BuiltPage } from './page.ts';
 import { pollPage } from './watch.ts';
-import { freshRun } from './saturated.ts';
 
 export const PAGE_TIMEOUT_MS = 180_000;
 /** The simulation counts as finished once no worker has posted a message for this long. */
@@ -17,8 +16,12 @@ export type MapName = 'mumbai' | 'india';
 export type Traffic = 'relatives' | 'round' | 'heavy';
 
 export const playground = (scenario: MapName, traffic: Traffic, mode: Mode): Run => ({
-  ...freshRun(scenario, mode),
+  scenario,
+  mode,
+  seed: 7,
+  engineRevision: ENGINE_REVISION,
   settings: [{ path: TRAFFIC_SETTING_PATH, value: traffic }],
+  interventions: [],
 });
 
 export function partitioned(run: Run, from: Micros, until: Micros): Run {

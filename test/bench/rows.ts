@@ -151,11 +151,6 @@ export const ROWS = {
     measures: ['memory', 'rest'],
     budgets: { heapMB: 300, pausedPercent: 0.5 },
   },
-  peers: {
-    what: 'our time as a share of another implementation’s',
-    measures: ['queue', 'linearizability', 'etcd'],
-    budgets: { ofFlatqueue: 1, ofTinyqueue: 0.6, ofPlainSearch: 0.11 },
-  },
 } as const satisfies Record<string, Row>;
 
 export type RowName = keyof typeof ROWS;

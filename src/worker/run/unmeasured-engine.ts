@@ -24,6 +24,8 @@ function summarize(simulation: Simulation, scenario: Scenario): RunSummary {
     traceHash: simulation.traceHash(),
     operations: simulation.history,
     leader: leaderOf(simulation, focus.service),
+    // This engine runs only standard Raft, without faults.
+    promisesLinearizability: true,
     phones: phonesOf(simulation, scenario, () => ({ session: UNCHECKED_SESSION })),
     snapshot: { ...initial.snapshot, replicas: replicasOf(simulation, focus) },
   };

@@ -133,11 +133,12 @@ describe('the worker’s three engines', () => {
     const measured = summaryAt(1_500_000);
     expect(measured.isUnmeasured).toBeUndefined();
     expect(measured.meters.operations.ok).toBe(1);
-    const shown = ({ traceHash, operations, leader, groups, phones, snapshot }) => ({
-      traceHash,
-      operations,
-      leader,
-      groups,
+    // These are the metrics, and details that the opening's first steps do not show.
+    const leftOut =
+      'formalAvailability periods outcomes wholeRun medians series live meters lastRequests payment';
+    const shown = ({ phones, snapshot, ...summary }) => ({
+      ...summary,
+      ...Object.fromEntries(['isUnmeasured', ...leftOut.split(' ')].map((name) => [name, null])),
       phones: phones.map((phone) => ({ ...phone, judged: null, session: null })),
       replicas: snapshot.replicas.map((replica) => ({ ...replica, lastHeard: null })),
     });
