@@ -113,6 +113,7 @@ export class OwnRunTracker implements RunOwnership {
     const fetchCode = () => void ports.lazyCode.load().catch(() => undefined);
     if (runs) runs.save();
     else if (ports.gates) ports.gates.background.whenOpen(fetchCode);
-    else fetchCode();
+    // A figure's app has neither storage nor a URL, so it needs no code to save its run.
+    else if (!ports.embedded) fetchCode();
   }
 }

@@ -12,9 +12,9 @@
 import type { Plugin, Rolldown } from 'vite';
 
 /**
- * For each page, the chunks that its first screen needs. A chunk's imports and styles need not be
- * listed. The files are requested in this order, so the page's own code comes first. The chunk names are defined in `chunks.ts`. The key is the page's query parameter, as in
- * `?whiteboard`.
+ * For each page, the chunks that its first screen needs, without their imports and styles. They are
+ * requested in this order. The chunk names are defined in
+ * `chunks.ts`. The key is the page's query parameter, as in `?whiteboard`.
  */
 const PAGE_CHUNKS: Readonly<Record<string, readonly string[]>> = {
   whiteboard: [
@@ -28,7 +28,8 @@ const PAGE_CHUNKS: Readonly<Record<string, readonly string[]>> = {
   history: ['ladder', 'ladder.en', 'textbook.en'],
   learn: ['learn', 'course.en', 'whiteboard.en'],
   systems: ['gallery', 'systems.en', 'page.en'],
-  practice: ['practice', 'practice.en', 'page.en', 'signs', 'engine.worker', 'full-engine'],
+  // Background downloads begin once a page is drawn, so the worker for its map must arrive first.
+  practice: ['full-engine', 'engine.worker', 'practice', 'practice.en', 'page.en', 'signs'],
   library: ['library', 'course.en', 'learn.en', 'whiteboard.en', 'kit.en'],
   cap: ['cap', 'learn.en', 'figures.en', 'playground.en', 'page.en', 'signs'],
   glossary: ['learn', 'learn.en'],
@@ -50,6 +51,7 @@ const PAGE_CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'playground.en',
     'kit.en',
     'systems.en',
+    'practice.en',
   ],
   tools: ['kit'],
   check: ['histories'],
@@ -83,20 +85,28 @@ const RUN_CHUNKS = {
  *
  * The script in index.html sets the class `returning` if the opening will not play, and the attribute
  * `data-hindi` if the user does not read English.
+ *
+ * Downloads share the bandwidth, so a screen's files would delay the entry script. They therefore
+ * wait for React, which arrives shortly before that script. The app then starts while they download.
+ * The opening needs only the worker, and requests it at once.
  */
-const script = (screens: object, files: readonly string[]): string => `{
+const script = (screens: object, files: readonly string[], reactFile: string): string => `{
 const files = ${JSON.stringify(files)};
 const screens = ${JSON.stringify(screens)};
 const { classList, dataset } = document.documentElement;
 const query = new URLSearchParams(location.search);
 const named = ${JSON.stringify([...Object.keys(PAGE_CHUNKS), 'playground'])}.find((address) => query.has(address));
 const screen = classList.contains('returning') ? (named ?? 'run') : 'opening';
-for (const position of screens[screen]) {
-  const href = files[position];
-  if ('hindi' in dataset && href.includes('.en-')) continue;
-  const kind = href.endsWith('.css') ? { rel: 'preload', as: 'style', crossOrigin: '' } : { rel: 'modulepreload' };
-  document.head.append(Object.assign(document.createElement('link'), kind, { href }));
-}
+const preload = () => {
+  for (const position of screens[screen]) {
+    const href = files[position];
+    if ('hindi' in dataset && href.includes('.en-')) continue;
+    const kind = href.endsWith('.css') ? { rel: 'preload', as: 'style', crossOrigin: '' } : { rel: 'modulepreload' };
+    document.head.append(Object.assign(document.createElement('link'), kind, { href }));
+  }
+};
+if (screen === 'opening') preload();
+else import('./${reactFile}').then(preload, preload);
 }`;
 
 export function preloadsPlugin(): Plugin {
@@ -108,15 +118,18 @@ export function preloadsPlugin(): Plugin {
       handler(_, { bundle = {}, chunk: entry }) {
         const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
         const chunksNamed = (wanted: string) => chunks.filter(({ name }) => name === wanted);
+        /** Lists the largest chunks first, so that none is still downloading when the rest have arrived. */
         function filesOf(roots: readonly Rolldown.OutputChunk[]): Set<string> {
           const found = new Set(roots);
           for (const { imports } of found)
             for (const next of imports) found.add(bundle[next] as Rolldown.OutputChunk);
           return new Set(
-            [...found].flatMap(({ fileName, viteMetadata }) => [
-              fileName,
-              ...(viteMetadata?.importedCss ?? []),
-            ]),
+            [...found]
+              .toSorted((a, b) => b.code.length - a.code.length)
+              .flatMap(({ fileName, viteMetadata }) => [
+                fileName,
+                ...(viteMetadata?.importedCss ?? []),
+              ]),
           );
         }
         const atStart = filesOf([entry!]);
@@ -133,7 +146,8 @@ export function preloadsPlugin(): Plugin {
             ].map(positionOf),
           ]),
         );
-        return [{ tag: 'script', injectTo: 'body', children: script(screens, files) }];
+        const reactFile = chunksNamed('react')[0]!.fileName;
+        return [{ tag: 'script', injectTo: 'body', children: script(screens, files, reactFile) }];
       },
     },
   };

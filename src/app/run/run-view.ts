@@ -90,6 +90,9 @@ export class RunView {
           checkpoint && !isPendingFrameStale ? { run: checkpoint.run, focus, summary } : null;
         this.queueUpdates({ summary });
       },
+      onSummaryOutdated: () => {
+        this.lastCompleteFrameAt = -1;
+      },
       onEventLog: (eventLog) => this.queueUpdates({ eventLog }),
       onInspection: (inspection) => this.queueUpdates({ inspection }),
       onSeekProgress: (time, metrics) => {

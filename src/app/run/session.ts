@@ -199,13 +199,14 @@ export class RunSession {
 
   /**
    * Recovers from a failed run. Tries the latest checkpoint first, and then a new run. If nothing
-   * is left to try, reports a crash.
+   * is left to try, reports a fatal error.
    */
   private fallBack(detail: string, why: RunFailure, problem?: ProtocolProblem): void {
     const next = this.fallbacks.next(problem !== undefined);
     if (!next) {
       this.client.close();
-      this.store.setState({ fatalError: { key: 'crashed', parameters: { detail } } });
+      const key = why === 'notFetched' ? why : 'crashed';
+      this.store.setState({ fatalError: { key, parameters: { detail } } });
       return;
     }
     this.callbacks.onFallback();

@@ -140,8 +140,8 @@ export type Meters = Omit<
 export interface RunSummary extends FaultEffects, HostDetails, DashboardFigures {
   /**
    * True if the worker has not loaded the code that measures a run. The summary then describes the
-   * replicas and the phones, and has no metrics or verdicts. This happens only in the opening's
-   * first steps, which show neither.
+   * replicas and the phones, and has no metrics or verdicts. This happens only in the opening,
+   * from its start until that code has arrived.
    */
   readonly isUnmeasured?: true;
   readonly prefixHash: number;

@@ -435,6 +435,9 @@ export class EngineClient {
         this.lastAnsweredId = this.lastRequestId;
         this.listener.onRunFailed(message.detail, message.why, message.problem);
         return;
+      case 'upgraded':
+        this.listener.onSummaryOutdated();
+        return;
       case 'fetching':
     }
   }

@@ -17,6 +17,8 @@ export interface EngineListener {
    */
   readonly onFrame: (frame: Frame, lookahead: Lookahead, settled: boolean) => void;
   readonly onSummary: (summary: RunSummary) => void;
+  /** Called if the worker has a fuller summary, which it sends with the next frame. */
+  readonly onSummaryOutdated: () => void;
   readonly onEventLog: (feed: EventLog) => void;
   readonly onInspection: (inside: ServiceInspection) => void;
   readonly onIntervened: (result: InterventionResult) => void;
@@ -36,6 +38,7 @@ export const NOOP_ENGINE_LISTENER: EngineListener = {
   onLoaded: ignore,
   onFrame: ignore,
   onSummary: ignore,
+  onSummaryOutdated: ignore,
   onEventLog: ignore,
   onInspection: ignore,
   onIntervened: ignore,

@@ -52,11 +52,12 @@ export function createRunMessageDispatcher(
 
   /**
    * Returns true if the message needs the built-in systems and they are not loaded yet. They are a
-   * large download, which the default Mumbai run does not need.
+   * large download, which neither the default Mumbai run nor a run with its own scenario needs.
    */
   const lacksSystems = (message: ToWorkerMessage): boolean =>
     loadSystems !== undefined &&
     message.type === 'load' &&
+    typeof message.checkpoint.run.scenario === 'string' &&
     message.checkpoint.run.scenario !== mumbai.name;
 
   async function upgradeTo(name: EngineName): Promise<void> {

@@ -275,7 +275,12 @@ export function createRunHandler(ports: RunHandlerPorts): RunHandler {
   };
 
   const replayRuns = (): void => {
-    for (const [runId, { host }] of runs) attempt(runId, () => host.replay());
+    for (const [runId, { host }] of runs) {
+      attempt(runId, () => {
+        host.replay();
+        ports.post({ type: 'upgraded', runId }, []);
+      });
+    }
     keepWorking();
   };
 

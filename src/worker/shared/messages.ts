@@ -294,6 +294,8 @@ type RunReply =
   | { readonly type: 'replayed'; readonly replayId: number; readonly reply: TaskReply }
   /** The worker is loading code for this run, and answers nothing else until that succeeds or fails. */
   | { readonly type: 'fetching' }
+  /** The run has been replayed on a larger engine, whose summary may say more. */
+  | { readonly type: 'upgraded' }
   /** The worker cannot simulate this run. `detail` describes the error. */
   | {
       readonly type: 'trouble';

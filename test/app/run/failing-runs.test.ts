@@ -137,4 +137,23 @@ describe('a run that needs the lazy-loaded part of the simulation engine', () =>
     expect(harness.state()).toMatchObject({ fatalError: null, run: strange });
     expect(harness.state().notice?.key).not.toBe('notFetched');
   });
+
+  test('the opening gets its measures while it waits at its first prompt', async () => {
+    const loadEngine = { measured: async () => measuredEngine, full: down };
+    const harness = openAppHarness({ loadEngine });
+    harness.until(({ guided }) => guided?.step.prompt === 'cut');
+    settled(harness);
+    expect(harness.state().summary.isUnmeasured).toBe(true);
+    await fetched(harness);
+    expect(harness.state().summary.isUnmeasured).toBeUndefined();
+    expect(harness.state().summary.meters.operations.ok).toBe(2);
+  });
+
+  test('if no engine that measures can be fetched, the error names the download', async () => {
+    const harness = openAppHarness({ loadEngine: { measured: down, full: down } });
+    harness.until(({ guided }) => guided?.step.prompt === 'cut');
+    harness.app.actions.proceed();
+    for (let i = 0; i < 10; i++) await fetched(harness);
+    expect(harness.state().fatalError?.key).toBe('notFetched');
+  });
 });

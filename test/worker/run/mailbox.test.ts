@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { mumbai } from '../../../src/engine/internal.ts';
 import type { Intervention, Run } from '../../../src/library.ts';
 import { EngineClient } from '../../../src/worker/client/client.ts';
 import { NOOP_ENGINE_LISTENER } from '../../../src/worker/client/listener.ts';
@@ -152,7 +153,7 @@ describe('the worker’s three engines', () => {
     hear(frame(1));
     await settle('comes');
     hear(frame(1));
-    expect(said()).toEqual(['loaded 1', 'frame 1', 'frame 1']);
+    expect(said()).toEqual(['loaded 1', 'frame 1', 'upgraded 1', 'frame 1']);
     expect(fetched).toEqual(['measured', 'full']);
   });
 
@@ -199,7 +200,7 @@ describe('the worker’s three engines', () => {
     expect([said(), fetched]).toEqual([['loaded 1', 'intervened 1'], ['full']]);
     await settle('comes');
     hear(load(2, runWith('ap', [])));
-    expect(said()).toEqual(['loaded 2']);
+    expect(said()).toEqual(['upgraded 1', 'loaded 2']);
   });
 
   test('a mode switch waits for the full engine, which keeps the run’s trace', async () => {
@@ -212,7 +213,7 @@ describe('the worker’s three engines', () => {
     hear(frame(1));
     expect(said()).toEqual(['fetching 1']);
     await settle('comes');
-    expect(said()).toEqual(['intervened 1', 'frame 1']);
+    expect(said()).toEqual(['upgraded 1', 'intervened 1', 'frame 1']);
     const whole = simulated(runWith('cp', [{ ...intervention, at: 1_500_001 }]), 4_000_000);
     expect(summaryAt(4_000_000).traceHash).toBe(whole.traceHash());
   });
@@ -229,7 +230,7 @@ describe('the worker’s three engines', () => {
       hear({ type: 'adopt', ...question, interventions: [intervention] });
       await settle('comes');
       hear(frame(1));
-      expect(said()).toEqual(['loaded 1', 'fetching 1', 'intervened 1', 'frame 1']);
+      expect(said()).toEqual(['loaded 1', 'fetching 1', 'upgraded 1', 'intervened 1', 'frame 1']);
     });
 
     test('the full engine is loaded if the run’s redo stack contains a mode switch', async () => {
@@ -252,7 +253,7 @@ describe('the worker’s three engines', () => {
       });
       await settle('comes');
       hear({ ...frame(1), time: at });
-      expect(said()).toEqual(['loaded 0', 'fetching 1', 'loaded 1', 'frame 1']);
+      expect(said()).toEqual(['loaded 0', 'fetching 1', 'upgraded 0', 'loaded 1', 'frame 1']);
     });
 
     test('the full engine is loaded if a restored run’s redo stack holds a mode switch', async () => {
@@ -262,7 +263,7 @@ describe('the worker’s three engines', () => {
       await settle('comes');
       hear({ type: 'redo', ...question });
       hear({ ...frame(1), time: at });
-      const heard = ['loaded 0', 'fetching 1', 'loaded 1', 'intervened 1', 'frame 1'];
+      const heard = ['loaded 0', 'fetching 1', 'upgraded 0', 'loaded 1', 'intervened 1', 'frame 1'];
       expect(said()).toEqual(heard);
     });
   });
@@ -295,7 +296,7 @@ describe('the worker’s three engines', () => {
     await settle('fails');
     expect(said()).toEqual(['fetching 1', 'trouble 1 notFetched', 'loaded 2', 'fetching 3']);
     await settle('comes');
-    expect(said()).toEqual(['loaded 3', 'frame 2', 'frame 3']);
+    expect(said()).toEqual(['upgraded 2', 'loaded 3', 'frame 2', 'frame 3']);
     expect(fetched).toEqual(['full', 'full']);
   });
 
@@ -359,7 +360,7 @@ describe('the page’s `EngineClient`, while its worker is downloading the lazy-
   });
 });
 
-test('the built-in systems are fetched once, and only for a run on another scenario than Mumbai', async () => {
+test('the built-in systems are fetched once, and only for a run that names another scenario than Mumbai', async () => {
   const posted: FromWorkerMessage[] = [];
   let fetches = 0;
   const hear = createRunMessageDispatcher({
@@ -378,6 +379,7 @@ test('the built-in systems are fetched once, and only for a run on another scena
     return fetches;
   };
   expect(await fetchesAfter(1, strange)).toBe(0);
+  expect(await fetchesAfter(4, { ...plain, scenario: mumbai })).toBe(0);
   expect(await fetchesAfter(2, india)).toBe(1);
   expect(await fetchesAfter(3, india)).toBe(1);
 });
