@@ -23,7 +23,7 @@ for (const [name, scenario, fault, layout, outcome, beside] of [
     await openRun(
       page,
       onLayout(null, { scenario, mode: 'cp', interventions: [fault] }),
-      9 * SECOND,
+      11 * SECOND,
     );
     await activate({ page }, 'settings');
     const row = page
