@@ -44,7 +44,7 @@ for (const [name, scenario, fault, layout, outcome, beside] of [
     console.log(`${name}: ${link.length} characters`);
     expect(link.length).toBeLessThan(LINK_CHARACTERS.layout);
     expect(decodeLink(link).value.comparedRuns).toHaveLength(beside ? 1 : 0);
-    const { stdout } = await commandProcess(['simulate', link, '--until', '9s', '--json']);
+    const { stdout } = await commandProcess(['simulate', link, '--until', '11s', '--json']);
     await expectHash(page, JSON.parse(stdout).traceHash);
   });
 }
