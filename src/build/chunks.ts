@@ -107,7 +107,8 @@ const WORKERS: Group[] = [
   ),
   code('measures', 'worker/run/measured-engine'),
   // Scenario validation and the remaining protocols. Almost every page needs this chunk, so it
-  // must not import `simulator` or `measures`. The playground's first screen must not import it.
+  // must not import the chunks `simulator` or `measures`, or those pages would download them too.
+  // To load quickly, the playground's first screen must not import this chunk.
   code(
     'engine',
     'engine/(run/resolve|protocol/custom/(event-cache|types))',
@@ -117,7 +118,7 @@ const WORKERS: Group[] = [
   // The rest of the simulator, which a screen needs only if it simulates a run.
   code('full-engine', 'worker/run/full-engine', 'engine/(run/resolved|kernel/no-trace)'),
   // The lessons and puzzles, and the schemas of lessons and systems. _Practice_ needs these without
-  // `built-in` and `formats`.
+  // the chunks `built-in` and `formats`, so this chunk comes before them.
   code(
     'lessons',
     'formats/lesson/(exercise-rules|scenes|types)',

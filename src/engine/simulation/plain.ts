@@ -15,7 +15,10 @@ import {
 import { raftOnlyEngineParts } from './plain-parts.ts';
 import type { Crowd, Intervention, Mode, Run, Scenario, Setting } from '../scenario/types.ts';
 
-/** Returns true for the settings of a new playground run, which need no validation. */
+/**
+ * Returns true if the setting chooses a known level of traffic, or turns hedged requests on. A new
+ * playground run has only such settings, and they cannot make its scenario invalid.
+ */
 const isStandardSetting = ({ path, value }: Setting): boolean =>
   path === TRAFFIC_SETTING_PATH
     ? isTrafficLevel(value)

@@ -22,7 +22,7 @@ export function safeguardsSwitchedOff(
   mode = currentMode(state),
 ): SafeguardId[] {
   const { run, scenario } = state;
-  // Selectors call this with every update, and most runs change no service's settings.
+  // Return early if the run changes no service's settings. Store selectors call this on every update.
   if (!run.settings.some(({ path }) => path.startsWith('services.'))) return [];
   const isSet = ({ path }: { path: string }) =>
     run.settings.some((setting) => setting.path === path);

@@ -7,7 +7,7 @@ import {
 import type { ToWorkerMessage, UntimedIntervention } from '../shared/messages.ts';
 import type { EngineName } from './engine.ts';
 
-/** A run of this length can be simulated again without a noticeable wait. */
+/** The longest simulated time that the worker can replay without a noticeable wait. */
 const MAX_CHEAP_REPLAY = 10 * SECOND;
 
 function engineForInterventions(interventions: readonly UntimedIntervention[]): EngineName {
@@ -32,7 +32,7 @@ export function engineNeededBy(message: ToWorkerMessage): EngineName {
     try {
       return engineForLoad(message);
     } catch {
-      // A malformed run needs no download. Starting it reports the error.
+      // The run is malformed, so download nothing. The worker reports the error when it loads the run.
       return 'unmeasured';
     }
   }
