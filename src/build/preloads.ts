@@ -118,7 +118,7 @@ export function preloadsPlugin(): Plugin {
       handler(_, { bundle = {}, chunk: entry }) {
         const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
         const chunksNamed = (wanted: string) => chunks.filter(({ name }) => name === wanted);
-        /** Lists the largest chunks first, so that none is still downloading when the rest have arrived. */
+        /** Returns the files of the chunks and their imports. The largest come first, as they take longest. */
         function filesOf(roots: readonly Rolldown.OutputChunk[]): Set<string> {
           const found = new Set(roots);
           for (const { imports } of found)

@@ -17,7 +17,7 @@ export interface EngineListener {
    */
   readonly onFrame: (frame: Frame, lookahead: Lookahead, settled: boolean) => void;
   readonly onSummary: (summary: RunSummary) => void;
-  /** Called if the worker has a fuller summary, which it sends with the next frame. */
+  /** Called when the worker has loaded a larger engine. Request a frame to get the new summary. */
   readonly onSummaryOutdated: () => void;
   readonly onEventLog: (feed: EventLog) => void;
   readonly onInspection: (inside: ServiceInspection) => void;

@@ -1,4 +1,4 @@
-/** The largest of the engines that `engine.ts` describes. It can simulate any run. */
+/** Simulates and measures any run. See `engine.ts` for the three engines. */
 import { createSimulation } from '../../engine/internal.ts';
 import type { RunEngine } from './engine.ts';
 import { measuredEngine } from './measured-engine.ts';

@@ -1,4 +1,4 @@
-/** The second of the engines that `engine.ts` describes. */
+/** Simulates Raft with metrics, checkers and the event log. See `engine.ts` for the three engines. */
 import {
   composeSimulation,
   measuringObservers,

@@ -206,7 +206,7 @@ function answer(
 
 export interface RunHandler {
   readonly handle: (message: ToWorkerMessage) => void;
-  /** Simulates every run again. Call this when the ports have changed to a larger engine. */
+  /** Simulates every run again. Call this when a larger engine has loaded. */
   readonly replayRuns: () => void;
 }
 

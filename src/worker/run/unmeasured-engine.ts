@@ -1,4 +1,4 @@
-/** The smallest of the engines that `engine.ts` describes. It handles only runs without faults. */
+/** Simulates Raft without faults, and measures nothing. See `engine.ts` for the three engines. */
 import {
   composeSimulation,
   leaderOf,

@@ -294,7 +294,7 @@ type RunReply =
   | { readonly type: 'replayed'; readonly replayId: number; readonly reply: TaskReply }
   /** The worker is loading code for this run, and answers nothing else until that succeeds or fails. */
   | { readonly type: 'fetching' }
-  /** The run has been replayed on a larger engine, whose summary may say more. */
+  /** The worker has replayed the run on a larger engine, so the page should request a new summary. */
   | { readonly type: 'upgraded' }
   /** The worker cannot simulate this run. `detail` describes the error. */
   | {

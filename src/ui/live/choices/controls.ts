@@ -205,7 +205,7 @@ function comparedRunName(shell: Naming, run: ChoiceState, all: readonly ChoiceSt
 /** Returns the parts of a run's state that the run's name depends on. */
 const nameDependencies = (state: ChoiceState) => [state.run, state.scenario, currentMode(state)];
 
-/** The headline and every receipt need these names with each update of a run, so they are memoized. */
+/** The names are memoized, because the headline and every receipt need them on each update of a run. */
 const uniqueRunNames = memoizedSelector(
   ({ shell, runs }: { readonly shell: Naming; readonly runs: readonly ChoiceState[] }) => [
     shell.words,
